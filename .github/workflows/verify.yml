@@ -74,7 +74,7 @@ jobs:
       - name: Fuzz with seed ${{ github.run_id }}
         run: >
           mvn -B test -pl embedded-core
-          '-Dtest=*FuzzTest,*LikeLuaTest,LuaLikeReferenceTest,LyingMasterTest,AofPowerLossTest,StandardMixTest'
+          '-Dtest=*FuzzTest,*LikeLuaTest,LuaLikeReferenceTest,CorruptMasterFuzzTest,AofPowerLossTest,StandardMixTest'
           -Dclusterjar.test.fuzz=100000
           -Dclusterjar.test.seed=${{ github.run_id }}
           -Dclusterjar.test.fuzz.seed=${{ github.run_id }}

@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.runtime.World;
+import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.time.Durations;
 import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
@@ -38,12 +38,12 @@ public final class Await {
     public static final Duration FAST_FORWARD_LIMIT = Duration.ofHours(1);
 
     private final RedisDeployment deployment;
-    private final Duration deadline;
+    private final Duration timeout;
     private final boolean fastForward;
 
-    Await(RedisDeployment deployment, Duration deadline, boolean fastForward) {
+    Await(RedisDeployment deployment, Duration timeout, boolean fastForward) {
         this.deployment = deployment;
-        this.deadline = deadline;
+        this.timeout = timeout;
         this.fastForward = fastForward;
     }
 
@@ -59,7 +59,7 @@ public final class Await {
         if (realTime.isZero() || realTime.isNegative()) {
             throw new IllegalArgumentException("realTime=" + Durations.format(realTime) + " must be positive");
         }
-        return new Await(deployment, TimeLimits.checkSize("realTime", realTime), fastForward);
+        return new Await(deployment, TimeLimits.checkMagnitude("realTime", realTime), fastForward);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class Await {
      * the timeout.
      */
     public Await fastForward() {
-        return new Await(deployment, deadline, true);
+        return new Await(deployment, timeout, true);
     }
 
     /**
@@ -166,12 +166,13 @@ public final class Await {
     public void until(String description, Condition condition) {
         Objects.requireNonNull(condition, "condition");
         Objects.requireNonNull(description, "description");
-        Attempts attempts = new Attempts(condition);
+        ConditionEvaluator evaluator = new ConditionEvaluator(condition);
         try {
             deployment.checkOpen();
-            held("until " + description, Behind.ask(() -> world().poll(attempts, deadline, longestJump())));
+            requireMet("until " + description, InternalCalls.call(() -> runtime()
+                    .poll(evaluator, timeout, fastForwardLimit())));
         } catch (AwaitTimeoutException e) {
-            throw attempts.explain(e);
+            throw evaluator.withLastFailure(e);
         }
     }
 
@@ -196,7 +197,7 @@ public final class Await {
     }
 
     /** Waits for a condition on node state. It is evaluated at safepoints, so it sees a consistent snapshot. */
-    void standing(String description, BooleanSupplier condition) {
+    void untilAtSafepoint(String description, BooleanSupplier condition) {
         waitAtSafepoints("until " + description, condition);
     }
 
@@ -206,22 +207,23 @@ public final class Await {
 
     private void waitAtSafepoints(String description, BooleanSupplier condition) {
         deployment.checkOpen();
-        held(description, Behind.ask(() -> world().await(condition, deadline, longestJump())));
+        requireMet(description, InternalCalls.call(() -> runtime().await(condition, timeout, fastForwardLimit())));
     }
 
-    private World world() {
-        return deployment.launcher().world();
+    private NodeRuntime runtime() {
+        return deployment.launcher().runtime();
     }
 
-    private Duration longestJump() {
-        return fastForward && !deployment.isReal() ? FAST_FORWARD_LIMIT : Duration.ZERO;
+    private Duration fastForwardLimit() {
+        return fastForward && !deployment.usesRedisServer() ? FAST_FORWARD_LIMIT : Duration.ZERO;
     }
 
-    private void held(String description, boolean held) {
-        if (!held) {
-            String most =
-                    longestJump().isZero() ? "" : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
-            throw new AwaitTimeoutException("Timed out after " + Durations.format(deadline) + most + " waiting "
+    private void requireMet(String description, boolean met) {
+        if (!met) {
+            String clusterLimit = fastForwardLimit().isZero()
+                    ? ""
+                    : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
+            throw new AwaitTimeoutException("Timed out after " + Durations.format(timeout) + clusterLimit + " waiting "
                     + description + "\n" + deployment.describe());
         }
     }
@@ -279,29 +281,29 @@ public final class Await {
         /** Waits until a running node other than {@code old} is the master, and returns that node. */
         public ClusterNode isNot(ClusterNode old) {
             ClusterNode.requireIn(deployment, "old", old);
-            boolean hasReplicas =
-                    deployment.nodes().stream().anyMatch(node -> !node.member().beginsAsMaster());
+            boolean hasReplicas = deployment.nodes().stream()
+                    .anyMatch(node -> !node.managedNode().startsAsMaster());
             String hint = hasReplicas ? "" : ". There is no replica to promote; configure replicas = 1";
-            return found("the " + subject + " to change from " + old.name() + hint, node -> node != old);
+            return awaitMaster("the " + subject + " to change from " + old.name() + hint, node -> node != old);
         }
 
         /** Waits until {@code node} is the master, and returns it. */
         public ClusterNode is(ClusterNode node) {
             ClusterNode.requireIn(deployment, "node", node);
-            return found("the " + subject + " to be " + node.name(), found -> found == node);
+            return awaitMaster("the " + subject + " to be " + node.name(), found -> found == node);
         }
 
         /** Waits until any running node is the master, and returns that node. */
         public ClusterNode isKnown() {
-            return found("a running " + subject, node -> true);
+            return awaitMaster("a running " + subject, node -> true);
         }
 
-        private ClusterNode found(String description, java.util.function.Predicate<ClusterNode> wanted) {
+        private ClusterNode awaitMaster(String description, java.util.function.Predicate<ClusterNode> predicate) {
             AtomicReference<@Nullable ClusterNode> found = new AtomicReference<>();
             waitFor(description, () -> {
                 ClusterNode node = master.get();
                 found.set(node);
-                return node != null && wanted.test(node);
+                return node != null && predicate.test(node);
             });
             return Objects.requireNonNull(found.get());
         }

@@ -1,8 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.client.JavaReply;
-import io.clusterjar.client.Words;
-import io.clusterjar.node.NodeInside;
+import io.clusterjar.client.JavaReplyDecoder;
+import io.clusterjar.client.RequestArgs;
+import io.clusterjar.node.NodeInspector;
 import io.clusterjar.runtime.ViewPorts;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class Backstage {
     public static <T> T of(ClusterNode node, Class<T> type) {
         Objects.requireNonNull(node, "node");
         Objects.requireNonNull(type, "type");
-        return type.cast(node.member());
+        return type.cast(node.managedNode());
     }
 
     /**
@@ -51,11 +51,12 @@ public final class Backstage {
      */
     public static @Nullable Object administer(ClusterNode node, String... words) {
         Objects.requireNonNull(node, "node");
-        Words.check("words", words);
+        RequestArgs.check("words", words);
         RedisDeployment deployment = node.deployment();
         deployment.checkOpen();
-        byte[] reply = Behind.ask(() -> deployment.launcher().lives().administer(node.member(), words));
-        return JavaReply.decode(reply, RedisErrorException::new);
+        byte[] reply =
+                InternalCalls.call(() -> deployment.launcher().lifecycle().administer(node.managedNode(), words));
+        return JavaReplyDecoder.decode(reply, RedisErrorException::new);
     }
 
     /**
@@ -82,7 +83,7 @@ public final class Backstage {
     public static boolean hasKilled(RequestFault fault, ClusterNode node) {
         Objects.requireNonNull(fault, "fault");
         Objects.requireNonNull(node, "node");
-        return fault instanceof PlannedFault planned && planned.set().hasKilled(node.member());
+        return fault instanceof DefaultRequestFault planned && planned.rule().hasKilled(node.managedNode());
     }
 
     /**
@@ -90,37 +91,38 @@ public final class Backstage {
      */
     public static long faultsBegun(RedisDeployment deployment) {
         Objects.requireNonNull(deployment, "deployment");
-        return deployment.launcher().recorder().faultsBegun();
+        return deployment.launcher().recorder().faultCount();
     }
 
     /** Returns true if a running cluster node knows the node with the given ID. */
     public static boolean knows(ClusterNode node, String id) {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(node, "node");
-        return node.deployment().query(() -> node.member().node().inside().knows(id));
+        return node.deployment()
+                .query(() -> node.managedNode().redisNode().inspector().knowsNode(id));
     }
 
     /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
     public static boolean mayLeave(ClusterNode master, int slot) {
         Objects.requireNonNull(master, "master");
-        NodeInside inside = master.member().node().inside();
-        return master.member().owns(slot)
-                && inside.keysIn(slot) > 0
-                && !inside.openSlots().get(slot);
+        NodeInspector inspector = master.managedNode().redisNode().inspector();
+        return master.managedNode().owns(slot)
+                && inspector.countKeysInSlot(slot) > 0
+                && !inspector.openSlots().get(slot);
     }
 
     /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
     public static byte[][] migration(ClusterNode target, List<byte[]> keys) {
         Objects.requireNonNull(keys, "keys");
         Objects.requireNonNull(target, "target");
-        return SlotMover.migration(target, keys);
+        return SlotMover.migrateCommand(target, keys);
     }
 
     /** Returns the value that a configuration parameter has whenever the node starts. */
     public static String firstParameter(ClusterNode node, String name) {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(node, "node");
-        return node.member().firstParameter(name);
+        return node.managedNode().initialParameter(name);
     }
 
     /**
@@ -129,17 +131,17 @@ public final class Backstage {
      */
     public static Optional<String> setting(String property) {
         Objects.requireNonNull(property, "property");
-        return Optional.ofNullable(Setting.find(property));
+        return Optional.ofNullable(SystemSettings.find(property));
     }
 
     /** Returns true if the default engine is {@link NodeEngine#EXTERNAL}. */
     public static boolean isExternalByDefault() {
-        return EngineChoice.NONE.now() == NodeEngine.EXTERNAL;
+        return EngineOptions.DEFAULT.resolve() == NodeEngine.EXTERNAL;
     }
 
     /** Returns false if the system property {@value Timeline#DIRECTORY_PROPERTY} disables failure reports. */
     public static boolean wantsReports() {
-        return Timeline.wantedDirectory().isPresent();
+        return Timeline.configuredDirectory().isPresent();
     }
 
     /**
@@ -155,7 +157,7 @@ public final class Backstage {
         Objects.requireNonNull(file, "file");
         Objects.requireNonNull(folder, "folder");
         Objects.requireNonNull(timeline, "timeline");
-        Path base = Timeline.wantedDirectory()
+        Path base = Timeline.configuredDirectory()
                 .orElseGet(Timeline::reportDirectory)
                 .resolve(Timeline.fileName(folder))
                 .resolve(Timeline.fileName(file));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class BuildDirectory {
     /** Number of path elements to inspect, from the class directory upwards. */
-    private static final int LEVELS = 3;
+    private static final int MAX_LEVELS = 3;
 
     private BuildDirectory() {}
 
@@ -28,7 +28,7 @@ final class BuildDirectory {
             return Optional.empty();
         }
         try {
-            return above(Path.of(source.getLocation().toURI()));
+            return findAbove(Path.of(source.getLocation().toURI()));
         } catch (URISyntaxException | RuntimeException e) {
             return Optional.empty(); // the class was not loaded from a file
         }
@@ -37,13 +37,13 @@ final class BuildDirectory {
     /** Returns the first build directory on the class path. Build tools put test classes first. */
     static Optional<Path> ofClassPath() {
         return Stream.of(System.getProperty("java.class.path", "").split(Pattern.quote(File.pathSeparator)))
-                .flatMap(entry -> path(entry).stream())
+                .flatMap(entry -> parsePath(entry).stream())
                 .filter(Files::isDirectory)
-                .flatMap(classes -> above(classes).stream())
+                .flatMap(classes -> findAbove(classes).stream())
                 .findFirst();
     }
 
-    private static Optional<Path> path(String entry) {
+    private static Optional<Path> parsePath(String entry) {
         try {
             return Optional.of(Path.of(entry).toAbsolutePath());
         } catch (InvalidPathException e) {
@@ -51,18 +51,18 @@ final class BuildDirectory {
         }
     }
 
-    static Optional<Path> above(Path classes) {
-        Path at = classes;
-        for (int level = 0; level < LEVELS && at != null && at.getParent() != null; level++) {
-            Path parent = at.getParent();
-            String name = String.valueOf(at.getFileName());
+    static Optional<Path> findAbove(Path classes) {
+        Path current = classes;
+        for (int level = 0; level < MAX_LEVELS && current != null && current.getParent() != null; level++) {
+            Path parent = current.getParent();
+            String name = String.valueOf(current.getFileName());
             if (name.equals("classes") || name.endsWith("-classes")) {
                 return Optional.of(parent);
             }
             if (name.equals("out") || name.equals("bin")) {
-                return Optional.of(at);
+                return Optional.of(current);
             }
-            at = parent;
+            current = parent;
         }
         return Optional.empty();
     }

@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.runtime.RoomyDisks;
+import io.clusterjar.runtime.OffHeapDiskFactory;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -28,16 +28,16 @@ import java.util.Objects;
  * @since 0.1.0
  */
 public final class ChronicleStorage extends Storage {
-    private static final long ENTRIES = 1_000_000;
-    private static final int AVERAGE_BYTES = 256;
+    private static final long DEFAULT_ENTRIES = 1_000_000;
+    private static final int DEFAULT_AVERAGE_BYTES = 256;
     private static final long MAX_ENTRIES = 1L << 40;
     private static final int MAX_AVERAGE_BYTES = 512 * 1024 * 1024;
-    private static final long LEAST_BYTES = 1024 * 1024;
-    private static final long TAIL_BYTES = 64L * 1024 * 1024;
+    private static final long MIN_BYTES = 1024 * 1024;
+    private static final long DEFAULT_CHECKPOINT_BYTES = 64L * 1024 * 1024;
 
-    private final RoomyDisks disks;
+    private final OffHeapDiskFactory disks;
 
-    private ChronicleStorage(RoomyDisks disks) {
+    private ChronicleStorage(OffHeapDiskFactory disks) {
         super(disks);
         this.disks = disks;
     }
@@ -45,8 +45,12 @@ public final class ChronicleStorage extends Storage {
     /** Returns storage in the given directory, which is created if missing. Each node uses a subdirectory. */
     public static ChronicleStorage at(Path directory) {
         Objects.requireNonNull(directory, "directory");
-        return new ChronicleStorage(
-                new RoomyDisks(directory, ENTRIES, AVERAGE_BYTES, RoomyDisks.PART_OF_HEAP, TAIL_BYTES));
+        return new ChronicleStorage(new OffHeapDiskFactory(
+                directory,
+                DEFAULT_ENTRIES,
+                DEFAULT_AVERAGE_BYTES,
+                OffHeapDiskFactory.AUTO_HEAP_BYTES,
+                DEFAULT_CHECKPOINT_BYTES));
     }
 
     /**
@@ -65,7 +69,7 @@ public final class ChronicleStorage extends Storage {
                     "averageBytes=" + averageBytes + " is not within 1 to " + MAX_AVERAGE_BYTES);
         }
         return new ChronicleStorage(
-                new RoomyDisks(disks.path(), entries, averageBytes, disks.heapBytes(), disks.tailBytes()));
+                new OffHeapDiskFactory(disks.path(), entries, averageBytes, disks.heapBytes(), disks.tailBytes()));
     }
 
     /**
@@ -76,11 +80,11 @@ public final class ChronicleStorage extends Storage {
      * @param bytes at least 1 MB
      */
     public ChronicleStorage onHeap(long bytes) {
-        if (bytes < LEAST_BYTES) {
-            throw new IllegalArgumentException("bytes=" + bytes + " must be at least " + LEAST_BYTES);
+        if (bytes < MIN_BYTES) {
+            throw new IllegalArgumentException("bytes=" + bytes + " must be at least " + MIN_BYTES);
         }
         return new ChronicleStorage(
-                new RoomyDisks(disks.path(), disks.entries(), disks.averageBytes(), bytes, disks.tailBytes()));
+                new OffHeapDiskFactory(disks.path(), disks.entries(), disks.averageBytes(), bytes, disks.tailBytes()));
     }
 
     /**
@@ -91,10 +95,10 @@ public final class ChronicleStorage extends Storage {
      * @param logBytes at least 1 MB
      */
     public ChronicleStorage checkpointEvery(long logBytes) {
-        if (logBytes < LEAST_BYTES) {
-            throw new IllegalArgumentException("logBytes=" + logBytes + " must be at least " + LEAST_BYTES);
+        if (logBytes < MIN_BYTES) {
+            throw new IllegalArgumentException("logBytes=" + logBytes + " must be at least " + MIN_BYTES);
         }
-        return new ChronicleStorage(
-                new RoomyDisks(disks.path(), disks.entries(), disks.averageBytes(), disks.heapBytes(), logBytes));
+        return new ChronicleStorage(new OffHeapDiskFactory(
+                disks.path(), disks.entries(), disks.averageBytes(), disks.heapBytes(), logBytes));
     }
 }

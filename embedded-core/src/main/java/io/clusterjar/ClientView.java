@@ -1,8 +1,8 @@
 package io.clusterjar;
 
 import io.clusterjar.net.Address;
-import io.clusterjar.runtime.SteppedWorld;
 import io.clusterjar.runtime.ViewPorts;
+import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.net.Socket;
 import java.util.List;
 import java.util.Objects;
@@ -20,12 +20,12 @@ import java.util.Objects;
 public final class ClientView implements Endpoint, AutoCloseable {
     private final RedisDeployment deployment;
     private final String name;
-    private final ViewPorts view;
+    private final ViewPorts ports;
 
-    ClientView(RedisDeployment deployment, String name, ViewPorts view) {
+    ClientView(RedisDeployment deployment, String name, ViewPorts ports) {
         this.deployment = deployment;
         this.name = name;
-        this.view = view;
+        this.ports = ports;
     }
 
     @Override
@@ -35,7 +35,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
 
     /** Returns the endpoint name in the virtual network. */
     String endpoint() {
-        return view.endpoint();
+        return ports.endpoint();
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
      */
     public ClientView placeWith(ServerNode node) {
         ServerNode.requireIn(deployment, "node", node);
-        Behind.run(() -> view.placeWith(node.name()));
+        InternalCalls.run(() -> ports.colocateWith(node.name()));
         return this;
     }
 
@@ -61,7 +61,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
      * @return this view
      */
     public ClientView placeAlone() {
-        Behind.run(() -> view.placeWith(null));
+        InternalCalls.run(() -> ports.colocateWith(null));
         return this;
     }
 
@@ -73,17 +73,17 @@ public final class ClientView implements Endpoint, AutoCloseable {
     /** Returns the address of a node in this view as {@code host:port}. */
     public String addressOf(ServerNode node) {
         Objects.requireNonNull(node, "node");
-        return here(node).toString();
+        return viewAddress(node).toString();
     }
 
     /** Returns the port of a node in this view. */
     public int portOf(ServerNode node) {
         Objects.requireNonNull(node, "node");
-        return here(node).port();
+        return viewAddress(node).port();
     }
 
-    private Address here(ServerNode node) {
-        return view.addressOf(node.member().address());
+    private Address viewAddress(ServerNode node) {
+        return ports.addressOf(node.managedNode().address());
     }
 
     /**
@@ -96,8 +96,8 @@ public final class ClientView implements Endpoint, AutoCloseable {
      *     {@link #addresses()} instead
      */
     public Socket socket() {
-        if (deployment.launcher().world() instanceof SteppedWorld world) {
-            return world.client(name).socket();
+        if (deployment.launcher().runtime() instanceof VirtualTimeRuntime runtime) {
+            return runtime.client(name).socket();
         }
         throw new ClusterjarException(deployment.launcher().name()
                 + " runs in real time, and socket() requires virtual time. Connect to addresses() instead.");
@@ -113,7 +113,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
     @Deprecated(since = "0.1.0")
     @Override
     public void close() {
-        deployment.views().remove(this, view);
+        deployment.views().remove(this, ports);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.Member;
-import io.clusterjar.node.NodeFacts;
+import io.clusterjar.launch.ManagedNode;
+import io.clusterjar.node.NodeStatus;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class ClusterNode extends ServerNode {
-    ClusterNode(RedisDeployment deployment, Member member) {
-        super(deployment, member);
+    ClusterNode(RedisDeployment deployment, ManagedNode managedNode) {
+        super(deployment, managedNode);
     }
 
     /** Returns the zero-based index in {@link RedisDeployment#nodes()}, or -1 if the node was removed. */
@@ -27,12 +27,12 @@ public final class ClusterNode extends ServerNode {
      * restarts without data.
      */
     public String id() {
-        return facts().id();
+        return status().id();
     }
 
     /** Returns the role that the node reports, or its last role if it is down. */
     public NodeRole role() {
-        return facts().master() ? NodeRole.MASTER : NodeRole.REPLICA;
+        return status().master() ? NodeRole.MASTER : NodeRole.REPLICA;
     }
 
     /** Returns whether {@link #role()} is {@link NodeRole#MASTER}. */
@@ -42,17 +42,17 @@ public final class ClusterNode extends ServerNode {
 
     /** Returns the node's master, or empty if it is not a replica of a node of this deployment. */
     public Optional<ClusterNode> master() {
-        return facts().masterAddress().flatMap(deployment()::nodeAt);
+        return status().masterAddress().flatMap(deployment()::nodeAt);
     }
 
     /** Returns whether it is a replica of {@code master} and its replication link is up. False while it is down. */
     public boolean isLinkedTo(ClusterNode master) {
         requireIn(deployment(), "master", master);
-        NodeFacts facts = facts();
+        NodeStatus status = status();
         return state() != NodeState.DOWN
-                && !facts.master()
-                && facts.linkUp()
-                && facts.masterAddress()
+                && !status.master()
+                && status.linkUp()
+                && status.masterAddress()
                         .flatMap(deployment()::nodeAt)
                         .filter(node -> node == master)
                         .isPresent();
@@ -60,7 +60,7 @@ public final class ClusterNode extends ServerNode {
 
     /** Returns the replication offset in bytes, or -1 for a real server that does not respond. */
     public long replicationOffset() {
-        return facts().offset();
+        return status().offset();
     }
 
     /**
@@ -68,7 +68,7 @@ public final class ClusterNode extends ServerNode {
      * same ID and {@linkplain #replicationOffset offset} hold the same data. A promoted replica gets a new ID.
      */
     public String replicationId() {
-        return deployment().look(member()::historyId);
+        return deployment().queryEvenIfClosed(managedNode()::replicationId);
     }
 
     /**
@@ -83,22 +83,22 @@ public final class ClusterNode extends ServerNode {
 
     /** Returns the number of keys in all databases. */
     public long keyCount() {
-        return facts().keys();
+        return status().keys();
     }
 
     /** Returns the node's {@code configEpoch}, its master's if it is a replica, or 0 without cluster mode. */
     public long configEpoch() {
-        return facts().configEpoch();
+        return status().configEpoch();
     }
 
     /** Returns the highest epoch that the node has seen, or 0 without cluster mode. */
     public long currentEpoch() {
-        return facts().currentEpoch();
+        return status().currentEpoch();
     }
 
     /** Returns the slots that the node claims, in ascending order. */
     public List<SlotRange> slots() {
-        return facts().slots().stream().map(SlotRange::parse).toList();
+        return status().slots().stream().map(SlotRange::parse).toList();
     }
 
     /**
@@ -108,28 +108,30 @@ public final class ClusterNode extends ServerNode {
      */
     public boolean owns(int slot) {
         EmbeddedCluster.checkSlot(slot);
-        return deployment().look(() -> isRunning() && member().owns(slot));
+        return deployment().queryEvenIfClosed(() -> isRunning() && managedNode().owns(slot));
     }
 
     /** Returns whether it reports {@code cluster_state:ok}: true without cluster mode, false while down or loading. */
     public boolean isClusterOk() {
-        return deployment().look(() -> state() != NodeState.DOWN && !member().isLoading() && facts().clusterOk());
+        return deployment()
+                .queryEvenIfClosed(
+                        () -> state() != NodeState.DOWN && !managedNode().isLoading() && status().clusterOk());
     }
 
     /** Returns whether this node marks {@code other} as {@code FAIL}. */
     public boolean seesFailed(ClusterNode other) {
         requireIn(deployment(), "other", other);
-        return facts().failed().contains(other.member().address());
+        return status().failed().contains(other.managedNode().address());
     }
 
     /** Returns whether this node marks {@code other} as {@code PFAIL} or {@code FAIL}. */
     public boolean suspects(ClusterNode other) {
         requireIn(deployment(), "other", other);
-        return facts().suspected().contains(other.member().address()) || seesFailed(other);
+        return status().suspected().contains(other.managedNode().address()) || seesFailed(other);
     }
 
-    NodeFacts facts() {
-        return deployment().look(member()::facts);
+    NodeStatus status() {
+        return deployment().queryEvenIfClosed(managedNode()::status);
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** Validates the command names of a request pattern, so that a typo fails instead of never matching. */
 final class CommandNames {
     /** Commands of Redis 7.4 and 8 and of Valkey 8 and 9. Clients may send them, and tests may stub them. */
-    private static final Set<String> NEWER = Set.of(
+    private static final Set<String> NEWER_COMMANDS = Set.of(
             "client|capa",
             "client|import-source",
             "client|maint_notifications",
@@ -68,28 +68,28 @@ final class CommandNames {
 
     /** Rejects unknown lower-case names. Names with a dot belong to modules and are always accepted. */
     static void check(Set<String> names, RedisDeployment deployment) {
-        if (NEWER.containsAll(names)) {
+        if (NEWER_COMMANDS.containsAll(names)) {
             return;
         }
-        Set<String> known = known(deployment);
+        Set<String> known = knownCommands(deployment);
         for (String name : names) {
             if (known.isEmpty() || name.indexOf('.') >= 0 || known.contains(name)) {
                 continue;
             }
-            String meant = Spelling.nearest(name, known);
-            throw new IllegalArgumentException("command=" + shown(name) + " is not a known command"
-                    + (meant == null ? "" : "; did you mean " + shown(meant) + "?"));
+            String suggestion = Spelling.nearest(name, known);
+            throw new IllegalArgumentException("command=" + displayName(name) + " is not a known command"
+                    + (suggestion == null ? "" : "; did you mean " + displayName(suggestion) + "?"));
         }
     }
 
     /** Returns the commands of the running servers, or an empty set if none is running. */
-    private static Set<String> known(RedisDeployment deployment) {
+    private static Set<String> knownCommands(RedisDeployment deployment) {
         List<Supplier<List<CommandSpec>>> tables = new ArrayList<>();
-        deployment.look(() -> {
-            Set<Class<?>> asked = new java.util.HashSet<>();
+        deployment.queryEvenIfClosed(() -> {
+            Set<Class<?>> seenTypes = new java.util.HashSet<>();
             for (ServerNode server : deployment.servers()) {
-                if (server.isRunning() && !(server instanceof ProxyNode) && asked.add(server.getClass())) {
-                    tables.add(server.member().commands());
+                if (server.isRunning() && !(server instanceof ProxyNode) && seenTypes.add(server.getClass())) {
+                    tables.add(server.managedNode().commands());
                 }
             }
             return tables;
@@ -97,12 +97,12 @@ final class CommandNames {
         Set<String> known = new TreeSet<>();
         tables.forEach(table -> table.get().stream().map(CommandSpec::name).forEach(known::add));
         if (!known.isEmpty()) {
-            known.addAll(NEWER);
+            known.addAll(NEWER_COMMANDS);
         }
         return known;
     }
 
-    private static String shown(String name) {
+    private static String displayName(String name) {
         return name.replace('|', ' ').toUpperCase(Locale.ROOT);
     }
 }

@@ -3,8 +3,8 @@ package io.clusterjar;
 import io.clusterjar.config.ConfigNames;
 import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
-import io.clusterjar.protocol.InlineWords;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.protocol.InlineArgs;
+import io.clusterjar.protocol.RespProtocolException;
 import java.util.stream.Collectors;
 
 /** Applies builder parameters that may have been copied from {@code redis.conf}. */
@@ -29,20 +29,20 @@ final class ConfigValues {
             return value;
         }
         if (name.equalsIgnoreCase("rename-command")) {
-            return value.lines().map(line -> joinWords(line, EMPTY)).collect(Collectors.joining("\n"));
+            return value.lines().map(line -> joinArgs(line, EMPTY)).collect(Collectors.joining("\n"));
         }
         if (ServerConfig.isSensitive(name)) {
             return value.equals(EMPTY) ? "" : value;
         }
-        return value.startsWith("\"") || value.startsWith("'") ? joinWords(value, "") : value;
+        return value.startsWith("\"") || value.startsWith("'") ? joinArgs(value, "") : value;
     }
 
-    private static String joinWords(String line, String emptyWord) {
+    private static String joinArgs(String line, String emptyArg) {
         try {
-            return InlineWords.of(line).stream()
-                    .map(word -> word.isEmpty() ? emptyWord : ConfigSource.readable(word))
+            return InlineArgs.of(line).stream()
+                    .map(arg -> arg.isEmpty() ? emptyArg : ConfigSource.readable(arg))
                     .collect(Collectors.joining(" "));
-        } catch (ProtocolError unbalancedQuotes) {
+        } catch (RespProtocolException unbalancedQuotes) {
             return line; // not the syntax of redis.conf, so the quote is part of the value
         }
     }

@@ -1,8 +1,8 @@
 package io.clusterjar;
 
+import io.clusterjar.net.virtual.LinkRule;
+import io.clusterjar.net.virtual.LinkRules;
 import io.clusterjar.net.virtual.Links;
-import io.clusterjar.net.virtual.Rule;
-import io.clusterjar.net.virtual.Rules;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -76,21 +76,21 @@ public final class Cut {
     }
 
     Links of(Links between) {
-        Links links = between.on(Plane.inner(planes));
+        Links links = between.on(Plane.internal(planes));
         return oneWay ? links.oneWay() : links;
     }
 
-    Rule.Factory rule() {
-        return Rules.cut(mode.inner());
+    LinkRule.Factory rule() {
+        return LinkRules.cut(mode.internal());
     }
 
     /** Returns the mode as it appears in fault descriptions. */
-    String word() {
+    String modeName() {
         return mode.name().toLowerCase(Locale.ROOT);
     }
 
     @Override
     public String toString() {
-        return word() + (oneWay ? " one way" : "") + " on " + planes;
+        return modeName() + (oneWay ? " one way" : "") + " on " + planes;
     }
 }

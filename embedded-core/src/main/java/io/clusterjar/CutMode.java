@@ -26,13 +26,13 @@ public enum CutMode {
     /** Open connections are reset immediately, and new ones are refused. */
     RESET(LinkCut.RESET);
 
-    private final LinkCut inner;
+    private final LinkCut internal;
 
-    CutMode(LinkCut inner) {
-        this.inner = inner;
+    CutMode(LinkCut internal) {
+        this.internal = internal;
     }
 
-    LinkCut inner() {
-        return inner;
+    LinkCut internal() {
+        return internal;
     }
 }

@@ -1,10 +1,10 @@
 package io.clusterjar;
 
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.Flaw;
+import io.clusterjar.config.InjectedBug;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.launch.LaunchSpec;
-import io.clusterjar.launch.Place;
+import io.clusterjar.launch.NodeDefinition;
 import io.clusterjar.net.Address;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ import java.util.Objects;
 public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         permits EmbeddedClusterBuilder, EmbeddedRedisBuilder, EmbeddedSentinelBuilder {
     private static final int MAX_EVENT_LOOPS = 64;
-    private static final Map<String, String> SAID_OTHERWISE = Map.of(
+    private static final Map<String, String> RESERVED_PARAMETERS = Map.of(
             "port", "use port(..) or ports(..)",
             "tls-port", "use tls(), and port(..) or ports(..); to open a second port, use CONFIG SET on a running node",
             "cluster-enabled", "use EmbeddedCluster for yes and EmbeddedRedis for no");
@@ -39,10 +39,10 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     private boolean journal;
     private boolean tls;
     private boolean openBus;
-    private EngineChoice engine = EngineChoice.NONE;
-    private boolean saidWhoMustShowCertificates;
-    private boolean saidWhetherToLog;
-    private boolean saidWhenToSave;
+    private EngineOptions engine = EngineOptions.DEFAULT;
+    private boolean hasTlsAuthClients;
+    private boolean hasAppendOnly;
+    private boolean hasSavePoints;
 
     DeploymentBuilder() {}
 
@@ -72,14 +72,14 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     public B config(String name, String value) {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(value, "value");
-        String instead = SAID_OTHERWISE.get(name.toLowerCase(Locale.ROOT));
-        if (instead != null) {
-            throw new IllegalArgumentException(name + "=" + value + ": " + instead);
+        String hint = RESERVED_PARAMETERS.get(name.toLowerCase(Locale.ROOT));
+        if (hint != null) {
+            throw new IllegalArgumentException(name + "=" + value + ": " + hint);
         }
         ConfigValues.apply(config, name, value);
-        saidWhoMustShowCertificates |= name.equalsIgnoreCase(ConfigKey.TLS_AUTH_CLIENTS.configName());
-        saidWhetherToLog |= name.equalsIgnoreCase(ConfigKey.APPENDONLY.configName());
-        saidWhenToSave |= name.equalsIgnoreCase(ConfigKey.SAVE.configName());
+        hasTlsAuthClients |= name.equalsIgnoreCase(ConfigKey.TLS_AUTH_CLIENTS.configName());
+        hasAppendOnly |= name.equalsIgnoreCase(ConfigKey.APPENDONLY.configName());
+        hasSavePoints |= name.equalsIgnoreCase(ConfigKey.SAVE.configName());
         return self();
     }
 
@@ -136,7 +136,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * @param firstPort the port of the first node, 1 to 65535
      */
     public B port(int firstPort) {
-        ports = new int[] {checked(firstPort)};
+        ports = new int[] {checkPort(firstPort)};
         consecutivePorts = true;
         return self();
     }
@@ -149,7 +149,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     public B ports(int... ports) {
         Objects.requireNonNull(ports, "ports");
         for (int port : ports) {
-            checked(port);
+            checkPort(port);
         }
         if (Arrays.stream(ports).distinct().count() != ports.length) {
             throw new IllegalArgumentException("ports=" + Arrays.toString(ports) + " contains a duplicate port");
@@ -159,7 +159,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return self();
     }
 
-    private static int checked(int port) {
+    private static int checkPort(int port) {
         if (port < 1 || port > Address.MAX_PORT) {
             throw new IllegalArgumentException("port=" + port + " is not within 1 to " + Address.MAX_PORT);
         }
@@ -246,7 +246,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * {@value NodeEngine#PROPERTY}, or else {@link NodeEngine#EMBEDDED}.
      */
     public B engine(NodeEngine engine) {
-        this.engine = this.engine.of(Objects.requireNonNull(engine, "engine"));
+        this.engine = this.engine.withEngine(Objects.requireNonNull(engine, "engine"));
         return self();
     }
 
@@ -258,8 +258,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      */
     public B external(String... addresses) {
         Objects.requireNonNull(addresses, "addresses");
-        RealServers.addresses("addresses", List.of(addresses));
-        engine = new EngineChoice(NodeEngine.EXTERNAL, List.of(addresses), engine.data());
+        RedisServerSpecs.parseAddresses("addresses", List.of(addresses));
+        engine = new EngineOptions(NodeEngine.EXTERNAL, List.of(addresses), engine.data());
         return self();
     }
 
@@ -268,35 +268,35 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * {@value NodeEngine#EXTERNAL_DATA_PROPERTY}, or else {@link ExternalData#REFUSE}.
      */
     public B externalData(ExternalData data) {
-        engine = new EngineChoice(engine.engine(), engine.addresses(), Objects.requireNonNull(data, "data"));
+        engine = new EngineOptions(engine.engine(), engine.addresses(), Objects.requireNonNull(data, "data"));
         return self();
     }
 
-    final EngineChoice engine() {
+    final EngineOptions engine() {
         return engine;
     }
 
     /** Allows nodes in other processes to connect to the cluster bus. */
-    void openBusOfNodes() {
+    void enableOpenBus() {
         openBus = true;
     }
 
     /** Injects a bug into every node, to test that the checkers detect it. */
-    B plant(Flaw flaw) {
-        config.plant(flaw);
+    B injectBug(InjectedBug bug) {
+        config.inject(bug);
         return self();
     }
 
-    LaunchSpec launch(int nodes, boolean clusterMode) {
-        ServerConfig complete = complete(config);
-        complete.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
-        keepData(complete);
+    LaunchSpec launchSpec(int nodes, boolean clusterMode) {
+        ServerConfig effective = effectiveConfig(config);
+        effective.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
+        applyPersistenceDefaults(effective);
         if (!config.text(ConfigKey.REQUIREPASS).isEmpty()
                 && config.text(ConfigKey.MASTERAUTH).isEmpty()) {
             throw new IllegalArgumentException(
                     "requirepass without masterauth: replicas cannot authenticate to their masters; use password(..)");
         }
-        if (nodes > 1 && config.text(ConfigKey.MASTERAUTH).isEmpty() && !letsNodesIn(config.users())) {
+        if (nodes > 1 && config.text(ConfigKey.MASTERAUTH).isEmpty() && !isDefaultUserOpen(config.users())) {
             throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas "
                     + "cannot authenticate. Set masterauth, and masteruser for a user other than default");
         }
@@ -306,52 +306,52 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
                     + Address.BUS_PORT_OFFSET
                     + " above the client port");
         }
-        int[] chosen = portsFor(nodes);
+        int[] nodePorts = portsFor(nodes);
         if (clusterMode && config.number(ConfigKey.CLUSTER_PORT) == 0) {
-            checkBusPorts(chosen);
+            checkBusPorts(nodePorts);
         }
-        List<Place> places = LaunchSpec.alike(complete, chosen);
-        return new LaunchSpec(name, places, storage.disks(), seeded ? seed : null, eventLoops, journal, openBus);
+        List<NodeDefinition> definitions = LaunchSpec.uniformNodes(effective, nodePorts);
+        return new LaunchSpec(name, definitions, storage.disks(), seeded ? seed : null, eventLoops, journal, openBus);
     }
 
     /** Enables persistence by default if the storage is a directory. */
-    private void keepData(ServerConfig complete) {
+    private void applyPersistenceDefaults(ServerConfig effective) {
         if (storage instanceof ChronicleStorage) {
-            if (!saidWhetherToLog) {
-                complete.set(ConfigKey.APPENDONLY, true);
+            if (!hasAppendOnly) {
+                effective.set(ConfigKey.APPENDONLY, true);
             }
-        } else if (!saidWhenToSave
-                && !complete.flag(ConfigKey.APPENDONLY)
+        } else if (!hasSavePoints
+                && !effective.flag(ConfigKey.APPENDONLY)
                 && storage.disks().directory().isPresent()) {
-            complete.set(ConfigKey.SAVE, ConfigKey.SAVE.preset());
+            effective.set(ConfigKey.SAVE, ConfigKey.SAVE.defaultValue());
         }
     }
 
     /** Returns a copy with the settings of {@link #tls()} applied. */
-    ServerConfig complete(ServerConfig told) {
-        ServerConfig complete = told.copy();
+    ServerConfig effectiveConfig(ServerConfig configured) {
+        ServerConfig effective = configured.copy();
         if (tls) {
-            secure(complete);
+            applyTls(effective);
         }
-        return complete;
+        return effective;
     }
 
     /** A node with {@code port 0} listens for clients on a {@code tls-port}. */
-    private void secure(ServerConfig complete) {
-        complete.set(ConfigKey.PORT, 0);
-        complete.set(ConfigKey.TLS_CLUSTER, true);
-        complete.set(ConfigKey.TLS_REPLICATION, true);
-        if (!saidWhoMustShowCertificates) {
-            complete.set(ConfigKey.TLS_AUTH_CLIENTS, "optional");
+    private void applyTls(ServerConfig effective) {
+        effective.set(ConfigKey.PORT, 0);
+        effective.set(ConfigKey.TLS_CLUSTER, true);
+        effective.set(ConfigKey.TLS_REPLICATION, true);
+        if (!hasTlsAuthClients) {
+            effective.set(ConfigKey.TLS_AUTH_CLIENTS, "optional");
         }
     }
 
     /** Returns true if the default user needs no password. */
-    private static boolean letsNodesIn(List<String> users) {
+    private static boolean isDefaultUserOpen(List<String> users) {
         for (String user : users) {
-            List<String> words = List.of(user.toLowerCase(Locale.ROOT).split("\\s+"));
-            if (words.get(0).equals("default")) {
-                return words.contains("on") && words.contains("nopass");
+            List<String> rules = List.of(user.toLowerCase(Locale.ROOT).split("\\s+"));
+            if (rules.get(0).equals("default")) {
+                return rules.contains("on") && rules.contains("nopass");
             }
         }
         return true;

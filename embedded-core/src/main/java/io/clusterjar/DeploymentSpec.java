@@ -2,18 +2,18 @@ package io.clusterjar;
 
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
-import io.clusterjar.launch.ClusterShape;
-import io.clusterjar.launch.Formation;
+import io.clusterjar.launch.ClusterLayout;
+import io.clusterjar.launch.DeploymentLayout;
 import io.clusterjar.launch.LaunchSpec;
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.launch.Place;
-import io.clusterjar.launch.StandaloneShape;
-import io.clusterjar.launch.process.NotAllowedException;
-import io.clusterjar.launch.process.ProcessShape;
-import io.clusterjar.runtime.Disks;
-import io.clusterjar.runtime.LiveWorld;
-import io.clusterjar.runtime.SteppedWorld;
-import io.clusterjar.runtime.World;
+import io.clusterjar.launch.NodeDefinition;
+import io.clusterjar.launch.StandaloneLayout;
+import io.clusterjar.launch.process.ExternalServerException;
+import io.clusterjar.launch.process.ProcessClusterFormation;
+import io.clusterjar.runtime.DiskFactory;
+import io.clusterjar.runtime.NodeRuntime;
+import io.clusterjar.runtime.RealTimeRuntime;
+import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.tls.KeyRing;
 import io.clusterjar.time.SeededRandom;
 import java.nio.file.Path;
@@ -42,22 +42,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeploymentSpec {
     private final boolean cluster;
-    private final ClusterShape shape;
+    private final ClusterLayout shape;
     private final LaunchSpec launch;
-    private final @Nullable SentinelPlan sentinels;
-    private final EngineChoice engine;
+    private final @Nullable SentinelGroupSpec sentinels;
+    private final EngineOptions engine;
 
     /** Creates the specification of a Sentinel deployment. */
-    DeploymentSpec(ClusterShape shape, LaunchSpec launch, SentinelPlan sentinels, EngineChoice engine) {
+    DeploymentSpec(ClusterLayout shape, LaunchSpec launch, SentinelGroupSpec sentinels, EngineOptions engine) {
         this(false, shape, launch, sentinels, engine);
     }
 
     DeploymentSpec(
             boolean cluster,
-            ClusterShape shape,
+            ClusterLayout shape,
             LaunchSpec launch,
-            @Nullable SentinelPlan sentinels,
-            EngineChoice engine) {
+            @Nullable SentinelGroupSpec sentinels,
+            EngineOptions engine) {
         this.cluster = cluster;
         this.shape = shape;
         this.launch = launch;
@@ -107,11 +107,11 @@ public final class DeploymentSpec {
      * @since 0.1.0
      */
     public Optional<Duration> failoverTimeout() {
-        return Optional.ofNullable(sentinels).map(SentinelPlan::failoverTimeout);
+        return Optional.ofNullable(sentinels).map(SentinelGroupSpec::failoverTimeout);
     }
 
     private ServerConfig config() {
-        return launch.places().get(0).config();
+        return launch.definitions().get(0).config();
     }
 
     /** Returns the storage directory, or empty if files are stored in memory. */
@@ -131,8 +131,8 @@ public final class DeploymentSpec {
             throw new IllegalArgumentException("masters=" + masters
                     + ": a standalone deployment with one master can only be resized to masters=1");
         }
-        ClusterShape wanted = EmbeddedClusterBuilder.shape(masters, replicasPerMaster);
-        ClusterShape other = shape.joined() ? wanted : new ClusterShape(wanted.nodes(), 0, false);
+        ClusterLayout requested = EmbeddedClusterBuilder.shape(masters, replicasPerMaster);
+        ClusterLayout other = shape.joined() ? requested : new ClusterLayout(requested.nodes(), 0, false);
         return new DeploymentSpec(
                 cluster,
                 other,
@@ -143,7 +143,7 @@ public final class DeploymentSpec {
 
     /** Returns the engine that {@link #start()} uses. */
     public NodeEngine engine() {
-        return engine.now();
+        return engine.resolve();
     }
 
     /**
@@ -154,23 +154,25 @@ public final class DeploymentSpec {
      */
     public RedisDeployment start() {
         if (engine() != NodeEngine.EMBEDDED) {
-            return startReal();
+            return startRedisServers();
         }
         Long seed = launch.seed();
-        KeyRing ring = needsCertificates() ? KeyRing.make(hosts()) : null;
+        KeyRing ring = needsCertificates() ? KeyRing.generate(hosts()) : null;
         try {
-            LaunchSpec all = complete(true);
+            LaunchSpec all = launchWithSentinels(true);
             if (ring != null) {
                 StartChecks.requireNoCertificateFiles(all);
             }
-            LaunchSpec known = all.with(ring == null ? this::shareCertificates : config -> show(ring, config));
+            LaunchSpec resolved =
+                    all.with(ring == null ? this::shareCertificates : config -> applyCertificates(ring, config));
             RedisDeployment deployment = start(
-                    known,
+                    resolved,
                     formation(),
-                    new LiveWorld(launch.name(), seed == null ? LiveWorld.drawSeed() : seed, launch.eventLoops()),
+                    new RealTimeRuntime(
+                            launch.name(), seed == null ? RealTimeRuntime.randomSeed() : seed, launch.eventLoops()),
                     ring == null ? userCertificates() : new Tls(ring));
             if (ring == null) {
-                StartChecks.checkCertificates(known, cluster, shape.replicasPerMaster() > 0);
+                StartChecks.checkCertificates(resolved, cluster, shape.replicasPerMaster() > 0);
             }
             return deployment;
         } catch (RuntimeException | Error e) {
@@ -181,44 +183,50 @@ public final class DeploymentSpec {
         }
     }
 
-    private RedisDeployment startReal() {
-        NodeEngine real = engine();
-        requireFit(real);
-        boolean external = real == NodeEngine.EXTERNAL;
-        LaunchSpec servers = external ? RealServers.running(launch, shape, engine) : RealServers.in(launch);
+    private RedisDeployment startRedisServers() {
+        NodeEngine selectedEngine = engine();
+        requireSupported(selectedEngine);
+        boolean external = selectedEngine == NodeEngine.EXTERNAL;
+        LaunchSpec servers =
+                external ? RedisServerSpecs.forExternal(launch, shape, engine) : RedisServerSpecs.forProcesses(launch);
         if (external) {
             StartChecks.requirePorts(launch, servers);
         }
-        Formation formation = external
-                ? members -> {} // external servers keep their topology
-                : cluster ? new ProcessShape(shape, new SeededRandom(LiveWorld.drawSeed())) : formation();
+        DeploymentLayout formation = external
+                ? nodes -> {} // external servers keep their topology
+                : cluster
+                        ? new ProcessClusterFormation(shape, new SeededRandom(RealTimeRuntime.randomSeed()))
+                        : formation();
         Long seed = launch.seed();
         return start(
-                servers, formation, new LiveWorld(launch.name(), seed == null ? LiveWorld.drawSeed() : seed), null);
+                servers,
+                formation,
+                new RealTimeRuntime(launch.name(), seed == null ? RealTimeRuntime.randomSeed() : seed),
+                null);
     }
 
     /** Rejects options that real servers do not support. */
-    private void requireFit(NodeEngine real) {
-        Map<String, Boolean> wanted = new LinkedHashMap<>();
-        wanted.put("sentinels", sentinels != null);
-        wanted.put("tls()", config().number(ConfigKey.PORT) == 0);
-        wanted.put("journal(true)", launch.journal());
-        wanted.put("openBus()", launch.openBus());
-        wanted.put("storage(..)", !launch.disks().equals(Disks.memory()));
-        wanted.put("rename-command", !config().renamed().isEmpty());
-        wanted.put("unformed(..)", real == NodeEngine.EXTERNAL && !shape.joined());
-        wanted.forEach((what, is) -> {
-            if (is) {
-                throw EngineLimitException.embeddedOnly(what, real);
+    private void requireSupported(NodeEngine selectedEngine) {
+        Map<String, Boolean> features = new LinkedHashMap<>();
+        features.put("sentinels", sentinels != null);
+        features.put("tls()", config().number(ConfigKey.PORT) == 0);
+        features.put("journal(true)", launch.journal());
+        features.put("openBus()", launch.openBus());
+        features.put("storage(..)", !launch.disks().equals(DiskFactory.memory()));
+        features.put("rename-command", !config().commandRenames().isEmpty());
+        features.put("unformed(..)", selectedEngine == NodeEngine.EXTERNAL && !shape.joined());
+        features.forEach((feature, used) -> {
+            if (used) {
+                throw EngineLimitException.embeddedOnly(feature, selectedEngine);
             }
         });
-        if (real == NodeEngine.PROCESS) {
+        if (selectedEngine == NodeEngine.PROCESS) {
             StartChecks.requireNoAddressParameters(config());
         }
     }
 
-    private LaunchSpec complete(boolean live) {
-        return sentinels == null ? launch : launch.and(sentinels.places(live));
+    private LaunchSpec launchWithSentinels(boolean realTime) {
+        return sentinels == null ? launch : launch.withAdded(sentinels.definitions(realTime));
     }
 
     private @Nullable Tls userCertificates() {
@@ -226,10 +234,10 @@ public final class DeploymentSpec {
     }
 
     /** Gives the user's certificates to the sentinels, unless they have their own. */
-    private void shareCertificates(ServerConfig member) {
-        if (member.number(ConfigKey.PORT) == 0
-                && member.text(ConfigKey.TLS_CERT_FILE).isEmpty()) {
-            Tls.CERTIFICATE_KEYS.forEach(key -> member.set(key, config().text(key)));
+    private void shareCertificates(ServerConfig nodeConfig) {
+        if (nodeConfig.number(ConfigKey.PORT) == 0
+                && nodeConfig.text(ConfigKey.TLS_CERT_FILE).isEmpty()) {
+            Tls.CERTIFICATE_KEYS.forEach(key -> nodeConfig.set(key, config().text(key)));
         }
     }
 
@@ -251,7 +259,7 @@ public final class DeploymentSpec {
         return hosts;
     }
 
-    private static void show(KeyRing ring, ServerConfig config) {
+    private static void applyCertificates(KeyRing ring, ServerConfig config) {
         config.set(ConfigKey.TLS_CERT_FILE, ring.serverFile().toString());
         config.set(ConfigKey.TLS_KEY_FILE, ring.serverKeyFile().toString());
         config.set(ConfigKey.TLS_CA_CERT_FILE, ring.authorityFile().toString());
@@ -264,19 +272,20 @@ public final class DeploymentSpec {
      * @return an {@link EmbeddedCluster}, an {@link EmbeddedRedis} or an {@link EmbeddedSentinel}
      */
     public RedisDeployment startStepped(long seed) {
-        NodeEngine asked = engine.engine();
-        if (asked != null && asked != NodeEngine.EMBEDDED) {
-            throw EngineLimitException.embeddedOnly("virtual time", asked);
+        NodeEngine requested = engine.engine();
+        if (requested != null && requested != NodeEngine.EMBEDDED) {
+            throw EngineLimitException.embeddedOnly("virtual time", requested);
         }
-        return start(complete(false), formation(), new SteppedWorld(seed), null);
+        return start(launchWithSentinels(false), formation(), new VirtualTimeRuntime(seed), null);
     }
 
-    private RedisDeployment start(LaunchSpec known, Formation formation, World world, @Nullable Tls tls) {
+    private RedisDeployment start(
+            LaunchSpec resolved, DeploymentLayout formation, NodeRuntime runtime, @Nullable Tls tls) {
         try {
-            checkFiles(known, world);
-            Launcher launcher = Launcher.start(known, world, formation);
+            checkFiles(resolved, runtime);
+            Launcher launcher = Launcher.start(resolved, runtime, formation);
             try {
-                RedisDeployment deployment = front(launcher, tls);
+                RedisDeployment deployment = newDeployment(launcher, tls);
                 deployment.awaitReady();
                 return deployment;
             } catch (RuntimeException | Error e) {
@@ -285,7 +294,7 @@ public final class DeploymentSpec {
             }
         } catch (IllegalArgumentException e) {
             throw e; // an invalid option that is detected only at the start
-        } catch (NotAllowedException e) {
+        } catch (ExternalServerException e) {
             throw EngineLimitException.of(e);
         } catch (RuntimeException e) {
             throw new StartFailedException(launch.name() + " cannot start: " + e.getMessage(), e);
@@ -293,34 +302,34 @@ public final class DeploymentSpec {
     }
 
     /** Closes the runtime if a check fails, because no launcher owns it yet. */
-    private void checkFiles(LaunchSpec known, World world) {
+    private void checkFiles(LaunchSpec resolved, NodeRuntime runtime) {
         try {
-            if (known.places().get(0).kind() != Place.Kind.EXTERNAL) {
-                StartChecks.checkFiles(known, shape.replicasPerMaster() > 0);
+            if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
+                StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
             }
         } catch (RuntimeException e) {
-            world.close();
-            known.disks().end();
+            runtime.close();
+            resolved.disks().cleanUp();
             throw e;
         }
     }
 
-    private RedisDeployment front(Launcher launcher, @Nullable Tls tls) {
+    private RedisDeployment newDeployment(Launcher launcher, @Nullable Tls tls) {
         if (sentinels != null) {
             return new EmbeddedSentinel(launcher, tls, sentinels);
         }
         return cluster ? new EmbeddedCluster(launcher, tls) : new EmbeddedRedis(launcher, tls, standaloneShape());
     }
 
-    private Formation formation() {
+    private DeploymentLayout formation() {
         if (sentinels != null) {
             return sentinels.shape();
         }
         return cluster ? shape : standaloneShape();
     }
 
-    private StandaloneShape standaloneShape() {
-        return new StandaloneShape(shape.masters(), shape.replicasPerMaster());
+    private StandaloneLayout standaloneShape() {
+        return new StandaloneLayout(shape.masters(), shape.replicasPerMaster());
     }
 
     @Override
@@ -359,14 +368,15 @@ public final class DeploymentSpec {
         if (sentinels != null) {
             out.append(' ').append(sentinels);
         }
-        ServerConfig presets = new ServerConfig();
+        ServerConfig defaults = new ServerConfig();
         for (ConfigKey key : ConfigKey.values()) {
             String value = config().text(key);
-            if (!value.equals(presets.text(key)) && key != ConfigKey.CLUSTER_ENABLED) {
+            if (!value.equals(defaults.text(key)) && key != ConfigKey.CLUSTER_ENABLED) {
                 out.append(' ').append(key.configName()).append('=').append(key.sensitive() ? "***" : value);
             }
         }
-        config().renamed().forEach(renaming -> out.append(" rename-command=").append(renaming));
+        config().commandRenames()
+                .forEach(renaming -> out.append(" rename-command=").append(renaming));
         config().users().forEach(user -> out.append(" user=").append(user.split(" ", 2)[0]));
         return out.toString();
     }

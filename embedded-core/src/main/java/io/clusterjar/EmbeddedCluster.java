@@ -2,10 +2,10 @@ package io.clusterjar;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.launch.Member;
+import io.clusterjar.launch.ManagedNode;
 import io.clusterjar.net.Address;
-import io.clusterjar.node.NodeFacts;
-import io.clusterjar.node.NodeInside;
+import io.clusterjar.node.NodeInspector;
+import io.clusterjar.node.NodeStatus;
 import io.clusterjar.slot.SlotSet;
 import io.clusterjar.slot.Slots;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EmbeddedCluster extends RedisDeployment {
     /** Slot migrations that a test has paused. Modified at safepoints only. */
-    private final List<Resharding> held = new ArrayList<>();
+    private final List<Resharding> pausedMigrations = new ArrayList<>();
 
     EmbeddedCluster(Launcher launcher, @Nullable Tls tls) {
         super(launcher, tls);
@@ -69,12 +69,13 @@ public final class EmbeddedCluster extends RedisDeployment {
         checkSlot(slot);
         ClusterNode owner = query(() -> ownerOf(slot));
         if (owner == null) {
-            Optional<Address> outside = query(() -> nodes().stream()
+            Optional<Address> externalOwner = query(() -> nodes().stream()
                     .filter(ClusterNode::isRunning)
-                    .flatMap(node -> node.member().ownerOf(slot).stream())
+                    .flatMap(node -> node.managedNode().ownerOf(slot).stream())
                     .findFirst());
             throw new ClusterjarException("slot " + slot + " is "
-                    + outside.map(at -> "owned by " + at + ", a node outside this deployment")
+                    + externalOwner
+                            .map(address -> "owned by " + address + ", a node outside this deployment")
                             .orElse("not assigned to any node")
                     + "\n"
                     + describe());
@@ -124,7 +125,7 @@ public final class EmbeddedCluster extends RedisDeployment {
         ClusterNode best = null;
         for (ClusterNode node : nodes()) {
             if (node.isRunning()
-                    && node.member().owns(slot)
+                    && node.managedNode().owns(slot)
                     && (best == null || node.configEpoch() > best.configEpoch())) {
                 best = node;
             }
@@ -139,10 +140,10 @@ public final class EmbeddedCluster extends RedisDeployment {
         }
         for (ClusterNode node : nodes()) {
             if (node.isRunning()) {
-                ClusterNode believed =
-                        node.member().ownerOf(slot).flatMap(this::nodeAt).orElse(null);
-                if (believed != null) {
-                    return believed;
+                ClusterNode reportedOwner =
+                        node.managedNode().ownerOf(slot).flatMap(this::nodeAt).orElse(null);
+                if (reportedOwner != null) {
+                    return reportedOwner;
                 }
             }
         }
@@ -174,14 +175,14 @@ public final class EmbeddedCluster extends RedisDeployment {
         if (slots < 1 || slots > Slots.COUNT) {
             throw new IllegalArgumentException("slots=" + slots + " is not within 1 to " + Slots.COUNT);
         }
-        requireOurs("reshard(..)");
+        requireEmbedded("reshard(..)");
         return Reshard.of(this, slots);
     }
 
     /** Prepares the migration of the key's slot. */
     public Reshard reshard(String key) {
         Objects.requireNonNull(key, "key");
-        requireOurs("reshard(..)");
+        requireEmbedded("reshard(..)");
         return Reshard.of(this, List.of(slotOf(key)));
     }
 
@@ -196,7 +197,7 @@ public final class EmbeddedCluster extends RedisDeployment {
         }
         List<Integer> all = new ArrayList<>(slots.count());
         slots.forEach(all::add);
-        requireOurs("reshard(..)");
+        requireEmbedded("reshard(..)");
         return Reshard.of(this, all);
     }
 
@@ -219,8 +220,8 @@ public final class EmbeddedCluster extends RedisDeployment {
     public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
         Objects.requireNonNull(weights, "weights");
         Objects.requireNonNull(listener, "listener");
-        requireOurs("rebalance()");
-        return new Operator(this).rebalance(weights, listener);
+        requireEmbedded("rebalance()");
+        return new ClusterOperator(this).rebalance(weights, listener);
     }
 
     /**
@@ -233,8 +234,8 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @throws IllegalStateException if no node is running
      */
     public ClusterNode addMaster() {
-        requireOurs("addMaster()");
-        return new Operator(this).add(null);
+        requireEmbedded("addMaster()");
+        return new ClusterOperator(this).add(null);
     }
 
     /**
@@ -246,8 +247,8 @@ public final class EmbeddedCluster extends RedisDeployment {
      */
     public ClusterNode addReplica(ClusterNode master) {
         ClusterNode.requireIn(this, "master", master);
-        requireOurs("addReplica(..)");
-        return new Operator(this).add(master);
+        requireEmbedded("addReplica(..)");
+        return new ClusterOperator(this).add(master);
     }
 
     /**
@@ -260,27 +261,27 @@ public final class EmbeddedCluster extends RedisDeployment {
      */
     public void removeNode(ClusterNode node) {
         ClusterNode.requireIn(this, "node", node);
-        requireOurs("removeNode(..)");
-        new Operator(this).remove(node);
+        requireEmbedded("removeNode(..)");
+        new ClusterOperator(this).remove(node);
     }
 
     /** Registers a paused migration. */
-    void hold(Resharding resharding) {
-        Behind.atSafepoint(launcher(), () -> held.add(resharding));
+    void addPausedMigration(Resharding resharding) {
+        InternalCalls.atSafepoint(launcher(), () -> pausedMigrations.add(resharding));
     }
 
-    void release(Resharding resharding) {
-        launcher().ifOpen(() -> held.remove(resharding));
+    void removePausedMigration(Resharding resharding) {
+        launcher().ifOpen(() -> pausedMigrations.remove(resharding));
     }
 
     @Override
     List<String> otherFaults() {
-        return held.stream().map(Resharding::description).toList();
+        return pausedMigrations.stream().map(Resharding::description).toList();
     }
 
     @Override
-    void healOthers() {
-        List<Resharding> all = Behind.ask(() -> launcher().query(() -> List.copyOf(held)));
+    void healOtherFaults() {
+        List<Resharding> all = InternalCalls.call(() -> launcher().query(() -> List.copyOf(pausedMigrations)));
         if (!all.isEmpty()) {
             await().clusterOk(); // restarted nodes do not accept keys immediately
             all.forEach(Resharding::close);
@@ -288,15 +289,15 @@ public final class EmbeddedCluster extends RedisDeployment {
     }
 
     /** Returns the paused migrations to {@code target}. */
-    List<Resharding> heldFor(ClusterNode target) {
-        return query(() -> held.stream()
+    List<Resharding> pausedMigrationsTo(ClusterNode target) {
+        return query(() -> pausedMigrations.stream()
                 .filter(resharding -> resharding.target() == target)
                 .toList());
     }
 
     @Override
-    void forgetOthers() {
-        List.copyOf(held).forEach(Resharding::over);
+    void discardOtherFaults() {
+        List.copyOf(pausedMigrations).forEach(Resharding::release);
     }
 
     /**
@@ -305,43 +306,43 @@ public final class EmbeddedCluster extends RedisDeployment {
      */
     @Override
     boolean isReady() {
-        return agreed()
+        return hasConsistentSlotMap()
                 && replicated()
                 && nodes().stream().allMatch(node -> node.isMaster() || node.replicationOffset() > 0);
     }
 
     /** Also spreads role changes, such as that of a replaced master which a reopened directory has brought back. */
     @Override
-    void announce() {
-        if (!isReal() && !launcher().isReplayable() && !query(this::agreeOnRoles)) {
-            Behind.run(launcher()::announce);
+    void propagateTopology() {
+        if (!usesRedisServer() && !launcher().isReplayable() && !query(this::agreeOnRoles)) {
+            InternalCalls.run(launcher()::announce);
             if (network().faults().isEmpty() && !clock().isFrozen()) {
-                await().standing("all nodes agree on roles", this::agreeOnRoles);
+                await().untilAtSafepoint("all nodes agree on roles", this::agreeOnRoles);
             }
         }
-        super.announce();
+        super.propagateTopology();
     }
 
     private boolean agreeOnRoles() {
-        List<NodeInside> running = nodes().stream()
+        List<NodeInspector> running = nodes().stream()
                 .filter(ClusterNode::isRunning)
-                .map(node -> node.member().node().inside())
+                .map(node -> node.managedNode().redisNode().inspector())
                 .toList();
         return running.stream().allMatch(node -> running.stream().allMatch(node::knowsRoleOf));
     }
 
     @Override
-    boolean isSettled() {
+    boolean isStable() {
         return nodes().stream()
                         .filter(ClusterNode::isRunning)
-                        .noneMatch(node -> suspectsRunning(node.member().facts()))
+                        .noneMatch(node -> suspectsRunning(node.managedNode().status()))
                 && replicated();
     }
 
     @Override
     boolean converged() {
-        return agreed()
-                && nodes().stream().noneMatch(node -> node.member().hasOpenSlots())
+        return hasConsistentSlotMap()
+                && nodes().stream().noneMatch(node -> node.managedNode().hasOpenSlots())
                 && replicated()
                 && nodes().stream().noneMatch(this::isFailoverPending);
     }
@@ -356,11 +357,11 @@ public final class EmbeddedCluster extends RedisDeployment {
         }
         List<ClusterNode> running =
                 nodes().stream().filter(ClusterNode::isRunning).toList();
-        Member observer = running.get(0).member();
+        ManagedNode observer = running.get(0).managedNode();
         boolean ownsSlots = owner.slots().stream()
                 .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
                 .anyMatch(slot ->
-                        observer.ownerOf(slot).filter(owner.member()::isAt).isPresent());
+                        observer.ownerOf(slot).filter(owner.managedNode()::isAt).isPresent());
         return ownsSlots
                 && running.stream()
                         .anyMatch(
@@ -368,30 +369,30 @@ public final class EmbeddedCluster extends RedisDeployment {
     }
 
     /** Returns true if the running nodes are all OK, suspect no running node and agree on the slot owners. */
-    private boolean agreed() {
-        @Nullable Long map = null;
+    private boolean hasConsistentSlotMap() {
+        @Nullable Long firstDigest = null;
         for (ClusterNode node : nodes()) {
             if (!node.isRunning()) {
                 continue;
             }
-            NodeFacts facts = node.member().facts();
-            if (!facts.clusterOk() || suspectsRunning(facts)) {
+            NodeStatus status = node.managedNode().status();
+            if (!status.clusterOk() || suspectsRunning(status)) {
                 return false;
             }
-            long digest = node.member().slotMapDigest();
-            if (map != null && map != digest) {
+            long digest = node.managedNode().slotMapDigest();
+            if (firstDigest != null && firstDigest != digest) {
                 return false;
             }
-            map = digest;
+            firstDigest = digest;
         }
-        return map != null;
+        return firstDigest != null;
     }
 
-    private boolean suspectsRunning(NodeFacts facts) {
+    private boolean suspectsRunning(NodeStatus status) {
         return nodes().stream()
                 .filter(ClusterNode::isRunning)
-                .map(node -> node.member().address())
+                .map(node -> node.managedNode().address())
                 .anyMatch(address ->
-                        facts.suspected().contains(address) || facts.failed().contains(address));
+                        status.suspected().contains(address) || status.failed().contains(address));
     }
 }

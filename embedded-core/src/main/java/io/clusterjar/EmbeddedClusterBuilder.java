@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.ClusterShape;
+import io.clusterjar.launch.ClusterLayout;
 import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.Objects;
@@ -12,7 +12,7 @@ import java.util.Objects;
  * @since 0.1.0
  */
 public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClusterBuilder> {
-    private static final Duration NEVER = Duration.ofMillis(Long.MAX_VALUE);
+    private static final Duration MAX_TIMEOUT = Duration.ofMillis(Long.MAX_VALUE);
 
     /** The maximum number of nodes in a cluster. */
     public static final int MAX_NODES = 1000;
@@ -95,7 +95,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
      * nodes, but a fault cannot target an individual external node.
      */
     public EmbeddedClusterBuilder openBus() {
-        openBusOfNodes();
+        enableOpenBus();
         return this;
     }
 
@@ -106,20 +106,20 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
      * @param timeout at least 1 ms; a value too large to express in milliseconds means no timeout
      */
     public EmbeddedClusterBuilder nodeTimeout(Duration timeout) {
-        Duration known = Objects.requireNonNull(timeout, "timeout").compareTo(NEVER) > 0 ? NEVER : timeout;
-        if (known.compareTo(Duration.ofMillis(1)) < 0) {
+        Duration capped = Objects.requireNonNull(timeout, "timeout").compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
+        if (capped.compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException("nodeTimeout=" + Durations.format(timeout) + " must be at least 1ms");
         }
-        return config("cluster-node-timeout", Long.toString(known.toMillis()));
+        return config("cluster-node-timeout", Long.toString(capped.toMillis()));
     }
 
     @Override
     public DeploymentSpec spec() {
-        ClusterShape shape = unformed == 0 ? shape(masters, replicasPerMaster) : new ClusterShape(unformed, 0, false);
-        return new DeploymentSpec(true, shape, launch(shape.nodes(), true), null, engine());
+        ClusterLayout shape = unformed == 0 ? shape(masters, replicasPerMaster) : new ClusterLayout(unformed, 0, false);
+        return new DeploymentSpec(true, shape, launchSpec(shape.nodes(), true), null, engine());
     }
 
-    static ClusterShape shape(int masters, int replicas) {
+    static ClusterLayout shape(int masters, int replicas) {
         checkMasters(masters);
         checkReplicas(replicas);
         long nodes = (long) masters * (1 + replicas);
@@ -127,7 +127,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
             throw new IllegalArgumentException("masters=" + masters + " with replicas=" + replicas + " each makes "
                     + nodes + " nodes; at most " + MAX_NODES + " are possible");
         }
-        return new ClusterShape(masters, replicas);
+        return new ClusterLayout(masters, replicas);
     }
 
     private static void checkMasters(int masters) {

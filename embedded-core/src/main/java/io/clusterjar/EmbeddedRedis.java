@@ -1,7 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.launch.StandaloneShape;
+import io.clusterjar.launch.StandaloneLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class EmbeddedRedis extends RedisDeployment {
-    private final StandaloneShape shape;
+    private final StandaloneLayout shape;
 
-    EmbeddedRedis(Launcher launcher, @Nullable Tls tls, StandaloneShape shape) {
+    EmbeddedRedis(Launcher launcher, @Nullable Tls tls, StandaloneLayout shape) {
         super(launcher, tls);
         this.shape = shape;
     }
@@ -37,7 +37,7 @@ public final class EmbeddedRedis extends RedisDeployment {
      */
     public ClusterNode initialMaster() {
         return nodes().stream()
-                .filter(node -> node.member().beginsAsMaster())
+                .filter(node -> node.managedNode().startsAsMaster())
                 .findFirst()
                 .orElseGet(() -> node(0));
     }
@@ -113,7 +113,7 @@ public final class EmbeddedRedis extends RedisDeployment {
     boolean converged() {
         return masterOrNull("") != null
                 && everyGroupHasRunningNode()
-                && nodes().stream().noneMatch(EmbeddedRedis::hasLostItsMaster)
+                && nodes().stream().noneMatch(EmbeddedRedis::isOrphanedReplica)
                 && replicated();
     }
 
@@ -121,13 +121,13 @@ public final class EmbeddedRedis extends RedisDeployment {
     private boolean everyGroupHasRunningNode() {
         long groups = nodes().stream()
                 .filter(ClusterNode::isRunning)
-                .mapToInt(node -> shape.groupOf(node.member().index()))
+                .mapToInt(node -> shape.groupOf(node.managedNode().index()))
                 .distinct()
                 .count();
         return groups == shape.masters();
     }
 
-    private static boolean hasLostItsMaster(ClusterNode node) {
+    private static boolean isOrphanedReplica(ClusterNode node) {
         return node.isRunning()
                 && !node.isMaster()
                 && node.master().filter(master -> !master.isRunning()).isPresent();

@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.ClusterShape;
+import io.clusterjar.launch.ClusterLayout;
 
 /**
  * A builder for {@link EmbeddedRedis}. This class is not thread-safe.
@@ -50,8 +50,8 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
 
     @Override
     public DeploymentSpec spec() {
-        ClusterShape shape = EmbeddedClusterBuilder.shape(masters, replicas);
-        return new DeploymentSpec(false, shape, launch(shape.nodes(), false), null, engine());
+        ClusterLayout shape = EmbeddedClusterBuilder.shape(masters, replicas);
+        return new DeploymentSpec(false, shape, launchSpec(shape.nodes(), false), null, engine());
     }
 
     /**

@@ -27,9 +27,9 @@ public final class EmbeddedSentinel extends RedisDeployment {
     private final List<String> names;
     private final String sentinelPassword;
     private final List<SentinelNode> sentinels;
-    private final List<Ear> ears = new CopyOnWriteArrayList<>();
+    private final List<ListenerAdapter> listeners = new CopyOnWriteArrayList<>();
 
-    EmbeddedSentinel(Launcher launcher, @Nullable Tls tls, SentinelPlan plan) {
+    EmbeddedSentinel(Launcher launcher, @Nullable Tls tls, SentinelGroupSpec plan) {
         super(launcher, tls);
         names = plan.shape().names();
         sentinelPassword = plan.config().password();
@@ -81,50 +81,50 @@ public final class EmbeddedSentinel extends RedisDeployment {
     public SentinelListener.Registration listen(SentinelListener listener) {
         Objects.requireNonNull(listener, "listener");
         checkOpen();
-        Ear ear = new Ear(listener);
-        Behind.run(() -> launcher().lives().alsoTell(ear));
-        ears.add(ear);
-        return ear;
+        ListenerAdapter adapter = new ListenerAdapter(listener);
+        InternalCalls.run(() -> launcher().lifecycle().addListener(adapter));
+        listeners.add(adapter);
+        return adapter;
     }
 
-    private final class Ear implements DeploymentListener, SentinelListener.Registration {
+    private final class ListenerAdapter implements DeploymentListener, SentinelListener.Registration {
         private final SentinelListener listener;
         /** Modified at safepoints only. */
-        private boolean gone;
+        private boolean closed;
 
-        Ear(SentinelListener listener) {
+        ListenerAdapter(SentinelListener listener) {
             this.listener = listener;
         }
 
         @Override
         public void close() {
-            launcher().ifOpen(() -> gone = true);
-            ears.remove(this);
+            launcher().ifOpen(() -> closed = true);
+            listeners.remove(this);
         }
 
         @Override
-        public boolean isGone() {
-            return gone;
+        public boolean isExpired() {
+            return closed;
         }
 
         @Override
         public void onSentinelEvent(String node, String event, String message) {
-            if (!gone) {
+            if (!closed) {
                 listener.onEvent(node, event, message);
             }
         }
 
         @Override
-        public void onScript(String node, List<String> words) {
-            if (!gone) {
-                listener.onScript(node, words);
+        public void onScript(String node, List<String> args) {
+            if (!closed) {
+                listener.onScript(node, args);
             }
         }
     }
 
     @Override
     public void reset() {
-        ears.forEach(Ear::close); // listeners belong to the previous test
+        listeners.forEach(ListenerAdapter::close); // listeners belong to the previous test
         super.reset();
     }
 
@@ -142,11 +142,11 @@ public final class EmbeddedSentinel extends RedisDeployment {
      */
     public ClusterNode masterNamed(String name) {
         Objects.requireNonNull(name, "name");
-        ClusterNode named = query(() -> namedOrNull(name));
-        if (named == null) {
+        ClusterNode reported = query(() -> reportedMasterOrNull(name));
+        if (reported == null) {
             throw new ClusterjarException("No running sentinel reports a master for " + name + "\n" + describe());
         }
-        return named;
+        return reported;
     }
 
     /**
@@ -160,7 +160,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
     }
 
     /** Returns the master reported by the running sentinel with the highest configuration epoch. */
-    private @Nullable ClusterNode namedOrNull(String name) {
+    private @Nullable ClusterNode reportedMasterOrNull(String name) {
         if (!names.contains(name)) {
             throw new IllegalArgumentException("name=" + name + " is not one of " + names);
         }
@@ -176,20 +176,20 @@ public final class EmbeddedSentinel extends RedisDeployment {
     /** Returns the current master for each name, or the initial master if no sentinel is running. */
     @Override
     List<ClusterNode> mastersForProxies() {
-        return query(() -> names.stream().map(this::namedOrFirst).toList());
+        return query(() -> names.stream().map(this::reportedOrInitialMaster).toList());
     }
 
-    private ClusterNode namedOrFirst(String name) {
-        ClusterNode named = namedOrNull(name);
-        return named == null ? nodes().get(names.indexOf(name)) : named;
+    private ClusterNode reportedOrInitialMaster(String name) {
+        ClusterNode reported = reportedMasterOrNull(name);
+        return reported == null ? nodes().get(names.indexOf(name)) : reported;
     }
 
     /** Returns the reported master only if it is running and has the master role. */
     @Override
     @Nullable
     ClusterNode masterOrNull(String key) {
-        ClusterNode named = namedOrNull(key);
-        return named != null && named.isRunning() && named.isMaster() ? named : null;
+        ClusterNode reported = reportedMasterOrNull(key);
+        return reported != null && reported.isRunning() && reported.isMaster() ? reported : null;
     }
 
     @Override
@@ -208,21 +208,21 @@ public final class EmbeddedSentinel extends RedisDeployment {
 
     @Override
     boolean isReady() {
-        return replicated() && sentinels.stream().allMatch(sentinel -> sentinel.isSettled(names));
+        return replicated() && sentinels.stream().allMatch(sentinel -> sentinel.isStable(names));
     }
 
     /**
      * Clients skip a replica with {@code master-link-status err}, so sentinels must not report that after the start.
      */
     @Override
-    void announce() {
+    void propagateTopology() {
         query(() -> {
             sentinels.stream()
                     .filter(SentinelNode::isRunning)
-                    .map(sentinel -> sentinel.member().sentinel().brain())
-                    .forEach(brain -> brain.masters().stream()
+                    .map(sentinel -> sentinel.managedNode().sentinel().stateMachine())
+                    .forEach(stateMachine -> stateMachine.masters().stream()
                             .filter(master -> names.contains(master.name()))
-                            .forEach(brain::onReplicasInSync));
+                            .forEach(stateMachine::onReplicasInSync));
             return null;
         });
     }
@@ -241,16 +241,16 @@ public final class EmbeddedSentinel extends RedisDeployment {
                 }
             }
         }
-        return nodes().stream().filter(ClusterNode::isRunning).noneMatch(this::isAstray) && replicated();
+        return nodes().stream().filter(ClusterNode::isRunning).noneMatch(this::isUnconverged) && replicated();
     }
 
     /** Returns true if a node is suspected, or is neither a reported master nor the replica of one. */
-    private boolean isAstray(ClusterNode node) {
-        boolean named = names.stream().anyMatch(name -> masterOrNull(name) == node);
-        boolean follows = node.master()
+    private boolean isUnconverged(ClusterNode node) {
+        boolean isReportedMaster = names.stream().anyMatch(name -> masterOrNull(name) == node);
+        boolean replicatesReportedMaster = node.master()
                 .filter(master -> names.stream().anyMatch(name -> masterOrNull(name) == master))
                 .isPresent();
-        return !named && !follows
+        return !isReportedMaster && !replicatesReportedMaster
                 || sentinels.stream().anyMatch(sentinel -> sentinel.isRunning() && sentinel.suspects(node));
     }
 }

@@ -1,12 +1,12 @@
 package io.clusterjar;
 
+import io.clusterjar.config.CommandRename;
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.Flaw;
-import io.clusterjar.config.Renaming;
+import io.clusterjar.config.InjectedBug;
 import io.clusterjar.config.ServerConfig;
-import io.clusterjar.launch.ClusterShape;
+import io.clusterjar.launch.ClusterLayout;
 import io.clusterjar.launch.LaunchSpec;
-import io.clusterjar.launch.SentinelShape;
+import io.clusterjar.launch.SentinelLayout;
 import io.clusterjar.net.Address;
 import io.clusterjar.time.Durations;
 import io.clusterjar.time.TimeLimits;
@@ -28,14 +28,14 @@ import java.util.TreeSet;
 public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSentinelBuilder> {
     private static final int MAX_REPLICAS = 999;
     private static final int MAX_SENTINELS = 99;
-    private static final Set<String> OF_MASTERS = Set.of(
+    private static final Set<String> MASTER_OPTIONS = Set.of(
             "down-after-milliseconds",
             "failover-timeout",
             "parallel-syncs",
             "notification-script",
             "client-reconfig-script",
             "master-reboot-down-after-period");
-    private static final Set<String> OF_SENTINELS = Set.of(
+    private static final Set<String> GLOBAL_OPTIONS = Set.of(
             "announce-ip",
             "announce-port",
             "deny-scripts-reconfig",
@@ -44,7 +44,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
             "resolve-hostnames",
             "announce-hostnames");
 
-    private static final Map<String, String> SAID_OTHERWISE = Map.of(
+    private static final Map<String, String> RESERVED_OPTIONS = Map.of(
             "port", "sentinelPort(..)",
             "monitor", "masters(..)",
             "quorum", "quorum(..)");
@@ -173,15 +173,15 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(value, "value");
         String option = name.toLowerCase(Locale.ROOT);
-        String instead = SAID_OTHERWISE.get(option);
-        if (instead != null) {
-            throw new IllegalArgumentException(name + "=" + value + ": use " + instead);
+        String hint = RESERVED_OPTIONS.get(option);
+        if (hint != null) {
+            throw new IllegalArgumentException(name + "=" + value + ": use " + hint);
         }
         boolean credential = option.endsWith("-user") || option.endsWith("-pass");
         String unquoted = credential ? value : ConfigValues.unquote(option, value);
-        check(option, unquoted);
-        if (OF_MASTERS.contains(option)
-                || OF_SENTINELS.contains(option)
+        checkOption(option, unquoted);
+        if (MASTER_OPTIONS.contains(option)
+                || GLOBAL_OPTIONS.contains(option)
                 || option.equals(AUTH_USER)
                 || option.equals(AUTH_PASS)) {
             options.put(option, unquoted);
@@ -192,10 +192,10 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         return this;
     }
 
-    private static void check(String option, String value) {
+    private static void checkOption(String option, String value) {
         boolean isNumber = value.matches("[0-9]{1,15}");
         long number = isNumber ? Long.parseLong(value) : -1;
-        String wanted =
+        String expected =
                 switch (option) {
                     case "down-after-milliseconds", "failover-timeout", "parallel-syncs" ->
                         number > 0 ? "" : "a number of 1 or more";
@@ -206,8 +206,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
                         value.matches("(?i)yes|no") ? "" : "yes or no";
                     default -> "";
                 };
-        if (!wanted.isEmpty()) {
-            throw new IllegalArgumentException(option + "=" + value + " is not " + wanted);
+        if (!expected.isEmpty()) {
+            throw new IllegalArgumentException(option + "=" + value + " is not " + expected);
         }
     }
 
@@ -237,51 +237,54 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
 
     @Override
     public DeploymentSpec spec() {
-        int needed = quorum == 0 ? sentinels / 2 + 1 : quorum;
-        if (needed > sentinels) {
-            throw new IllegalArgumentException("quorum=" + needed + " is more than sentinels=" + sentinels
+        int effectiveQuorum = quorum == 0 ? sentinels / 2 + 1 : quorum;
+        if (effectiveQuorum > sentinels) {
+            throw new IllegalArgumentException("quorum=" + effectiveQuorum + " is more than sentinels=" + sentinels
                     + ": the quorum could never be reached");
         }
         if (sentinelPort + sentinels - 1 > Address.MAX_PORT) {
             throw new IllegalArgumentException("sentinelPort=" + sentinelPort + " is too high for " + sentinels
                     + " sentinels: ports end at " + Address.MAX_PORT);
         }
-        ClusterShape shape = EmbeddedClusterBuilder.shape(masters.size(), replicas);
-        LaunchSpec launch = launch(shape.nodes(), false);
+        ClusterLayout shape = EmbeddedClusterBuilder.shape(masters.size(), replicas);
+        LaunchSpec launch = launchSpec(shape.nodes(), false);
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < sentinels; i++) {
             ports.add(sentinelPort == 0 ? 0 : sentinelPort + i);
         }
-        SentinelPlan plan = new SentinelPlan(
-                new SentinelShape(
-                        masters, replicas, needed, lines(launch.places().get(0).config())),
-                completeSentinelConfig(),
+        SentinelGroupSpec plan = new SentinelGroupSpec(
+                new SentinelLayout(
+                        masters,
+                        replicas,
+                        effectiveQuorum,
+                        configLines(launch.definitions().get(0).config())),
+                effectiveSentinelConfig(),
                 ports,
                 runsScripts);
         return new DeploymentSpec(shape, launch, plan, engine());
     }
 
     /** An explicit {@code tls-auth-clients} takes precedence over the default of {@link #tls()}. */
-    private ServerConfig completeSentinelConfig() {
-        ServerConfig complete = complete(sentinelConfig);
+    private ServerConfig effectiveSentinelConfig() {
+        ServerConfig effective = effectiveConfig(sentinelConfig);
         if (hasTlsAuthClients) {
-            complete.set(ConfigKey.TLS_AUTH_CLIENTS, sentinelConfig.text(ConfigKey.TLS_AUTH_CLIENTS));
+            effective.set(ConfigKey.TLS_AUTH_CLIENTS, sentinelConfig.text(ConfigKey.TLS_AUTH_CLIENTS));
         }
-        return complete;
+        return effective;
     }
 
     /** Injects the bug into the sentinels as well. */
     @Override
-    EmbeddedSentinelBuilder plant(Flaw flaw) {
-        sentinelConfig.plant(flaw);
-        return super.plant(flaw);
+    EmbeddedSentinelBuilder injectBug(InjectedBug bug) {
+        sentinelConfig.inject(bug);
+        return super.injectBug(bug);
     }
 
     /** Returns the initial {@code sentinel.conf} lines: options, credentials and renamed commands. */
-    private List<String> lines(ServerConfig nodes) {
-        String password = options.getOrDefault(AUTH_PASS, nodes.asWritten(ConfigKey.MASTERAUTH));
+    private List<String> configLines(ServerConfig nodeConfig) {
+        String password = options.getOrDefault(AUTH_PASS, nodeConfig.decodedText(ConfigKey.MASTERAUTH));
         String user = options.getOrDefault(
-                AUTH_USER, options.containsKey(AUTH_PASS) ? "" : nodes.asWritten(ConfigKey.MASTERUSER));
+                AUTH_USER, options.containsKey(AUTH_PASS) ? "" : nodeConfig.decodedText(ConfigKey.MASTERUSER));
         if (password.isEmpty() && !user.isEmpty() && options.containsKey(AUTH_USER)) {
             throw new IllegalArgumentException(
                     "auth-user=" + user + " has no effect without a password: set sentinelConfig(\"auth-pass\", ..)");
@@ -289,7 +292,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         List<String> lines = new ArrayList<>();
         for (String master : masters) {
             options.forEach((name, value) -> {
-                if (OF_MASTERS.contains(name)) {
+                if (MASTER_OPTIONS.contains(name)) {
                     lines.add(name + " " + master + " " + quoted(value));
                 }
             });
@@ -300,15 +303,16 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
                 }
             }
             Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-            for (Renaming renaming : nodes.renamed()) {
-                String name = Renaming.nameOf(renaming.from(), nodes.renamed()); // it may be renamed more than once
+            for (CommandRename renaming : nodeConfig.commandRenames()) {
+                String name = CommandRename.nameOf(
+                        renaming.from(), nodeConfig.commandRenames()); // it may be renamed more than once
                 if (!name.isEmpty() && seen.add(renaming.from())) {
                     lines.add("rename-command " + master + " " + renaming.from() + " " + quoted(name));
                 }
             }
         }
         options.forEach((name, value) -> {
-            if (OF_SENTINELS.contains(name)) {
+            if (GLOBAL_OPTIONS.contains(name)) {
                 lines.add(name + " " + quoted(value));
             }
         });

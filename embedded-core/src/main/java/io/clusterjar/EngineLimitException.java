@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.process.NotAllowedException;
+import io.clusterjar.launch.process.ExternalServerException;
 
 /**
  * Thrown if the {@link NodeEngine} does not support an operation. The message names an engine that does. The JUnit
@@ -16,14 +16,14 @@ public final class EngineLimitException extends ClusterjarException {
     }
 
     /** Reports a feature that requires embedded nodes. */
-    static EngineLimitException embeddedOnly(String what, NodeEngine present) {
+    static EngineLimitException embeddedOnly(String feature, NodeEngine actual) {
         return new EngineLimitException(
-                what + " requires engine EMBEDDED, but the deployment uses " + describe(present));
+                feature + " requires engine EMBEDDED, but the deployment uses " + describe(actual));
     }
 
     /** Reports a feature that requires nodes started by the deployment. */
-    static EngineLimitException ownOnly(String what) {
-        return new EngineLimitException(what + " requires engine EMBEDDED or PROCESS," + " but the deployment uses "
+    static EngineLimitException managedOnly(String feature) {
+        return new EngineLimitException(feature + " requires engine EMBEDDED or PROCESS," + " but the deployment uses "
                 + describe(NodeEngine.EXTERNAL));
     }
 
@@ -34,8 +34,8 @@ public final class EngineLimitException extends ClusterjarException {
                 + ") before the deployment starts, or use engine EMBEDDED");
     }
 
-    private static String describe(NodeEngine present) {
-        return switch (present) {
+    private static String describe(NodeEngine actual) {
+        return switch (actual) {
             case EMBEDDED -> "engine EMBEDDED";
             case PROCESS -> "engine PROCESS (real server processes)";
             case EXTERNAL -> "engine EXTERNAL (existing servers)";
@@ -43,15 +43,16 @@ public final class EngineLimitException extends ClusterjarException {
     }
 
     /** Reports that external servers do not match the test, or that a change to them is not permitted. */
-    static EngineLimitException of(NotAllowedException refusal) {
-        String allow = NodeEngine.EXTERNAL_DATA_PROPERTY;
-        return new EngineLimitException(refusal.getMessage()
-                + switch (refusal.reason()) {
+    static EngineLimitException of(ExternalServerException cause) {
+        String property = NodeEngine.EXTERNAL_DATA_PROPERTY;
+        return new EngineLimitException(cause.getMessage()
+                + switch (cause.reason()) {
                     case UNFIT -> ". Use engine EMBEDDED or PROCESS to start matching servers";
                     case KEYS ->
-                        ". Set " + allow + "=flush to delete all keys, or " + allow
+                        ". Set " + property + "=flush to delete all keys, or " + property
                                 + "=keep to run with the existing keys";
-                    case SETTINGS -> ". Set " + allow + "=flush to allow temporary changes; this also deletes all keys";
+                    case SETTINGS ->
+                        ". Set " + property + "=flush to allow temporary changes; this also deletes all keys";
                 });
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.requests.Exchange;
-import io.clusterjar.requests.ExchangeLog;
+import io.clusterjar.requests.JournalBuffer;
+import io.clusterjar.requests.JournalRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,35 +30,35 @@ import java.util.stream.Stream;
  */
 public final class Journal implements AutoCloseable {
     private final RedisDeployment deployment;
-    private final ExchangeLog log;
-    private final boolean standing;
+    private final JournalBuffer log;
+    private final boolean permanent;
     private volatile boolean closed;
     /** Requests that were already pending when the journal was started or cleared. */
-    private volatile Set<Earlier> earlier = Set.of();
+    private volatile Set<RequestId> pendingAtStart = Set.of();
 
     /** The identity of a pending request. */
-    private record Earlier(String node, long connection, long atNs) {
-        static Earlier of(JournalEntry waiting) {
-            Exchange exchange = waiting.exchange();
-            return new Earlier(exchange.node(), exchange.connection(), exchange.atNs());
+    private record RequestId(String node, long connection, long atNs) {
+        static RequestId of(JournalEntry pending) {
+            JournalRecord exchange = pending.exchange();
+            return new RequestId(exchange.node(), exchange.connection(), exchange.arrivalNs());
         }
     }
 
     /** Starts recording. A standing journal cannot be closed and ends with its deployment. */
-    Journal(RedisDeployment deployment, boolean standing) {
+    Journal(RedisDeployment deployment, boolean permanent) {
         this.deployment = deployment;
-        this.standing = standing;
-        this.log = new ExchangeLog();
-        Behind.atSafepoint(deployment.launcher(), () -> {
-            deployment.launcher().requests().begin(log, this);
-            if (!standing) { // a standing journal starts before any client connects
-                noteEarlier();
+        this.permanent = permanent;
+        this.log = new JournalBuffer();
+        InternalCalls.atSafepoint(deployment.launcher(), () -> {
+            deployment.launcher().requests().startJournal(log, this);
+            if (!permanent) { // a standing journal starts before any client connects
+                recordPendingRequests();
             }
         });
     }
 
-    private void noteEarlier() {
-        earlier = waiting().stream().map(Earlier::of).collect(Collectors.toUnmodifiableSet());
+    private void recordPendingRequests() {
+        pendingAtStart = waiting().stream().map(RequestId::of).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the completed client requests, oldest first. */
@@ -71,24 +71,24 @@ public final class Journal implements AutoCloseable {
      * {@link RequestPattern#first} select among the matches. Patterns see the truncated {@link JournalEntry#arguments}.
      */
     public List<JournalEntry> requests(RequestPattern pattern) {
-        return found(pattern, true);
+        return find(pattern, true);
     }
 
     /** Returns the matching commands that transactions and scripts ran, oldest first. */
     public List<JournalEntry> calls(RequestPattern pattern) {
-        return found(pattern, false);
+        return find(pattern, false);
     }
 
-    private List<JournalEntry> found(RequestPattern pattern, boolean ofClients) {
+    private List<JournalEntry> find(RequestPattern pattern, boolean fromClients) {
         Objects.requireNonNull(pattern, "pattern");
         pattern.requireIn(deployment);
-        return pattern.among(answered(ofClients));
+        return pattern.among(completed(fromClients));
     }
 
-    private List<JournalEntry> answered(boolean ofClients) {
+    private List<JournalEntry> completed(boolean fromClients) {
         List<JournalEntry> found = new ArrayList<>();
-        for (Exchange exchange : log.all()) {
-            if (ofClients == (exchange.source() == Exchange.Source.CLIENT)) {
+        for (JournalRecord exchange : log.all()) {
+            if (fromClients == (exchange.source() == JournalRecord.Source.CLIENT)) {
                 found.add(new JournalEntry(deployment, exchange));
             }
         }
@@ -104,15 +104,15 @@ public final class Journal implements AutoCloseable {
         pattern.requireIn(deployment);
         List<JournalEntry> all = new ArrayList<>();
         // Read both lists at one safepoint, so that no request is missed or duplicated.
-        boolean live = deployment.launcher().ifOpen(() -> {
-            all.addAll(answered(true));
+        boolean open = deployment.launcher().ifOpen(() -> {
+            all.addAll(completed(true));
             all.addAll(waiting());
         });
-        if (!live) {
-            all.addAll(answered(true));
+        if (!open) {
+            all.addAll(completed(true));
         }
-        all.removeIf(entry -> earlier.contains(Earlier.of(entry)));
-        all.sort(Comparator.comparingLong(entry -> entry.exchange().atNs()));
+        all.removeIf(entry -> pendingAtStart.contains(RequestId.of(entry)));
+        all.sort(Comparator.comparingLong(entry -> entry.exchange().arrivalNs()));
         return pattern.among(all);
     }
 
@@ -136,7 +136,8 @@ public final class Journal implements AutoCloseable {
             deployment.launcher().ifOpen(() -> {
                 for (ClusterNode node : deployment.nodes()) {
                     if (node.isRunning()) {
-                        for (Exchange exchange : node.member().node().waitingRequests()) {
+                        for (JournalRecord exchange :
+                                node.managedNode().redisNode().pendingRequests()) {
                             found.add(new JournalEntry(deployment, exchange, true));
                         }
                     }
@@ -156,7 +157,7 @@ public final class Journal implements AutoCloseable {
 
     /** Returns the number of entries that were dropped because the journal was full. */
     public long droppedCount() {
-        return log.forgotten();
+        return log.dropped();
     }
 
     /**
@@ -176,7 +177,7 @@ public final class Journal implements AutoCloseable {
 
     /** Removes all entries. */
     public void clear() {
-        noteEarlier();
+        recordPendingRequests();
         log.clear();
     }
 
@@ -187,13 +188,13 @@ public final class Journal implements AutoCloseable {
      */
     public Journal showInTimeline() {
         deployment.checkOpen();
-        log.listener(this::show);
+        log.setListener(this::addToTimeline);
         return this;
     }
 
     /** An instance method, so that the listener keeps this journal from being garbage-collected. */
-    private void show(Exchange exchange) {
-        deployment.launcher().requests().show(exchange);
+    private void addToTimeline(JournalRecord exchange) {
+        deployment.launcher().requests().addToTimeline(exchange);
     }
 
     /**
@@ -202,9 +203,9 @@ public final class Journal implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (!standing) {
+        if (!permanent) {
             closed = true;
-            deployment.launcher().requests().end(log);
+            deployment.launcher().requests().stopJournal(log);
         }
     }
 

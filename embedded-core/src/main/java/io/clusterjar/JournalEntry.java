@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.requests.Exchange;
-import io.clusterjar.requests.ReplyText;
+import io.clusterjar.requests.JournalRecord;
+import io.clusterjar.requests.ReplyFormatter;
 import io.clusterjar.time.Durations;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,35 +23,35 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class JournalEntry {
-    private static final String CLIENT = "client:";
+    private static final String CLIENT_PREFIX = "client:";
     /** The endpoint of clients without a view. */
-    private static final String UNPLACED = "clients";
+    private static final String DEFAULT_ENDPOINT = "clients";
 
-    private static final int MAX_SHOWN_CHARS = 160;
+    private static final int MAX_DISPLAY_CHARS = 160;
     private static final DateTimeFormatter TIME_OF_DAY =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final RedisDeployment deployment;
-    private final Exchange exchange;
-    private final boolean waits;
+    private final JournalRecord exchange;
+    private final boolean pending;
 
-    JournalEntry(RedisDeployment deployment, Exchange exchange) {
+    JournalEntry(RedisDeployment deployment, JournalRecord exchange) {
         this(deployment, exchange, false);
     }
 
-    JournalEntry(RedisDeployment deployment, Exchange exchange, boolean waits) {
+    JournalEntry(RedisDeployment deployment, JournalRecord exchange, boolean pending) {
         this.deployment = deployment;
         this.exchange = exchange;
-        this.waits = waits;
+        this.pending = pending;
     }
 
-    Exchange exchange() {
+    JournalRecord exchange() {
         return exchange;
     }
 
     /** Returns the node that received the request. It may have been removed since. */
     public ClusterNode node() {
-        return deployment.nodeOnceNamed(exchange.node());
+        return deployment.currentOrRemovedNode(exchange.node());
     }
 
     /** Returns whether the node was a replica at the time of the request. */
@@ -89,7 +89,7 @@ public final class JournalEntry {
      * elements are kept, each truncated to 1,024 bytes.
      */
     public List<String> arguments() {
-        return texts(exchange.words());
+        return decodeAll(exchange.args());
     }
 
     /**
@@ -104,10 +104,10 @@ public final class JournalEntry {
 
     /** Returns the keys of the request, with the same limits as {@link #arguments}. */
     public List<String> keys() {
-        return texts(exchange.keys());
+        return decodeAll(exchange.keys());
     }
 
-    private static List<String> texts(List<byte[]> all) {
+    private static List<String> decodeAll(List<byte[]> all) {
         return all.stream()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .toList();
@@ -122,17 +122,17 @@ public final class JournalEntry {
 
     /** Returns whether the command only reads keys. */
     public boolean isRead() {
-        return exchange.reads();
+        return exchange.isReadOnly();
     }
 
     /** Returns whether the command may modify keys. */
     public boolean isWrite() {
-        return exchange.writes();
+        return exchange.isWrite();
     }
 
     /** Returns whether the request was pending when this entry was obtained. */
     public boolean isWaiting() {
-        return waits;
+        return pending;
     }
 
     /** Returns the RESP type of the reply. */
@@ -145,7 +145,7 @@ public final class JournalEntry {
      * has not necessarily received it.
      */
     public String reply() {
-        return ReplyText.of(exchange.reply());
+        return ReplyFormatter.format(exchange.reply());
     }
 
     /** Returns whether the reply is an error, including a redirect. */
@@ -163,10 +163,10 @@ public final class JournalEntry {
         if (!isRedirect()) {
             return Optional.empty();
         }
-        Redirect redirect = Redirect.of(reply());
+        RedirectTarget redirect = RedirectTarget.of(reply());
         return deployment.nodes().stream()
                 .filter(node ->
-                        redirect.leadsTo(node.address()) || deployment.views().isSeenAt(node, redirect))
+                        redirect.pointsTo(node.address()) || deployment.views().isViewAddress(node, redirect))
                 .findFirst();
     }
 
@@ -180,7 +180,7 @@ public final class JournalEntry {
      * time this is usually zero.
      */
     public Duration took() {
-        return Duration.ofNanos(exchange.tookNs());
+        return Duration.ofNanos(exchange.durationNs());
     }
 
     /** Returns whether both entries describe the same request and are both pending or both completed. */
@@ -188,41 +188,44 @@ public final class JournalEntry {
     @SuppressWarnings("ReferenceEquality") // distinct exchanges can have equal fields
     public boolean equals(@Nullable Object other) {
         return other instanceof JournalEntry that
-                && waits == that.waits
-                && (exchange == that.exchange || waits && deployment == that.deployment && isOfSameRequest(that));
+                && pending == that.pending
+                && (exchange == that.exchange || pending && deployment == that.deployment && isSameRequest(that));
     }
 
     /** A connection has at most one pending request. */
-    private boolean isOfSameRequest(JournalEntry that) {
+    private boolean isSameRequest(JournalEntry that) {
         return exchange.connection() == that.exchange.connection()
-                && exchange.atNs() == that.exchange.atNs()
+                && exchange.arrivalNs() == that.exchange.arrivalNs()
                 && exchange.node().equals(that.exchange.node());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(exchange.node(), exchange.connection(), exchange.atNs());
+        return Objects.hash(exchange.node(), exchange.connection(), exchange.arrivalNs());
     }
 
     @Override
     public String toString() {
-        String within =
+        String context =
                 switch (source()) {
                     case CLIENT -> "";
                     case TRANSACTION -> "in EXEC: ";
                     case SCRIPT -> "in a script: ";
                 };
-        String asked = texts(exchange.words()).stream().collect(Collectors.joining(" "));
-        String shown = asked.length() <= MAX_SHOWN_CHARS ? asked : asked.substring(0, MAX_SHOWN_CHARS) + "...";
-        return TIME_OF_DAY.format(time()) + " " + client() + " > " + exchange.node() + ": " + within + shown + " -> "
-                + (waits ? "pending for " + Durations.formatMs(took().toMillis()) : reply());
+        String request = decodeAll(exchange.args()).stream().collect(Collectors.joining(" "));
+        String truncated =
+                request.length() <= MAX_DISPLAY_CHARS ? request : request.substring(0, MAX_DISPLAY_CHARS) + "...";
+        return TIME_OF_DAY.format(time()) + " " + clientLabel() + " > " + exchange.node() + ": " + context + truncated
+                + " -> " + (pending ? "pending for " + Durations.formatMs(took().toMillis()) : reply());
     }
 
     /** Labels the client by its name, else its view, else its library. */
-    private String client() {
-        String place = exchange.place().startsWith(CLIENT) ? exchange.place().substring(CLIENT.length()) : "";
-        boolean placed = !place.isEmpty() && !place.equals(UNPLACED);
-        String name = !clientName().isEmpty() ? clientName() : placed ? place : library();
+    private String clientLabel() {
+        String view = exchange.endpoint().startsWith(CLIENT_PREFIX)
+                ? exchange.endpoint().substring(CLIENT_PREFIX.length())
+                : "";
+        boolean hasView = !view.isEmpty() && !view.equals(DEFAULT_ENDPOINT);
+        String name = !clientName().isEmpty() ? clientName() : hasView ? view : library();
         return (name.isEmpty() ? "client" : name) + "#" + connectionId();
     }
 }

@@ -1,11 +1,11 @@
 package io.clusterjar;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.client.JavaReply;
-import io.clusterjar.client.ScriptCall;
-import io.clusterjar.client.Words;
-import io.clusterjar.launch.LocalLinks;
-import io.clusterjar.launch.Requests;
+import io.clusterjar.client.EvalArgs;
+import io.clusterjar.client.JavaReplyDecoder;
+import io.clusterjar.client.RequestArgs;
+import io.clusterjar.launch.InProcessConnections;
+import io.clusterjar.launch.RequestClassifier;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.slot.Slots;
 import java.time.Duration;
@@ -33,32 +33,32 @@ public final class LocalClient implements AutoCloseable {
     private static final int MAX_REDIRECTS = 16;
 
     private final RedisDeployment deployment;
-    private final @Nullable ServerNode only;
-    private final LocalLinks links;
+    private final @Nullable ServerNode fixedNode;
+    private final InProcessConnections links;
     private final ClusterNode[] owners;
-    private @Nullable Requests requests;
+    private @Nullable RequestClassifier classifier;
 
     /** Creates a client of one node, or of the whole cluster if {@code fixedNode} is null. */
-    LocalClient(RedisDeployment deployment, @Nullable ServerNode only) {
-        this(deployment, only, new LocalLinks(deployment.launcher()));
+    LocalClient(RedisDeployment deployment, @Nullable ServerNode fixedNode) {
+        this(deployment, fixedNode, new InProcessConnections(deployment.launcher()));
     }
 
     /** Creates a client that authenticates as an ACL user. */
-    LocalClient(RedisDeployment deployment, @Nullable ServerNode only, String user, String password) {
+    LocalClient(RedisDeployment deployment, @Nullable ServerNode fixedNode, String user, String password) {
         this(
                 deployment,
-                only,
-                new LocalLinks(
+                fixedNode,
+                new InProcessConnections(
                         deployment.launcher(),
-                        new LocalLinks.Login(
+                        new InProcessConnections.Login(
                                 Objects.requireNonNull(user, "user"), Objects.requireNonNull(password, "password"))));
     }
 
-    private LocalClient(RedisDeployment deployment, @Nullable ServerNode only, LocalLinks links) {
+    private LocalClient(RedisDeployment deployment, @Nullable ServerNode fixedNode, InProcessConnections links) {
         this.deployment = deployment;
-        this.only = only;
+        this.fixedNode = fixedNode;
         this.links = links;
-        this.owners = new ClusterNode[only == null ? Slots.COUNT : 0];
+        this.owners = new ClusterNode[fixedNode == null ? Slots.COUNT : 0];
     }
 
     /**
@@ -75,15 +75,15 @@ public final class LocalClient implements AutoCloseable {
      *     client is closed
      */
     public @Nullable Object execute(String... words) {
-        return JavaReply.of(run(Words.utf8(words)), RedisErrorException::new);
+        return JavaReplyDecoder.of(run(RequestArgs.utf8(words)), RedisErrorException::new);
     }
 
     /**
      * Executes a binary command like {@link #execute(String...)}. Strings in the reply are returned as {@code byte[]}.
      */
     public @Nullable Object executeBytes(byte[]... words) {
-        Words.check("words", words);
-        return JavaReply.inBytes(run(words), RedisErrorException::new);
+        RequestArgs.check("words", words);
+        return JavaReplyDecoder.ofBinary(run(words), RedisErrorException::new);
     }
 
     /** Executes {@code GET} and returns the value, or null if the key does not exist. */
@@ -102,13 +102,13 @@ public final class LocalClient implements AutoCloseable {
     /** Executes {@code INCR} and returns the new value. */
     public long incr(String key) {
         Objects.requireNonNull(key, "key");
-        return number(execute("INCR", key));
+        return toLong(execute("INCR", key));
     }
 
     /** Executes {@code DEL} and returns true if the key existed. */
     public boolean del(String key) {
         Objects.requireNonNull(key, "key");
-        return number(execute("DEL", key)) == 1;
+        return toLong(execute("DEL", key)) == 1;
     }
 
     /**
@@ -116,7 +116,7 @@ public final class LocalClient implements AutoCloseable {
      */
     public boolean exists(String key) {
         Objects.requireNonNull(key, "key");
-        return number(execute("EXISTS", key)) == 1;
+        return toLong(execute("EXISTS", key)) == 1;
     }
 
     /**
@@ -125,63 +125,63 @@ public final class LocalClient implements AutoCloseable {
      * @return the reply, converted as by {@link #execute}
      */
     public @Nullable Object eval(String script, List<String> keys, String... arguments) {
-        return execute(ScriptCall.words(script, keys, arguments));
+        return execute(EvalArgs.of(script, keys, arguments));
     }
 
-    private static long number(@Nullable Object reply) {
+    private static long toLong(@Nullable Object reply) {
         if (reply instanceof Long value) {
             return value;
         }
         throw new ClusterjarException("reply=" + reply + " is not an integer");
     }
 
-    private RespValue run(byte[][] words) {
-        Requests known = requests();
-        Requests.Effect effect = known.look(words);
-        if (effect == Requests.Effect.TALKS) {
-            throw new IllegalArgumentException("words[0]=" + Bytes.text(words[0])
+    private RespValue run(byte[][] args) {
+        RequestClassifier commands = classifier();
+        RequestClassifier.Effect effect = commands.classify(args);
+        if (effect == RequestClassifier.Effect.STREAMS) {
+            throw new IllegalArgumentException("words[0]=" + Bytes.text(args[0])
                     + ": LocalClient does not support commands that stream messages; connect a network "
                     + "client to addresses()");
         }
-        if (only != null) {
-            RespValue reply = ask(only, words);
-            links.answered(effect, words, reply);
+        if (fixedNode != null) {
+            RespValue reply = send(fixedNode, args);
+            links.onReply(effect, args, reply);
             return reply;
         }
-        if (effect != Requests.Effect.NONE && effect != Requests.Effect.MARKS) {
-            throw new IllegalArgumentException("words[0]=" + Bytes.text(words[0])
+        if (effect != RequestClassifier.Effect.NONE && effect != RequestClassifier.Effect.SETS_METADATA) {
+            throw new IllegalArgumentException("words[0]=" + Bytes.text(args[0])
                     + " needs a single connection, but a cluster client has one per node; "
                     + "use masterOf(key).client()");
         }
-        return follow(known.slotOf(words), words);
+        return sendWithRedirects(commands.slotOf(args), args);
     }
 
     /** Returns the command metadata, which is identical on all nodes. */
-    private Requests requests() {
-        Requests known = requests;
-        if (known == null) {
-            ServerNode asked = only != null && !(only instanceof ProxyNode) ? only : anyMaster();
-            known = new Requests(
-                    deployment.query(() -> asked.member().commands()).get());
-            requests = known;
+    private RequestClassifier classifier() {
+        RequestClassifier cached = classifier;
+        if (cached == null) {
+            ServerNode source = fixedNode != null && !(fixedNode instanceof ProxyNode) ? fixedNode : anyMaster();
+            cached = new RequestClassifier(
+                    deployment.query(() -> source.managedNode().commands()).get());
+            classifier = cached;
         }
-        return known;
+        return cached;
     }
 
-    private RespValue follow(int slot, byte[][] words) {
+    private RespValue sendWithRedirects(int slot, byte[][] args) {
         ClusterNode node = slot < 0 ? anyMaster() : owner(slot);
         boolean asking = false;
         for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
             if (asking) {
-                ask(node, node.member().clientNameOf("ASKING"));
+                send(node, node.managedNode().clientNameOf("ASKING"));
             }
-            RespValue reply = ask(node, words);
+            RespValue reply = send(node, args);
             if (!(reply instanceof RespValue.ErrorReply error)) {
                 return reply;
             }
             ClusterNode next =
                     switch (error.code()) {
-                        case "MOVED", "ASK" -> target(error.text());
+                        case "MOVED", "ASK" -> redirectTarget(error.text());
                         case "CLUSTERDOWN" ->
                             slot < 0 ? node : findOwner(slot); // the node may be partitioned from the new owner
                         default -> node;
@@ -199,18 +199,18 @@ public final class LocalClient implements AutoCloseable {
                 "The command was not served after more than " + MAX_REDIRECTS + " redirects\n" + deployment.describe());
     }
 
-    private RespValue ask(ServerNode node, byte[]... words) {
+    private RespValue send(ServerNode node, byte[]... args) {
         try {
-            return links.ask(node.member(), TIMEOUT, words);
+            return links.call(node.managedNode(), TIMEOUT, args);
         } catch (IllegalStateException e) {
-            throw Behind.named(e);
+            throw InternalCalls.translate(e);
         }
     }
 
-    private ClusterNode target(String redirect) {
-        Redirect target = Redirect.of(redirect);
+    private ClusterNode redirectTarget(String redirect) {
+        RedirectTarget target = RedirectTarget.of(redirect);
         return deployment.nodes().stream()
-                .filter(node -> target.leadsTo(node.address()))
+                .filter(node -> target.pointsTo(node.address()))
                 .findFirst()
                 .orElseThrow(() -> new ClusterjarException(
                         "redirected to an address outside the deployment, which only a real client can follow: "
@@ -218,12 +218,12 @@ public final class LocalClient implements AutoCloseable {
     }
 
     private ClusterNode owner(int slot) {
-        ClusterNode known = owners[slot];
-        if (known == null || !known.isRunning()) {
-            known = findOwner(slot);
-            owners[slot] = known;
+        ClusterNode cached = owners[slot];
+        if (cached == null || !cached.isRunning()) {
+            cached = findOwner(slot);
+            owners[slot] = cached;
         }
-        return known;
+        return cached;
     }
 
     private ClusterNode findOwner(int slot) {

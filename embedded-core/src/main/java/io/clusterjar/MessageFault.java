@@ -5,7 +5,7 @@ package io.clusterjar;
  *
  * @since 0.1.0
  */
-public sealed interface MessageFault extends Fault permits HeldMessages, AlteredMessages {
+public sealed interface MessageFault extends Fault permits HeldMessages, DefaultMessageFault {
     /** Returns the number of messages that have matched so far. */
     long matched();
 }

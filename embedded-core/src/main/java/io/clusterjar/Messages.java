@@ -28,16 +28,16 @@ import java.util.stream.Collectors;
 public final class Messages {
     private final Network network;
     private final Launcher launcher;
-    private final VirtualNetwork fabric;
+    private final VirtualNetwork virtualNetwork;
     private final Set<BusMessageType> types;
     private final Endpoints from;
     private final Endpoints to;
 
-    Messages(Network network, Launcher launcher, VirtualNetwork fabric, BusMessageType... types) {
+    Messages(Network network, Launcher launcher, VirtualNetwork virtualNetwork, BusMessageType... types) {
         this(
                 network,
                 launcher,
-                fabric,
+                virtualNetwork,
                 Arrays.stream(types.length == 0 ? BusMessageType.values() : types)
                         .collect(Collectors.toUnmodifiableSet()),
                 Endpoints.all(),
@@ -47,13 +47,13 @@ public final class Messages {
     private Messages(
             Network network,
             Launcher launcher,
-            VirtualNetwork fabric,
+            VirtualNetwork virtualNetwork,
             Set<BusMessageType> types,
             Endpoints from,
             Endpoints to) {
         this.network = network;
         this.launcher = launcher;
-        this.fabric = fabric;
+        this.virtualNetwork = virtualNetwork;
         this.types = types;
         this.from = from;
         this.to = to;
@@ -63,14 +63,14 @@ public final class Messages {
     public Messages from(ClusterNode... senders) {
         Objects.requireNonNull(senders, "senders");
         List<String> names = network.names("senders", Arrays.asList(senders));
-        return new Messages(network, launcher, fabric, types, Endpoints.of(names), to);
+        return new Messages(network, launcher, virtualNetwork, types, Endpoints.of(names), to);
     }
 
     /** Returns a copy that selects only messages to these nodes. */
     public Messages to(ClusterNode... receivers) {
         Objects.requireNonNull(receivers, "receivers");
         List<String> names = network.names("receivers", Arrays.asList(receivers));
-        return new Messages(network, launcher, fabric, types, from, Endpoints.of(names));
+        return new Messages(network, launcher, virtualNetwork, types, from, Endpoints.of(names));
     }
 
     /** Holds the selected messages back until they are released. */
@@ -80,21 +80,22 @@ public final class Messages {
 
     /** Drops the selected messages. */
     public MessageFault drop() {
-        return new AlteredMessages(launcher, filter(MessageFilter.Action.DROP, "drop"));
+        return new DefaultMessageFault(launcher, filter(MessageFilter.Action.DROP, "drop"));
     }
 
     /** Delivers each selected message twice. */
     public MessageFault duplicate() {
-        return new AlteredMessages(launcher, filter(MessageFilter.Action.DUPLICATE, "duplicate"));
+        return new DefaultMessageFault(launcher, filter(MessageFilter.Action.DUPLICATE, "duplicate"));
     }
 
     private MessageFilter filter(MessageFilter.Action action, String verb) {
-        boolean[] wanted = new boolean[BusMessageType.values().length];
-        types.forEach(type -> wanted[type.ordinal()] = true);
+        boolean[] selected = new boolean[BusMessageType.values().length];
+        types.forEach(type -> selected[type.ordinal()] = true);
         Predicate<BusMessage> predicate =
-                message -> message.type() >= 0 && message.type() < wanted.length && wanted[message.type()];
+                message -> message.type() >= 0 && message.type() < selected.length && selected[message.type()];
         String names = types.stream().sorted().map(Enum::name).collect(Collectors.joining(","));
         String description = verb + " " + names + " from " + from + " to " + to;
-        return Behind.ask(() -> fabric.messages(Links.between(from, to).oneWay(), predicate, action, description));
+        return InternalCalls.call(
+                () -> virtualNetwork.filterMessages(Links.between(from, to).oneWay(), predicate, action, description));
     }
 }

@@ -18,7 +18,7 @@ public enum Moment {
     /** The whole reply has been sent. */
     AFTER_REPLY;
 
-    io.clusterjar.requests.Moment inner() {
-        return io.clusterjar.requests.Moment.values()[ordinal()];
+    io.clusterjar.requests.RequestPhase internal() {
+        return io.clusterjar.requests.RequestPhase.values()[ordinal()];
     }
 }

@@ -5,10 +5,10 @@ import io.clusterjar.launch.process.SourceAddresses;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.virtual.Endpoints;
 import io.clusterjar.net.virtual.LinkId;
+import io.clusterjar.net.virtual.LinkRule;
+import io.clusterjar.net.virtual.LinkRules;
 import io.clusterjar.net.virtual.Links;
-import io.clusterjar.net.virtual.Rule;
-import io.clusterjar.net.virtual.Rules;
-import io.clusterjar.net.virtual.TcpTimes;
+import io.clusterjar.net.virtual.TcpTimeouts;
 import io.clusterjar.net.virtual.VirtualNetwork;
 import io.clusterjar.time.Durations;
 import io.clusterjar.timeline.EventKind;
@@ -117,9 +117,9 @@ public final class Network {
 
     private Fault cut(String verb, Links between, Cut cut) {
         Links links = cut.of(between);
-        String description = verb + " " + links + " (" + cut.word() + ")";
-        return Behind.ask(() ->
-                new NamedFault(deployment.launcher(), network.apply(links, cut.rule(), description), description));
+        String description = verb + " " + links + " (" + cut.modeName() + ")";
+        return InternalCalls.call(() ->
+                new DescribedFault(deployment.launcher(), network.apply(links, cut.rule(), description), description));
     }
 
     private Links between(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
@@ -161,7 +161,7 @@ public final class Network {
 
     /** Selects all links. */
     public Link allLinks() {
-        checkOurs();
+        checkFaultsSupported();
         return new Link(deployment.launcher(), network, Links.all());
     }
 
@@ -172,7 +172,7 @@ public final class Network {
      */
     public Messages messages(BusMessageType... types) {
         Objects.requireNonNull(types, "types");
-        checkOurs();
+        checkFaultsSupported();
         return new Messages(this, deployment.launcher(), network, types);
     }
 
@@ -185,23 +185,23 @@ public final class Network {
      * @return a fault that restores the default when closed
      */
     public Fault tcpRetries(int retries) {
-        checkOurs();
+        checkFaultsSupported();
         if (retries < 0 || retries > MAX_TCP_RETRIES) {
             throw new IllegalArgumentException("retries=" + retries + " must be between 0 and " + MAX_TCP_RETRIES);
         }
-        TcpTimes times = TcpTimes.LINUX.withRetries(retries);
-        NodeFaults faults = deployment.nodeFaults();
+        TcpTimeouts times = TcpTimeouts.LINUX.withRetries(retries);
+        NodeFaultRegistry faults = deployment.nodeFaults();
         String description = "TCP timeout after " + retries + " retries";
-        Runnable heal = () -> network.times(TcpTimes.LINUX);
-        return times.equals(TcpTimes.LINUX)
-                ? faults.end(NodeFault.Kind.TCP_RETRIES, null, description, heal)
-                : faults.begin(NodeFault.Kind.TCP_RETRIES, null, description, () -> network.times(times), heal);
+        Runnable heal = () -> network.setTimeouts(TcpTimeouts.LINUX);
+        return times.equals(TcpTimeouts.LINUX)
+                ? faults.clear(NodeFault.Kind.TCP_RETRIES, null, description, heal)
+                : faults.inject(NodeFault.Kind.TCP_RETRIES, null, description, () -> network.setTimeouts(times), heal);
     }
 
     /** Heals all network and request faults. Paused and crashed nodes are not affected. */
     public void heal() {
         deployment.checkOpen();
-        Behind.run(() -> network.together(() -> {
+        InternalCalls.run(() -> network.atomically(() -> {
             network.heal();
             deployment.nodeFaults().heal(NodeFault.Kind.TCP_RETRIES);
         }));
@@ -222,14 +222,14 @@ public final class Network {
 
     /** Returns true if client traffic between two endpoints is cut in either direction. */
     boolean separates(String client, String node) {
-        return network.isCutForGood(new LinkId(client, node, StreamPlane.CLIENT))
-                || network.isCutForGood(new LinkId(node, client, StreamPlane.CLIENT));
+        return network.isCutUntilHealed(new LinkId(client, node, StreamPlane.CLIENT))
+                || network.isCutUntilHealed(new LinkId(node, client, StreamPlane.CLIENT));
     }
 
     /** Rejects external servers, whose traffic does not pass through this network. */
-    private void checkOurs() {
+    private void checkFaultsSupported() {
         deployment.checkOpen();
-        deployment.requireOwn("a fault of the network");
+        deployment.requireManaged("a fault of the network");
         if (deployment.engine() == NodeEngine.PROCESS) {
             SourceAddresses.firstMissing(deployment.nodes().size(), isLocalAddress)
                     .ifPresent(address -> {
@@ -240,7 +240,7 @@ public final class Network {
 
     /** Returns the names of the endpoints, which must belong to this deployment. */
     List<String> names(String parameter, Collection<? extends Endpoint> endpoints) {
-        checkOurs();
+        checkFaultsSupported();
         if (endpoints.isEmpty()) {
             throw new IllegalArgumentException(parameter + "=[] must name at least one endpoint");
         }
@@ -275,7 +275,7 @@ public final class Network {
             Objects.requireNonNull(others, "others");
             Set<Plane> planes = EnumSet.of(first);
             planes.addAll(List.of(others));
-            return new Link(launcher, network, links.on(Plane.inner(planes)));
+            return new Link(launcher, network, links.on(Plane.internal(planes)));
         }
 
         /**
@@ -305,7 +305,7 @@ public final class Network {
             Objects.requireNonNull(jitter, "jitter");
             Objects.requireNonNull(latency, "latency");
             return apply(
-                    Rules.latency(latency, jitter),
+                    LinkRules.latency(latency, jitter),
                     "latency " + Durations.format(latency) + " +" + Durations.format(jitter));
         }
 
@@ -316,7 +316,7 @@ public final class Network {
          * @param probability 0 to 1
          */
         public Fault loss(double probability) {
-            return apply(Rules.loss(probability), "loss " + probability);
+            return apply(LinkRules.loss(probability), "loss " + probability);
         }
 
         /**
@@ -325,27 +325,29 @@ public final class Network {
          * @param bytesPerSecond bytes per second of cluster time, at least 1
          */
         public Fault bandwidth(long bytesPerSecond) {
-            return apply(Rules.bandwidth(bytesPerSecond), "bandwidth " + bytesPerSecond + " B/s");
+            return apply(LinkRules.bandwidth(bytesPerSecond), "bandwidth " + bytesPerSecond + " B/s");
         }
 
         /** Alternates between passing traffic for {@code up} and dropping it for {@code down}, starting with up. */
         public Fault flaky(Duration up, Duration down) {
             Objects.requireNonNull(down, "down");
             Objects.requireNonNull(up, "up");
-            return apply(Rules.flaky(up, down), "flaky up " + Durations.format(up) + " down " + Durations.format(down));
+            return apply(
+                    LinkRules.flaky(up, down), "flaky up " + Durations.format(up) + " down " + Durations.format(down));
         }
 
         /** Resets the connections that are currently open. New connections are unaffected. */
         public void reset() {
-            Behind.atSafepoint(launcher, () -> {
+            InternalCalls.atSafepoint(launcher, () -> {
                 network.reset(links);
                 launcher.recorder().record(EventKind.DEPLOYMENT, null, null, "connections reset on " + links);
             });
         }
 
-        private Fault apply(Rule.Factory rule, String what) {
-            String description = what + " on " + links;
-            return Behind.ask(() -> new NamedFault(launcher, network.apply(links, rule, description), description));
+        private Fault apply(LinkRule.Factory rule, String effect) {
+            String description = effect + " on " + links;
+            return InternalCalls.call(
+                    () -> new DescribedFault(launcher, network.apply(links, rule, description), description));
         }
     }
 }

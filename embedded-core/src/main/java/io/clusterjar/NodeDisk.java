@@ -1,8 +1,8 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.launch.Machines;
-import io.clusterjar.launch.Member;
+import io.clusterjar.launch.MachineFaults;
+import io.clusterjar.launch.ManagedNode;
 import io.clusterjar.time.Durations;
 import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
@@ -17,12 +17,12 @@ import java.util.Objects;
 public final class NodeDisk {
     private final RedisDeployment deployment;
     private final ServerNode node;
-    private final Member member;
+    private final ManagedNode managedNode;
 
     NodeDisk(RedisDeployment deployment, ServerNode node) {
         this.deployment = deployment;
         this.node = node;
-        this.member = node.member();
+        this.managedNode = node.managedNode();
     }
 
     /**
@@ -30,12 +30,12 @@ public final class NodeDisk {
      * votes.
      */
     public Fault failFsync() {
-        return fault(NodeFault.Kind.FSYNC, "failing fsync", (machines, on) -> machines.failFsync(member, on));
+        return inject(NodeFault.Kind.FSYNC, "failing fsync", (machines, on) -> machines.failFsync(managedNode, on));
     }
 
     /** Makes every write fail for lack of space. A node exits if it cannot write {@code nodes.conf}. */
     public Fault full() {
-        return fault(NodeFault.Kind.FULL_DISK, "full disk", (machines, on) -> machines.fillDisk(member, on));
+        return inject(NodeFault.Kind.FULL_DISK, "full disk", (machines, on) -> machines.fillDisk(managedNode, on));
     }
 
     /**
@@ -48,27 +48,27 @@ public final class NodeDisk {
         if (TimeLimits.check("duration", duration).toMillis() < 1) {
             throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be at least 1ms");
         }
-        return fault(
+        return inject(
                 NodeFault.Kind.SLOW_DISK,
                 "slow disk",
-                (machines, on) -> machines.slowDisk(member, on ? duration : Duration.ZERO));
+                (machines, on) -> machines.slowDisk(managedNode, on ? duration : Duration.ZERO));
     }
 
-    private interface Switch {
-        void turn(Machines machines, boolean on);
+    private interface Toggle {
+        void set(MachineFaults machines, boolean on);
     }
 
-    private Fault fault(NodeFault.Kind kind, String what, Switch change) {
+    private Fault inject(NodeFault.Kind kind, String label, Toggle toggle) {
         deployment.checkOpen();
-        deployment.requireOurs(what);
+        deployment.requireEmbedded(label);
         Launcher launcher = deployment.launcher();
         return deployment
                 .nodeFaults()
-                .begin(
+                .inject(
                         kind,
                         node,
-                        what + " of " + node.name(),
-                        () -> change.turn(launcher.machines(), true),
-                        () -> change.turn(launcher.machines(), false));
+                        label + " of " + node.name(),
+                        () -> toggle.set(launcher.machineFaults(), true),
+                        () -> toggle.set(launcher.machineFaults(), false));
     }
 }

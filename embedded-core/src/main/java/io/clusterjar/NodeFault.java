@@ -1,9 +1,9 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.Member;
+import io.clusterjar.launch.ManagedNode;
 import org.jspecify.annotations.Nullable;
 
-/** A process, disk, clock or kernel fault, registered in {@link NodeFaults}. */
+/** A process, disk, clock or kernel fault, registered in {@link NodeFaultRegistry}. */
 final class NodeFault implements Fault {
     enum Kind {
         PAUSE,
@@ -18,7 +18,7 @@ final class NodeFault implements Fault {
         TCP_RETRIES
     }
 
-    private final NodeFaults keeper;
+    private final NodeFaultRegistry registry;
     private final Kind kind;
     private final @Nullable ServerNode node;
     private final String description;
@@ -26,8 +26,8 @@ final class NodeFault implements Fault {
     private volatile boolean active;
 
     /** Creates an inactive fault. A null node means the whole deployment. */
-    NodeFault(NodeFaults keeper, Kind kind, @Nullable ServerNode node, String description, Runnable heal) {
-        this.keeper = keeper;
+    NodeFault(NodeFaultRegistry registry, Kind kind, @Nullable ServerNode node, String description, Runnable heal) {
+        this.registry = registry;
         this.kind = kind;
         this.node = node;
         this.description = description;
@@ -35,7 +35,7 @@ final class NodeFault implements Fault {
     }
 
     /** Must be called at a safepoint. */
-    void active(boolean isActive) {
+    void setActive(boolean isActive) {
         active = isActive;
     }
 
@@ -44,8 +44,8 @@ final class NodeFault implements Fault {
         heal.run();
     }
 
-    boolean isOf(Kind wanted, @Nullable ServerNode wantedNode) {
-        return kind == wanted && node == wantedNode;
+    boolean matches(Kind otherKind, @Nullable ServerNode otherNode) {
+        return kind == otherKind && node == otherNode;
     }
 
     @Nullable
@@ -54,7 +54,7 @@ final class NodeFault implements Fault {
     }
 
     /** Returns whether this is a pause or a crash. */
-    boolean isOfALife() {
+    boolean isPauseOrCrash() {
         return kind == Kind.PAUSE || kind == Kind.CRASH;
     }
 
@@ -62,10 +62,11 @@ final class NodeFault implements Fault {
     @Override
     public boolean isActive() {
         return active
-                && !keeper.isClosed()
+                && !registry.isClosed()
                 && (node == null
                         || switch (kind) {
-                            case PAUSE -> node.member().state() == Member.State.PAUSED; // excludes DEBUG SLEEP
+                            case PAUSE ->
+                                node.managedNode().state() == ManagedNode.State.PAUSED; // excludes DEBUG SLEEP
                             case CRASH -> node.state() == NodeState.DOWN;
                             default -> true;
                         });
@@ -73,9 +74,9 @@ final class NodeFault implements Fault {
 
     @Override
     public void close() {
-        keeper.heal(this);
+        registry.heal(this);
         if (kind == Kind.CRASH && node != null) {
-            node.deployment().lives().loadOn(node);
+            node.deployment().nodeController().awaitLoaded(node);
         }
     }
 

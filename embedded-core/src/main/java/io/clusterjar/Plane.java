@@ -16,13 +16,13 @@ public enum Plane {
     /** The replication link between a replica and its master. */
     REPLICATION(StreamPlane.REPLICATION);
 
-    private final StreamPlane inner;
+    private final StreamPlane internal;
 
-    Plane(StreamPlane inner) {
-        this.inner = inner;
+    Plane(StreamPlane internal) {
+        this.internal = internal;
     }
 
-    static StreamPlane[] inner(Set<Plane> planes) {
-        return planes.stream().map(plane -> plane.inner).toArray(StreamPlane[]::new);
+    static StreamPlane[] internal(Set<Plane> planes) {
+        return planes.stream().map(plane -> plane.internal).toArray(StreamPlane[]::new);
     }
 }

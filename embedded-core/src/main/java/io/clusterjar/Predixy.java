@@ -1,7 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.ConfigFiles;
-import io.clusterjar.launch.Place;
+import io.clusterjar.launch.NodeDefinition;
 import io.clusterjar.net.Address;
 import io.clusterjar.proxy.predixy.PredixyConfig;
 import io.clusterjar.proxy.predixy.PredixyServer;
@@ -39,8 +39,8 @@ public final class Predixy extends ProxySpec {
 
     /** Returns predixy's defaults on a free port, with a cluster, Sentinel or fixed pool to match the deployment. */
     public static Predixy defaults() {
-        return new Predixy(
-                deployment -> PredixyConfig.of("defaults", fitting(deployment)).at(new Address(LOOPBACK, 0)));
+        return new Predixy(deployment ->
+                PredixyConfig.of("defaults", defaultConfigText(deployment)).withBind(new Address(LOOPBACK, 0)));
     }
 
     /**
@@ -51,31 +51,31 @@ public final class Predixy extends ProxySpec {
      */
     public static Predixy config(Path predixyConf) {
         Objects.requireNonNull(predixyConf, "predixyConf");
-        PredixyConfig read = PredixyConfig.of(
+        PredixyConfig parsed = PredixyConfig.of(
                 ConfigFiles.read(predixyConf),
                 (including, name) -> ConfigFiles.read(
                         predixyConf.getFileSystem().getPath(including).resolveSibling(name)));
-        return new Predixy(deployment -> before(deployment, read));
+        return new Predixy(deployment -> withBackends(deployment, parsed));
     }
 
     /** Parses the text of a {@code predixy.conf}, like {@link #config(Path)}. The text cannot include files. */
     public static Predixy config(String text) {
         Objects.requireNonNull(text, "text");
-        PredixyConfig read = PredixyConfig.of("predixy.conf", text);
-        return new Predixy(deployment -> before(deployment, read));
+        PredixyConfig parsed = PredixyConfig.of("predixy.conf", text);
+        return new Predixy(deployment -> withBackends(deployment, parsed));
     }
 
     /** Returns a copy with a server pool directive changed, as in {@code with("MasterReadPriority", "0")}. */
     public Predixy with(String name, String value) {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(value, "value");
-        return new Predixy(config.andThen(known -> known.with(name, value)));
+        return new Predixy(config.andThen(current -> current.with(name, value)));
     }
 
     /** Returns a copy with lines appended to the configuration, such as an {@code Authority} block. */
     public Predixy and(String lines) {
         Objects.requireNonNull(lines, "lines");
-        return new Predixy(config.andThen(known -> known.and(lines)));
+        return new Predixy(config.andThen(current -> current.append(lines)));
     }
 
     /**
@@ -84,34 +84,35 @@ public final class Predixy extends ProxySpec {
      * @param port 1 to 65535, or 0 for a free port
      */
     public Predixy port(int port) {
-        Address door = new Address(LOOPBACK, checkedPort(port));
-        return new Predixy(config.andThen(known -> known.at(door)));
+        Address address = new Address(LOOPBACK, checkedPort(port));
+        return new Predixy(config.andThen(current -> current.withBind(address)));
     }
 
-    private static PredixyConfig before(RedisDeployment deployment, PredixyConfig file) {
-        return file.before(seeds(deployment), groups(deployment));
+    private static PredixyConfig withBackends(RedisDeployment deployment, PredixyConfig file) {
+        return file.withServers(seeds(deployment), groups(deployment));
     }
 
     private static List<Address> seeds(RedisDeployment deployment) {
-        List<? extends ServerNode> known =
-                deployment instanceof EmbeddedSentinel watched ? watched.sentinels() : deployment.nodes();
-        return known.stream().map(node -> node.member().address()).toList();
+        List<? extends ServerNode> servers = deployment instanceof EmbeddedSentinel sentinelDeployment
+                ? sentinelDeployment.sentinels()
+                : deployment.nodes();
+        return servers.stream().map(node -> node.managedNode().address()).toList();
     }
 
     /** Returns the addresses of each master and its replicas. */
     private static List<List<Address>> groups(RedisDeployment deployment) {
         List<List<Address>> groups = new ArrayList<>();
         for (ClusterNode master : deployment.mastersForProxies()) {
-            List<Address> group = new ArrayList<>(List.of(master.member().address()));
+            List<Address> group = new ArrayList<>(List.of(master.managedNode().address()));
             deployment
                     .replicasOf(master)
-                    .forEach(replica -> group.add(replica.member().address()));
+                    .forEach(replica -> group.add(replica.managedNode().address()));
             groups.add(group);
         }
         return groups;
     }
 
-    private static String fitting(RedisDeployment deployment) {
+    private static String defaultConfigText(RedisDeployment deployment) {
         StringBuilder out = new StringBuilder();
         String password = deployment.password().isEmpty() ? "" : "Password " + quoted(deployment.password()) + "\n";
         if (deployment instanceof EmbeddedCluster) {
@@ -120,13 +121,14 @@ public final class Predixy extends ProxySpec {
             return out.append("}\n}\n").toString();
         }
         List<List<Address>> groups = groups(deployment);
-        if (deployment instanceof EmbeddedSentinel watched) {
+        if (deployment instanceof EmbeddedSentinel sentinelDeployment) {
             out.append("SentinelServerPool {\n").append(password).append("Sentinels ");
-            out.append(quoted(watched.sentinelPassword())).append(" {\n");
+            out.append(quoted(sentinelDeployment.sentinelPassword())).append(" {\n");
             seeds(deployment)
                     .forEach(sentinel -> out.append("+ ").append(sentinel).append('\n'));
             out.append("}\n");
-            watched.masterNames()
+            sentinelDeployment
+                    .masterNames()
                     .forEach(name -> out.append("Group ").append(name).append(" {\n}\n"));
         } else {
             out.append("StandaloneServerPool {\nRefreshMethod fixed\n").append(password);
@@ -144,14 +146,16 @@ public final class Predixy extends ProxySpec {
     }
 
     @Override
-    String title() {
+    String namePrefix() {
         return "predixy";
     }
 
     @Override
-    Place place(RedisDeployment deployment, String name) {
-        PredixyConfig known = config.apply(deployment);
-        return Place.ofProxy(
-                name, known.bind(), (ports, own, address, trace, life) -> new PredixyServer(ports, known.at(address)));
+    NodeDefinition definition(RedisDeployment deployment, String name) {
+        PredixyConfig current = config.apply(deployment);
+        return NodeDefinition.ofProxy(
+                name,
+                current.bind(),
+                (ports, own, address, trace, life) -> new PredixyServer(ports, current.withBind(address)));
     }
 }

@@ -1,9 +1,9 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.Member;
+import io.clusterjar.launch.ManagedNode;
 import io.clusterjar.net.Address;
 import io.clusterjar.proxy.predixy.PredixyServer;
-import io.clusterjar.proxy.twemproxy.Nutcracker;
+import io.clusterjar.proxy.twemproxy.TwemproxyServer;
 import java.util.Map;
 import java.util.Objects;
 
@@ -23,8 +23,8 @@ import java.util.Objects;
  * @since 0.1.0
  */
 public final class ProxyNode extends ServerNode implements AutoCloseable {
-    ProxyNode(RedisDeployment deployment, Member member) {
-        super(deployment, member);
+    ProxyNode(RedisDeployment deployment, ManagedNode managedNode) {
+        super(deployment, managedNode);
     }
 
     /**
@@ -36,12 +36,12 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      */
     public int port(String pool) {
         Objects.requireNonNull(pool, "pool");
-        Map<String, Address> doors = deployment().query(() -> nutcracker().doors());
-        Address door = doors.get(pool);
-        if (door == null) {
-            throw new IllegalArgumentException("pool=" + pool + " is not one of " + doors.keySet());
+        Map<String, Address> addresses = deployment().query(() -> twemproxy().poolAddresses());
+        Address address = addresses.get(pool);
+        if (address == null) {
+            throw new IllegalArgumentException("pool=" + pool + " is not one of " + addresses.keySet());
         }
-        return door.port();
+        return address.port();
     }
 
     /**
@@ -50,7 +50,7 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      * @throws IllegalStateException if the proxy is down or is not a twemproxy
      */
     public int statsPort() {
-        return deployment().query(() -> nutcracker().statsAddress().port());
+        return deployment().query(() -> twemproxy().statsAddress().port());
     }
 
     /**
@@ -60,9 +60,9 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      */
     public String stats() {
         return deployment()
-                .query(() -> member().resident() instanceof PredixyServer predixy
+                .query(() -> managedNode().instance() instanceof PredixyServer predixy
                         ? predixy.info()
-                        : nutcracker().stats());
+                        : twemproxy().stats());
     }
 
     /**
@@ -80,12 +80,12 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        deployment().lives().dismiss(this);
+        deployment().nodeController().removeProxy(this);
     }
 
-    private Nutcracker nutcracker() {
-        if (member().resident() instanceof Nutcracker nutcracker) {
-            return nutcracker;
+    private TwemproxyServer twemproxy() {
+        if (managedNode().instance() instanceof TwemproxyServer twemproxy) {
+            return twemproxy;
         }
         throw new ClusterjarException(name() + " is not a twemproxy");
     }

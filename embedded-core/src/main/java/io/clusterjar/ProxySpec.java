@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.Place;
+import io.clusterjar.launch.NodeDefinition;
 
 /**
  * The immutable configuration of a proxy, for {@link RedisDeployment#proxy}.
@@ -11,10 +11,10 @@ public abstract sealed class ProxySpec permits Twemproxy, Predixy {
     ProxySpec() {}
 
     /** Returns the prefix of the proxy's name: {@code twemproxy} or {@code predixy}. */
-    abstract String title();
+    abstract String namePrefix();
 
     /** Returns the server definition of a proxy in front of {@code deployment}. */
-    abstract Place place(RedisDeployment deployment, String name);
+    abstract NodeDefinition definition(RedisDeployment deployment, String name);
 
     static int checkedPort(int port) {
         if (port < 0 || port > io.clusterjar.net.Address.MAX_PORT) {

@@ -1,11 +1,11 @@
 package io.clusterjar;
 
-import io.clusterjar.client.JavaReply;
-import io.clusterjar.client.Words;
+import io.clusterjar.client.JavaReplyDecoder;
+import io.clusterjar.client.RequestArgs;
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.launch.LinkAccess;
-import io.clusterjar.launch.Member;
-import io.clusterjar.launch.Place;
+import io.clusterjar.launch.LinkVerifier;
+import io.clusterjar.launch.ManagedNode;
+import io.clusterjar.launch.NodeDefinition;
 import io.clusterjar.net.Address;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -35,30 +35,30 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         permits EmbeddedCluster, EmbeddedRedis, EmbeddedSentinel {
     private final Launcher launcher;
     /** Includes removed servers, so that a restored node keeps its identity. */
-    private final List<ServerNode> known = new CopyOnWriteArrayList<>();
+    private final List<ServerNode> allServers = new CopyOnWriteArrayList<>();
 
     private volatile List<ServerNode> servers = List.of();
     private volatile List<ClusterNode> nodes = List.of();
-    private final Views views = new Views(this);
+    private final ClientViews views = new ClientViews(this);
 
     private final Network network;
     private final ClusterClock clock;
     private final Timeline timeline;
-    private final NodeFaults nodeFaults;
-    private final NodeLives lives;
+    private final NodeFaultRegistry nodeFaults;
+    private final NodeController nodeController;
     private final @Nullable Journal journal;
     private final @Nullable Tls tls;
 
     RedisDeployment(Launcher launcher, @Nullable Tls tls) {
         this.tls = tls;
         this.launcher = launcher;
-        lookWhoIsThere();
-        nodeFaults = new NodeFaults(launcher);
-        lives = new NodeLives(this, launcher, nodeFaults);
-        network = new Network(this, launcher.world().network());
-        clock = new WorldClock(this, launcher.world().time());
+        refreshServers();
+        nodeFaults = new NodeFaultRegistry(launcher);
+        nodeController = new NodeController(this, launcher, nodeFaults);
+        network = new Network(this, launcher.runtime().network());
+        clock = new DefaultClusterClock(this, launcher.runtime().time());
         timeline = new Timeline(launcher.recorder());
-        launcher.requests().whenKilled(member -> lives.killed(serverOf(member)));
+        launcher.requests().setKillListener(managedNode -> nodeController.onKilled(serverOf(managedNode)));
         journal = launcher.requests().keepsJournal() ? new Journal(this, true) : null;
     }
 
@@ -77,8 +77,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /** Refreshes the server lists. Must be called at a safepoint. */
-    void lookWhoIsThere() {
-        servers = Stream.concat(launcher.members().stream(), launcher.proxies().present().stream())
+    void refreshServers() {
+        servers = Stream.concat(launcher.nodes().stream(), launcher.proxies().present().stream())
                 .map(this::serverOf)
                 .toList();
         nodes = servers.stream()
@@ -87,20 +87,20 @@ public abstract sealed class RedisDeployment implements AutoCloseable
                 .toList();
     }
 
-    ServerNode serverOf(Member member) {
-        for (ServerNode server : known) {
-            if (server.member() == member) {
+    ServerNode serverOf(ManagedNode managedNode) {
+        for (ServerNode server : allServers) {
+            if (server.managedNode() == managedNode) {
                 return server;
             }
         }
-        ServerNode server = ServerNode.at(this, member);
-        known.add(server);
+        ServerNode server = ServerNode.create(this, managedNode);
+        allServers.add(server);
         return server;
     }
 
     /** Returns the current or removed node with this name. Names are never reused. */
-    ClusterNode nodeOnceNamed(String name) {
-        return known.stream()
+    ClusterNode currentOrRemovedNode(String name) {
+        return allServers.stream()
                 .filter(ClusterNode.class::isInstance)
                 .map(ClusterNode.class::cast)
                 .filter(node -> node.name().equals(name))
@@ -144,22 +144,22 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public ProxyNode proxy(ProxySpec spec) {
         Objects.requireNonNull(spec, "spec");
         checkOpen();
-        ProxyNode[] opened = new ProxyNode[1];
-        Behind.atSafepoint(launcher, () -> opened[0] = open(spec));
-        return opened[0];
+        ProxyNode[] started = new ProxyNode[1];
+        InternalCalls.atSafepoint(launcher, () -> started[0] = startProxy(spec));
+        return started[0];
     }
 
-    private ProxyNode open(ProxySpec spec) {
-        long before = known.stream()
-                .filter(server -> server.name().startsWith(spec.title()))
+    private ProxyNode startProxy(ProxySpec spec) {
+        long count = allServers.stream()
+                .filter(server -> server.name().startsWith(spec.namePrefix()))
                 .count();
-        Place place = spec.place(this, spec.title() + "-" + (before + 1));
+        NodeDefinition definition = spec.definition(this, spec.namePrefix() + "-" + (count + 1));
         try {
-            Member member = launcher.proxies().open(place);
-            lookWhoIsThere();
-            return (ProxyNode) serverOf(member);
+            ManagedNode managedNode = launcher.proxies().open(definition);
+            refreshServers();
+            return (ProxyNode) serverOf(managedNode);
         } catch (UncheckedIOException e) {
-            throw new StartFailedException(place.name() + " cannot start: " + e.getMessage(), e);
+            throw new StartFailedException(definition.name() + " cannot start: " + e.getMessage(), e);
         }
     }
 
@@ -167,7 +167,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     List<ClusterNode> mastersForProxies() {
         return this instanceof EmbeddedCluster
                 ? masters()
-                : nodes.stream().filter(node -> node.member().beginsAsMaster()).toList();
+                : nodes.stream()
+                        .filter(node -> node.managedNode().startsAsMaster())
+                        .toList();
     }
 
     /**
@@ -220,8 +222,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns true if clients must use TLS (see {@link DeploymentBuilder#tls()}). Always false in virtual time. */
     public boolean usesTls() {
-        return launcher.world().followsRealTime()
-                && launcher.members().get(0).firstParameter("port").equals("0");
+        return launcher.runtime().followsRealTime()
+                && launcher.nodes().get(0).initialParameter("port").equals("0");
     }
 
     /**
@@ -290,7 +292,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     Optional<ClusterNode> nodeAt(Address address) {
-        return nodes.stream().filter(node -> node.member().isAt(address)).findFirst();
+        return nodes.stream().filter(node -> node.managedNode().isAt(address)).findFirst();
     }
 
     abstract @Nullable ClusterNode masterOrNull(String key);
@@ -318,7 +320,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     /** Returns true if every running replica of a running master has caught up with it. */
     boolean replicated() {
         for (ClusterNode node : nodes) {
-            if (node.isRunning() && node.member().isLoading()) {
+            if (node.isRunning() && node.managedNode().isLoading()) {
                 return false;
             }
             if (!node.isRunning() || node.isMaster()) {
@@ -362,7 +364,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public When when(RequestPattern requests) {
         Objects.requireNonNull(requests, "requests");
         checkOpen();
-        requireOurs("when(..)");
+        requireEmbedded("when(..)");
         requests.requireIn(this);
         return new When(this, requests);
     }
@@ -373,7 +375,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public Journal journal() {
         checkOpen();
-        requireOurs("journal()");
+        requireEmbedded("journal()");
         return journal != null ? journal : new Journal(this, false);
     }
 
@@ -386,8 +388,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public ClientView clientView(String name) {
         Objects.requireNonNull(name, "name");
         checkOpen();
-        requireOurs("clientView(..)");
-        return views.named(name);
+        requireEmbedded("clientView(..)");
+        return views.getOrCreate(name);
     }
 
     /**
@@ -402,21 +404,21 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         checkOpen();
         List<ServerNode> down = new ArrayList<>();
         List<RuntimeException> failures = new ArrayList<>();
-        Behind.atSafepoint(launcher, () -> {
-            healThings();
+        InternalCalls.atSafepoint(launcher, () -> {
+            healExceptCrashes();
             servers.stream().filter(node -> node.state() == NodeState.DOWN).forEach(down::add);
-            down.forEach(node -> attempt(() -> lives.begin(node, false), failures));
+            down.forEach(node -> runCollectingFailure(() -> nodeController.start(node, false), failures));
         });
-        down.forEach(node -> attempt(() -> lives.loadOn(node), failures));
+        down.forEach(node -> runCollectingFailure(() -> nodeController.awaitLoaded(node), failures));
         if (!failures.isEmpty()) {
             RuntimeException first = failures.remove(0);
             failures.forEach(first::addSuppressed);
             throw first;
         }
-        healOthers();
+        healOtherFaults();
     }
 
-    private static void attempt(Runnable step, List<RuntimeException> failures) {
+    private static void runCollectingFailure(Runnable step, List<RuntimeException> failures) {
         try {
             step.run();
         } catch (RuntimeException e) {
@@ -425,10 +427,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /** Heals faults that belong to neither the network nor a node. Called while the nodes run. */
-    void healOthers() {}
+    void healOtherFaults() {}
 
     /** Discards those faults during a reset. Called at a safepoint. */
-    void forgetOthers() {}
+    void discardOtherFaults() {}
 
     /** Describes those faults for {@link #faults}. Called at a safepoint. */
     List<String> otherFaults() {
@@ -436,10 +438,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /** Heals all faults except crashes. Called at a safepoint. */
-    private void healThings() {
+    private void healExceptCrashes() {
         network.heal();
-        nodeFaults.healThings();
-        servers.forEach(lives::resume);
+        nodeFaults.healExceptPausesAndCrashes();
+        servers.forEach(nodeController::resume);
     }
 
     /**
@@ -450,8 +452,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         List<String> all = new ArrayList<>();
         launcher.ifOpen(() -> {
             all.addAll(network.faults());
-            for (NodeFault fault : nodeFaults.all()) {
-                if (!fault.isOf(NodeFault.Kind.TCP_RETRIES, null)) {
+            for (NodeFault fault : nodeFaults.active()) {
+                if (!fault.matches(NodeFault.Kind.TCP_RETRIES, null)) {
                     all.add(fault.description());
                 }
             }
@@ -459,7 +461,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
                 if (!node.isRunning()
                         && nodeFaults.find(NodeFault.Kind.PAUSE, node) == null
                         && nodeFaults.find(NodeFault.Kind.CRASH, node) == null) {
-                    all.add(node.name() + " is " + node.condition());
+                    all.add(node.name() + " is " + node.stateText());
                 }
             }
             all.addAll(otherFaults());
@@ -482,15 +484,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns a multi-line report of roles, epochs, offsets, active faults and recent events. */
     public String describe() {
-        return Description.of(this);
+        return DeploymentReport.of(this);
     }
 
-    NodeFaults nodeFaults() {
+    NodeFaultRegistry nodeFaults() {
         return nodeFaults;
     }
 
-    NodeLives lives() {
-        return lives;
+    NodeController nodeController() {
+        return nodeController;
     }
 
     /**
@@ -512,60 +514,60 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public void reset() {
         checkOpen();
-        if (!isReal() && !faults().isEmpty()) {
-            letThrough();
+        if (!usesRedisServer() && !faults().isEmpty()) {
+            flushDelayedRequests();
         }
-        Behind.atSafepoint(launcher, () -> {
-            healThings();
-            forgetOthers();
-            views.placeAlone();
+        InternalCalls.atSafepoint(launcher, () -> {
+            healExceptCrashes();
+            discardOtherFaults();
+            views.resetPlacements();
             launcher.reset();
-            lookWhoIsThere();
-            known.forEach(lives::begun); // also clears the crash faults of removed nodes
+            refreshServers();
+            allServers.forEach(nodeController::clearProcessFaults); // also clears the crash faults of removed nodes
         });
         awaitReady();
-        Behind.run(() -> launcher.forgetEvents("reset"));
+        InternalCalls.run(() -> launcher.clearTimeline("reset"));
         if (journal != null) {
             journal.clear();
         }
     }
 
     /** Delivers requests that a fault has delayed, so that they execute before the reset and not after it. */
-    private void letThrough() {
-        Behind.atSafepoint(launcher, this::healThings);
-        Behind.run(() -> launcher.world().time().settle());
+    private void flushDelayedRequests() {
+        InternalCalls.atSafepoint(launcher, this::healExceptCrashes);
+        InternalCalls.run(() -> launcher.runtime().time().settle());
     }
 
     /** Returns true if the whole configured topology is available to clients. */
     abstract boolean isReady();
 
     /** Returns true if a deployment that started incomplete has stabilised. */
-    boolean isSettled() {
+    boolean isStable() {
         return replicated();
     }
 
     void awaitReady() {
         query(() -> {
-            LinkAccess.verify(launcher.members());
+            LinkVerifier.verify(launcher.nodes());
             return null;
         });
-        if (!launcher.isWhole()) {
-            await().standing("all nodes have loaded their data and connected", this::isSettled);
+        if (!launcher.isComplete()) {
+            await().untilAtSafepoint("all nodes have loaded their data and connected", this::isStable);
             return;
         }
-        await().standing("the deployment is ready for clients", this::isReady);
-        announce();
+        await().untilAtSafepoint("the deployment is ready for clients", this::isReady);
+        propagateTopology();
     }
 
     /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
-    void announce() {
+    void propagateTopology() {
         BooleanSupplier listed =
-                () -> nodes.stream().filter(ClusterNode::isRunning).allMatch(node -> node.member()
+                () -> nodes.stream().filter(ClusterNode::isRunning).allMatch(node -> node.managedNode()
                         .listsReplicas());
         if (!query(listed::getAsBoolean)) {
-            Behind.run(launcher::announce);
+            InternalCalls.run(launcher::announce);
             if (network.faults().isEmpty()) { // a partitioned node would receive the update later
-                await().standing("every node lists every replica", listed);
+                await().untilAtSafepoint("every node lists every replica", listed);
             }
         }
     }
@@ -578,7 +580,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns the engine that runs the nodes. */
     public NodeEngine engine() {
-        return switch (launcher.members().get(0).kind()) {
+        return switch (launcher.nodes().get(0).kind()) {
             case PROCESS -> NodeEngine.PROCESS;
             case EXTERNAL -> NodeEngine.EXTERNAL;
             default -> NodeEngine.EMBEDDED;
@@ -586,21 +588,21 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /** Returns true if the nodes are real servers, which use the system clock. */
-    boolean isReal() {
+    boolean usesRedisServer() {
         return engine() != NodeEngine.EMBEDDED;
     }
 
     /** Throws unless the nodes are embedded. */
-    void requireOurs(String what) {
-        if (isReal()) {
-            throw EngineLimitException.embeddedOnly(what, engine());
+    void requireEmbedded(String feature) {
+        if (usesRedisServer()) {
+            throw EngineLimitException.embeddedOnly(feature, engine());
         }
     }
 
     /** Throws if the nodes are external servers. */
-    void requireOwn(String what) {
+    void requireManaged(String feature) {
         if (engine() == NodeEngine.EXTERNAL) {
-            throw EngineLimitException.ownOnly(what);
+            throw EngineLimitException.managedOnly(feature);
         }
     }
 
@@ -616,32 +618,33 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *
      * @throws IllegalStateException if the deployment is closed
      */
-    <T extends @Nullable Object> T query(Supplier<T> question) {
+    <T extends @Nullable Object> T query(Supplier<T> query) {
         checkOpen();
-        return Behind.ask(() -> launcher.query(question));
+        return InternalCalls.call(() -> launcher.query(query));
     }
 
     /** Like {@link #query}, but reads the final state if the deployment is closed. */
-    <T extends @Nullable Object> T look(Supplier<T> question) {
-        return launcher.query(question);
+    <T extends @Nullable Object> T queryEvenIfClosed(Supplier<T> query) {
+        return launcher.query(query);
     }
 
-    Views views() {
+    ClientViews views() {
         return views;
     }
 
     /** Returns the journal enabled on the builder, or null. */
     @Nullable
-    Journal standingJournal() {
+    Journal permanentJournal() {
         return journal;
     }
 
     @Nullable
-    Object execute(ServerNode node, String... words) {
-        Words.check("words", words);
+    Object execute(ServerNode node, String... args) {
+        RequestArgs.check("words", args);
         checkOpen();
-        return JavaReply.decode(
-                Behind.ask(() -> launcher.lives().execute(node.member(), words)), RedisErrorException::new);
+        return JavaReplyDecoder.decode(
+                InternalCalls.call(() -> launcher.lifecycle().execute(node.managedNode(), args)),
+                RedisErrorException::new);
     }
 
     /**
@@ -654,7 +657,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     @Override
     public void close() {
         try {
-            Behind.run(launcher::close);
+            InternalCalls.run(launcher::close);
         } finally {
             if (tls != null) {
                 tls.delete();

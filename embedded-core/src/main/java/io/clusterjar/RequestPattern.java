@@ -41,8 +41,8 @@ public final class RequestPattern {
         this.last = last;
     }
 
-    private RequestPattern with(RequestFilter another) {
-        return new RequestPattern(another, nodes, view, first, last);
+    private RequestPattern with(RequestFilter newFilter) {
+        return new RequestPattern(newFilter, nodes, view, first, last);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class RequestPattern {
             throw new IllegalArgumentException("name=" + name + " with others=" + Arrays.toString(others)
                     + " must not contain a null or blank command");
         }
-        return ANY.with(RequestFilter.ANY.commands(names));
+        return ANY.with(RequestFilter.ANY.withCommands(names));
     }
 
     /** Matches all requests. */
@@ -73,12 +73,12 @@ public final class RequestPattern {
 
     /** Matches commands that only read keys. */
     public static RequestPattern reads() {
-        return ANY.with(RequestFilter.ANY.access(RequestFilter.Access.READ));
+        return ANY.with(RequestFilter.ANY.withAccess(RequestFilter.Access.READ));
     }
 
     /** Matches commands that may modify keys. */
     public static RequestPattern writes() {
-        return ANY.with(RequestFilter.ANY.access(RequestFilter.Access.WRITE));
+        return ANY.with(RequestFilter.ANY.withAccess(RequestFilter.Access.WRITE));
     }
 
     /**
@@ -88,7 +88,7 @@ public final class RequestPattern {
      */
     public RequestPattern key(String pattern) {
         Objects.requireNonNull(pattern, "pattern");
-        return with(filter.key(pattern));
+        return with(filter.withKey(pattern));
     }
 
     /**
@@ -98,7 +98,7 @@ public final class RequestPattern {
      */
     public RequestPattern with(String word) {
         Objects.requireNonNull(word, "word");
-        return with(filter.word(word));
+        return with(filter.withArg(word));
     }
 
     /** Restricts the pattern to requests that these nodes receive. */
@@ -109,13 +109,13 @@ public final class RequestPattern {
             throw new IllegalArgumentException("nodes=" + all + " must not be empty or contain null");
         }
         Set<String> names = all.stream().map(ClusterNode::name).collect(Collectors.toSet());
-        return new RequestPattern(filter.nodes(names), List.copyOf(all), view, first, last);
+        return new RequestPattern(filter.withNodes(names), List.copyOf(all), view, first, last);
     }
 
     /** Restricts the pattern to requests sent through {@code view}. */
     public RequestPattern from(ClientView view) {
         Objects.requireNonNull(view, "view");
-        return new RequestPattern(filter.place(view.endpoint()), nodes, view, first, last);
+        return new RequestPattern(filter.withEndpoint(view.endpoint()), nodes, view, first, last);
     }
 
     /**
@@ -128,7 +128,7 @@ public final class RequestPattern {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("name= must not be empty");
         }
-        return with(filter.client(name));
+        return with(filter.withClient(name));
     }
 
     /**
@@ -137,7 +137,7 @@ public final class RequestPattern {
      * @param number at least 1
      */
     public RequestPattern nth(long number) {
-        return new RequestPattern(filter, nodes, view, checked("number", number), number);
+        return new RequestPattern(filter, nodes, view, checkPositive("number", number), number);
     }
 
     /**
@@ -146,10 +146,10 @@ public final class RequestPattern {
      * @param count at least 1
      */
     public RequestPattern first(long count) {
-        return new RequestPattern(filter, nodes, view, 1, checked("count", count));
+        return new RequestPattern(filter, nodes, view, 1, checkPositive("count", count));
     }
 
-    private static long checked(String name, long value) {
+    private static long checkPositive(String name, long value) {
         if (value < 1) {
             throw new IllegalArgumentException(name + "=" + value + " must be at least 1");
         }
@@ -159,7 +159,7 @@ public final class RequestPattern {
     /** Returns whether a journal entry matches, ignoring {@link #nth} and {@link #first}. */
     public boolean matches(JournalEntry request) {
         Objects.requireNonNull(request, "request");
-        return filter.meets(request.exchange());
+        return filter.matches(request.exchange());
     }
 
     /** Returns the matching entries in their original order. {@link #nth} and {@link #first} count within this list. */

@@ -92,7 +92,7 @@ public final class Reshard {
      * @throws IllegalArgumentException if {@code target} is a replica, or the sources do not own the requested slots
      */
     public ReshardProgress to(ClusterNode target) {
-        List<SlotMover.Move> moves = choose(target).stream()
+        List<SlotMover.Move> moves = selectSlots(target).stream()
                 .map(slot -> new SlotMover.Move(slot, target))
                 .toList();
         try (SlotMover mover = new SlotMover(cluster)) {
@@ -110,12 +110,12 @@ public final class Reshard {
      */
     public Resharding to(ClusterNode target, ReshardStep step) {
         Objects.requireNonNull(step, "step");
-        Resharding resharding = new Resharding(cluster, choose(target), target, progress);
-        resharding.begin(step);
+        Resharding resharding = new Resharding(cluster, selectSlots(target), target, progress);
+        resharding.start(step);
         return resharding;
     }
 
-    private List<Integer> choose(ClusterNode target) {
+    private List<Integer> selectSlots(ClusterNode target) {
         ClusterNode.requireIn(cluster, "target", target);
         if (!target.isMaster()) {
             throw new IllegalArgumentException("target=" + target + " is a replica; only masters can own slots");
@@ -137,10 +137,10 @@ public final class Reshard {
             List<SlotSet> owned = new ArrayList<>();
             for (ClusterNode source : sources.isEmpty() ? cluster.masters() : sources) {
                 if (source != target) {
-                    owned.add(source.member().node().ownSlots());
+                    owned.add(source.managedNode().redisNode().ownSlots());
                 }
             }
-            return SlotShares.take(owned, count);
+            return SlotBalancer.select(owned, count);
         });
     }
 }

@@ -31,14 +31,14 @@ public enum ReshardStep {
      */
     TAKEN("claimed by the target, not yet announced");
 
-    private final String words;
+    private final String description;
 
-    ReshardStep(String words) {
-        this.words = words;
+    ReshardStep(String description) {
+        this.description = description;
     }
 
     /** Returns the text for fault descriptions. */
-    String words() {
-        return words;
+    String description() {
+        return description;
     }
 }

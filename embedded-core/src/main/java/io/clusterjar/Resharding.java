@@ -20,7 +20,7 @@ public final class Resharding implements Fault {
     private final ClusterNode target;
     private final Consumer<ReshardProgress> progress;
     private final SlotMover mover;
-    private @Nullable Fault silence;
+    private @Nullable Fault busHold;
     private volatile @Nullable ReshardStep step;
     private volatile boolean active = true;
 
@@ -32,12 +32,12 @@ public final class Resharding implements Fault {
         this.mover = new SlotMover(cluster);
     }
 
-    void begin(ReshardStep first) {
-        cluster.hold(this);
+    void start(ReshardStep first) {
+        cluster.addPausedMigration(this);
         try {
             goOn(first);
         } catch (RuntimeException | Error e) {
-            over();
+            release();
             throw e;
         }
     }
@@ -55,17 +55,17 @@ public final class Resharding implements Fault {
      */
     public void advanceTo(ReshardStep next) {
         Objects.requireNonNull(next, "next");
-        ReshardStep now = step;
+        ReshardStep current = step;
         if (!isActive()) {
             throw new ClusterjarException("The migration has already ended: " + description());
         }
-        if (now != null && next.compareTo(now) <= 0) {
-            throw new IllegalArgumentException("next=" + next + " must be later than the current step " + now);
+        if (current != null && next.compareTo(current) <= 0) {
+            throw new IllegalArgumentException("next=" + next + " must be later than the current step " + current);
         }
-        for (ReshardStep todo : ReshardStep.values()) {
-            if ((now == null || todo.compareTo(now) > 0) && todo.compareTo(next) <= 0) {
-                bring(todo, next);
-                step = todo;
+        for (ReshardStep candidate : ReshardStep.values()) {
+            if ((current == null || candidate.compareTo(current) > 0) && candidate.compareTo(next) <= 0) {
+                performStep(candidate, next);
+                step = candidate;
             }
         }
         cluster.timeline().note(description());
@@ -81,7 +81,7 @@ public final class Resharding implements Fault {
         advanceTo(next);
     }
 
-    private void bring(ReshardStep to, ReshardStep last) {
+    private void performStep(ReshardStep to, ReshardStep last) {
         switch (to) {
             case OPENED -> slots.forEach(slot -> mover.open(slot, target));
             case HALF_MOVED -> {
@@ -90,18 +90,18 @@ public final class Resharding implements Fault {
                 }
             }
             case ALL_MOVED -> slots.forEach(slot -> mover.moveAll(slot, target));
-            case TAKEN -> silence = takeInSilence();
+            case TAKEN -> busHold = assignWithBusHeld();
         }
     }
 
     /** Assigns the slots to the target and holds back its bus messages until the returned fault is closed. */
-    private Fault takeInSilence() {
+    private Fault assignWithBusHeld() {
         List<ClusterNode> others =
                 cluster.nodes().stream().filter(node -> node != target).toList();
         Fault cut = cluster.network()
                 .partition(List.of(target), others, Cut.HOLD.on(Plane.BUS).oneWay());
         try {
-            slots.forEach(slot -> mover.take(slot, target));
+            slots.forEach(slot -> mover.assign(slot, target));
         } catch (RuntimeException | Error e) {
             cut.close();
             throw e;
@@ -122,17 +122,17 @@ public final class Resharding implements Fault {
     @Override
     public void close() {
         if (!isActive()) {
-            over();
+            release();
             return;
         }
-        endSilence();
+        releaseBus();
         mover.move(slots.stream().map(slot -> new SlotMover.Move(slot, target)).toList(), progress);
-        over();
+        release();
     }
 
-    private void endSilence() {
-        if (silence != null) {
-            silence.close();
+    private void releaseBus() {
+        if (busHold != null) {
+            busHold.close();
         }
     }
 
@@ -145,16 +145,16 @@ public final class Resharding implements Fault {
     }
 
     /** Cancels the migration because its target was removed. */
-    void callOff() {
-        endSilence();
-        over();
+    void cancel() {
+        releaseBus();
+        release();
     }
 
     /** Releases the resources of a completed, failed or cancelled migration. */
-    void over() {
+    void release() {
         active = false;
         mover.close();
-        cluster.release(this);
+        cluster.removePausedMigration(this);
     }
 
     @Override
@@ -165,9 +165,9 @@ public final class Resharding implements Fault {
     /** Returns a description of the slots, the target and the current step. */
     @Override
     public String description() {
-        ReshardStep now = step;
+        ReshardStep current = step;
         return (slots.size() == 1 ? "slot " + slots.get(0) : slots.size() + " slots starting at " + slots.get(0))
-                + " migrating to " + target.name() + (now == null ? "" : ": " + now.words());
+                + " migrating to " + target.name() + (current == null ? "" : ": " + current.description());
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.Member;
+import io.clusterjar.launch.ManagedNode;
 import io.clusterjar.net.Address;
-import io.clusterjar.sentinel.brain.Instance;
 import io.clusterjar.sentinel.brain.InstanceAddress;
+import io.clusterjar.sentinel.brain.MonitoredInstance;
 import io.clusterjar.sentinel.brain.MonitoredMaster;
-import io.clusterjar.sentinel.brain.SentinelBrain;
+import io.clusterjar.sentinel.brain.SentinelStateMachine;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class SentinelNode extends ServerNode {
-    SentinelNode(RedisDeployment deployment, Member member) {
-        super(deployment, member);
+    SentinelNode(RedisDeployment deployment, ManagedNode managedNode) {
+        super(deployment, managedNode);
     }
 
     /** Queries the sentinel's state machine, or returns {@code fallback} if the sentinel is down. */
-    private <T extends @Nullable Object> T ask(Function<SentinelBrain, T> question, T otherwise) {
+    private <T extends @Nullable Object> T query(Function<SentinelStateMachine, T> function, T fallback) {
         return deployment()
-                .look(() -> member().state() == Member.State.DOWN
-                        ? otherwise
-                        : question.apply(member().sentinel().brain()));
+                .queryEvenIfClosed(() -> managedNode().state() == ManagedNode.State.DOWN
+                        ? fallback
+                        : function.apply(managedNode().sentinel().stateMachine()));
     }
 
     /**
@@ -36,17 +36,17 @@ public final class SentinelNode extends ServerNode {
      * configuration file.
      */
     public String id() {
-        return ask(SentinelBrain::id, "");
+        return query(SentinelStateMachine::id, "");
     }
 
     /** Returns the current epoch, or 0 if the sentinel is down. */
     public long currentEpoch() {
-        return ask(SentinelBrain::currentEpoch, 0L);
+        return query(SentinelStateMachine::currentEpoch, 0L);
     }
 
     /** Returns true in TILT mode. After a clock jump or a pause, a sentinel temporarily monitors without acting. */
     public boolean isTilted() {
-        return ask(SentinelBrain::isTilted, false);
+        return query(SentinelStateMachine::isTilted, false);
     }
 
     /**
@@ -57,9 +57,9 @@ public final class SentinelNode extends ServerNode {
      */
     public Optional<ClusterNode> masterOf(String master) {
         Objects.requireNonNull(master, "master");
-        Function<SentinelBrain, Optional<InstanceAddress>> question =
-                brain -> Optional.ofNullable(brain.master(master)).map(MonitoredMaster::currentAddress);
-        return ask(question, Optional.empty()).map(this::nodeAt);
+        Function<SentinelStateMachine, Optional<InstanceAddress>> function =
+                stateMachine -> Optional.ofNullable(stateMachine.master(master)).map(MonitoredMaster::currentAddress);
+        return query(function, Optional.empty()).map(this::nodeAt);
     }
 
     @Nullable
@@ -74,41 +74,41 @@ public final class SentinelNode extends ServerNode {
     /** Returns the configuration epoch of a master, or 0 if the sentinel is down or does not monitor it. */
     public long configEpochOf(String master) {
         Objects.requireNonNull(master, "master");
-        return of(master, MonitoredMaster::configEpoch, 0L);
+        return queryMaster(master, MonitoredMaster::configEpoch, 0L);
     }
 
     /** Returns true if this sentinel marks the master as objectively down (ODOWN). */
     public boolean seesDown(String master) {
         Objects.requireNonNull(master, "master");
-        return of(master, MonitoredMaster::isObjectivelyDown, false);
+        return queryMaster(master, MonitoredMaster::isObjectivelyDown, false);
     }
 
     /** Returns true if this sentinel has a failover of the master in progress. */
     public boolean isFailingOver(String master) {
         Objects.requireNonNull(master, "master");
-        return of(master, MonitoredMaster::isFailingOver, false);
+        return queryMaster(master, MonitoredMaster::isFailingOver, false);
     }
 
-    private <T> T of(String master, Function<MonitoredMaster, T> question, T otherwise) {
-        return ask(
-                brain -> {
-                    MonitoredMaster known = brain.master(master);
-                    return known == null ? otherwise : question.apply(known);
+    private <T> T queryMaster(String master, Function<MonitoredMaster, T> function, T fallback) {
+        return query(
+                stateMachine -> {
+                    MonitoredMaster monitored = stateMachine.master(master);
+                    return monitored == null ? fallback : function.apply(monitored);
                 },
-                otherwise);
+                fallback);
     }
 
     /** Returns true if this sentinel marks the node as subjectively down (SDOWN). */
     public boolean suspects(ClusterNode node) {
         requireIn(deployment(), "node", node);
-        return ask(
-                brain -> brain.masters().stream()
+        return query(
+                stateMachine -> stateMachine.masters().stream()
                         .anyMatch(master -> isDown(master, node)
                                 || master.replicas().stream().anyMatch(replica -> isDown(replica, node))),
                 false);
     }
 
-    private boolean isDown(Instance instance, ClusterNode node) {
+    private boolean isDown(MonitoredInstance instance, ClusterNode node) {
         return instance.isDown() && nodeAt(instance.address()) == node;
     }
 
@@ -116,20 +116,20 @@ public final class SentinelNode extends ServerNode {
      * Returns true if these masters, their replicas and their sentinels are connected and up, and all nodes have
      * replied to INFO.
      */
-    boolean isSettled(List<String> names) {
-        return ask(
-                brain -> brain.masters().stream()
+    boolean isStable(List<String> names) {
+        return query(
+                stateMachine -> stateMachine.masters().stream()
                         .filter(master -> names.contains(master.name()))
                         .allMatch(master -> !master.isFailingOver()
-                                && isWell(master)
+                                && isHealthy(master)
                                 && master.infoMs() != 0
                                 && master.replicas().stream()
-                                        .allMatch(replica -> isWell(replica) && replica.infoMs() != 0)
-                                && master.sentinels().stream().allMatch(SentinelNode::isWell)),
+                                        .allMatch(replica -> isHealthy(replica) && replica.infoMs() != 0)
+                                && master.sentinels().stream().allMatch(SentinelNode::isHealthy)),
                 false);
     }
 
-    private static boolean isWell(Instance instance) {
+    private static boolean isHealthy(MonitoredInstance instance) {
         return !instance.isDown() && !instance.isDisconnected();
     }
 

@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.launch.Member;
+import io.clusterjar.launch.ManagedNode;
 import io.clusterjar.net.Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,29 +23,30 @@ import java.util.Objects;
  */
 public abstract sealed class ServerNode implements Endpoint permits ClusterNode, SentinelNode, ProxyNode {
     private final RedisDeployment deployment;
-    private final Member member;
+    private final ManagedNode managedNode;
     private final NodeClock clock;
     private final NodeDisk disk;
 
-    ServerNode(RedisDeployment deployment, Member member) {
+    ServerNode(RedisDeployment deployment, ManagedNode managedNode) {
         this.deployment = deployment;
-        this.member = member;
-        this.clock = new MemberClock(deployment, this);
+        this.managedNode = managedNode;
+        this.clock = new DefaultNodeClock(deployment, this);
         this.disk = new NodeDisk(deployment, this);
     }
 
     /** Creates the public handle for a managed node. */
-    static ServerNode at(RedisDeployment deployment, Member member) {
-        return switch (member.kind()) {
-            case REDIS, PROCESS, EXTERNAL -> new ClusterNode(deployment, member);
-            case SENTINEL -> new SentinelNode(deployment, member);
-            case PROXY -> new ProxyNode(deployment, member);
-            case OTHER -> throw new IllegalArgumentException(member.name() + " is not a Redis node, sentinel or proxy");
+    static ServerNode create(RedisDeployment deployment, ManagedNode managedNode) {
+        return switch (managedNode.kind()) {
+            case REDIS, PROCESS, EXTERNAL -> new ClusterNode(deployment, managedNode);
+            case SENTINEL -> new SentinelNode(deployment, managedNode);
+            case PROXY -> new ProxyNode(deployment, managedNode);
+            case OTHER ->
+                throw new IllegalArgumentException(managedNode.name() + " is not a Redis node, sentinel or proxy");
         };
     }
 
-    Member member() {
-        return member;
+    ManagedNode managedNode() {
+        return managedNode;
     }
 
     @Override
@@ -56,28 +57,28 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
     /** Returns the name: {@code node-1} and so on for Redis nodes, masters first, or {@code sentinel-1} and so on. */
     @Override
     public String name() {
-        return member.name();
+        return managedNode.name();
     }
 
     /** Returns the host that clients connect to, by default a loopback address. */
     public String host() {
-        return door().host();
+        return clientAddress().host();
     }
 
     /** Returns the client address, with a wildcard replaced by the loopback address. */
-    private Address door() {
-        Address bound = member.address();
-        return bound.isEverywhere() ? bound.nearby() : bound;
+    private Address clientAddress() {
+        Address bound = managedNode.address();
+        return bound.isWildcard() ? bound.connectable() : bound;
     }
 
     /** Returns the client port. It does not change across crashes and restarts. */
     public int port() {
-        return door().port();
+        return clientAddress().port();
     }
 
     /** Returns the client address as {@code host:port}. */
     public String address() {
-        return door().toString();
+        return clientAddress().toString();
     }
 
     /** Returns the client address as a socket address. */
@@ -87,16 +88,16 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
 
     /** Returns the state of the process, or {@link NodeState#DOWN} if the deployment is closed. */
     public NodeState state() {
-        return switch (member.state()) {
-            case RUNNING -> member.isAsleep() ? NodeState.PAUSED : NodeState.RUNNING;
+        return switch (managedNode.state()) {
+            case RUNNING -> managedNode.isAsleep() ? NodeState.PAUSED : NodeState.RUNNING;
             case PAUSED -> NodeState.PAUSED;
             case DOWN -> NodeState.DOWN;
         };
     }
 
     /** Returns the state for messages, distinguishing a sleep from a pause. */
-    String condition() {
-        return member.isAsleep() ? "asleep" : state().name().toLowerCase(Locale.ROOT);
+    String stateText() {
+        return managedNode.isAsleep() ? "asleep" : state().name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns whether the node is neither paused nor down. */
@@ -119,7 +120,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * @throws IllegalStateException if the node is not running
      */
     public Fault pause() {
-        return deployment.lives().pause(this);
+        return deployment.nodeController().pause(this);
     }
 
     /**
@@ -130,12 +131,12 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      */
     public Fault pause(Duration duration) {
         Objects.requireNonNull(duration, "duration");
-        return deployment.lives().pause(this, duration);
+        return deployment.nodeController().pause(this, duration);
     }
 
     /** Resumes a paused node. Has no effect if the node is not paused. */
     public void resume() {
-        deployment.lives().resume(this);
+        deployment.nodeController().resume(this);
     }
 
     /** Kills the process, like {@code kill -9}. Equivalent to {@code crash(CrashMode.PROCESS)}. */
@@ -151,12 +152,12 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      */
     public Fault crash(CrashMode mode) {
         Objects.requireNonNull(mode, "mode");
-        return deployment.lives().crash(this, mode);
+        return deployment.nodeController().crash(this, mode);
     }
 
     /** Shuts the node down cleanly, like {@code SIGTERM}. With save points, it saves first. No effect if it is down. */
     public void stop() {
-        deployment.lives().stop(this);
+        deployment.nodeController().stop(this);
     }
 
     /**
@@ -172,12 +173,12 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * once, and the node is loading until the clock has advanced.
      */
     public void restart() {
-        deployment.lives().startAgain(this, false);
+        deployment.nodeController().restartManaged(this, false);
     }
 
     /** Restarts the node with an empty disk. A cluster node gets a new ID and knows no other nodes. */
     public void restartWithoutData() {
-        deployment.lives().startAgain(this, true);
+        deployment.nodeController().restartManaged(this, true);
     }
 
     /** Returns the node's disk, for injecting disk faults. */
@@ -192,6 +193,6 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
 
     @Override
     public String toString() {
-        return member.name() + " (" + address() + ")";
+        return managedNode.name() + " (" + address() + ")";
     }
 }

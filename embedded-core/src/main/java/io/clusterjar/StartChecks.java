@@ -6,7 +6,7 @@ import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.launch.HostFiles;
 import io.clusterjar.launch.LaunchSpec;
-import io.clusterjar.launch.Place;
+import io.clusterjar.launch.NodeDefinition;
 import io.clusterjar.runtime.tls.PeerLink;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;
@@ -34,10 +34,10 @@ final class StartChecks {
     /** Logs a warning for each missing or misplaced file, and rejects an ACL file that locks out the replicas. */
     static void checkFiles(LaunchSpec launch, boolean hasReplicas) {
         HostFiles files = new HostFiles(launch.disks());
-        for (String warning : files.warnings(launch.places())) {
+        for (String warning : files.warnings(launch.definitions())) {
             LazyLogger.of(StartChecks.class).log(Level.WARNING, launch.name() + ": " + warning);
         }
-        Place first = launch.places().get(0);
+        NodeDefinition first = launch.definitions().get(0);
         if (hasReplicas && first.config().text(ConfigKey.MASTERAUTH).isEmpty()) {
             byte[] aclFile = files.readAclFile(first);
             if (aclFile != null
@@ -57,12 +57,12 @@ final class StartChecks {
 
     /** Rejects certificate files that the generated certificates would replace. */
     static void requireNoCertificateFiles(LaunchSpec launch) {
-        for (Place place : launch.places()) {
+        for (NodeDefinition definition : launch.definitions()) {
             for (ConfigKey key : SET_FOR_GENERATED_CERTIFICATES) {
-                String file = place.config().text(key);
+                String file = definition.config().text(key);
                 if (!file.isEmpty()) {
                     throw new IllegalArgumentException(key.configName() + "=" + file + " would have no effect on "
-                            + place.name() + ": tls() generates all certificates unless config(..) sets"
+                            + definition.name() + ": tls() generates all certificates unless config(..) sets"
                             + " tls-cert-file. Set tls-cert-file, tls-key-file and tls-ca-cert-file, or none of them");
                 }
             }
@@ -71,20 +71,20 @@ final class StartChecks {
 
     /** Logs a warning for each certificate that real servers would reject on the links between them. */
     static void checkCertificates(LaunchSpec launch, boolean isCluster, boolean hasReplicas) {
-        if (launch.places().stream().noneMatch(place -> hasCertificate(place.config()))) {
+        if (launch.definitions().stream().noneMatch(definition -> hasCertificate(definition.config()))) {
             return; // no TLS class is loaded for a deployment without TLS
         }
         Set<PeerLink> links = new LinkedHashSet<>();
-        for (Place from : launch.places()) {
-            for (Place to : launch.places()) {
+        for (NodeDefinition from : launch.definitions()) {
+            for (NodeDefinition to : launch.definitions()) {
                 ServerConfig client = from.config();
                 ServerConfig server = to.config();
                 if (from.name().equals(to.name()) || !hasCertificate(client) || !hasCertificate(server)) {
                     continue;
                 }
                 boolean usesBus = isCluster && isYes(client, ConfigKey.TLS_CLUSTER);
-                boolean connects =
-                        from.kind() == Place.Kind.SENTINEL || (hasReplicas && to.kind() != Place.Kind.SENTINEL);
+                boolean connects = from.kind() == NodeDefinition.Kind.SENTINEL
+                        || (hasReplicas && to.kind() != NodeDefinition.Kind.SENTINEL);
                 if (usesBus || (connects && isYes(client, ConfigKey.TLS_REPLICATION))) {
                     // The cluster bus verifies client certificates regardless of tls-auth-clients.
                     boolean verifiesClient =
@@ -127,12 +127,12 @@ final class StartChecks {
 
     /** Rejects fixed ports that none of the external servers listens on. */
     static void requirePorts(LaunchSpec planned, LaunchSpec external) {
-        for (Place place : planned.places()) {
-            int port = place.address().port();
+        for (NodeDefinition definition : planned.definitions()) {
+            int port = definition.address().port();
             if (port != 0
-                    && external.places().stream()
+                    && external.definitions().stream()
                             .noneMatch(server -> server.address().port() == port)) {
-                throw EngineLimitException.ownOnly("port=" + port);
+                throw EngineLimitException.managedOnly("port=" + port);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.runtime.Disks;
+import io.clusterjar.runtime.DiskFactory;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public class Storage {
-    private final Disks disks;
+    private final DiskFactory disks;
 
-    Storage(Disks disks) {
+    Storage(DiskFactory disks) {
         this.disks = disks;
     }
 
@@ -25,7 +25,7 @@ public class Storage {
      * {@link CrashMode#POWER_LOSS} discards data that was not synced.
      */
     public static Storage memory() {
-        return new Storage(Disks.memory());
+        return new Storage(DiskFactory.memory());
     }
 
     /**
@@ -36,10 +36,10 @@ public class Storage {
      */
     public static Storage directory(Path directory) {
         Objects.requireNonNull(directory, "directory");
-        return new Storage(Disks.directory(directory));
+        return new Storage(DiskFactory.directory(directory));
     }
 
-    Disks disks() {
+    DiskFactory disks() {
         return disks;
     }
 

@@ -2,11 +2,11 @@ package io.clusterjar;
 
 import io.clusterjar.timeline.AsciiTimeline;
 import io.clusterjar.timeline.EventKind;
-import io.clusterjar.timeline.HtmlPage;
+import io.clusterjar.timeline.HtmlTimeline;
 import io.clusterjar.timeline.JsonLines;
-import io.clusterjar.timeline.Recorder;
 import io.clusterjar.timeline.Recording;
 import io.clusterjar.timeline.TimelineLane;
+import io.clusterjar.timeline.TimelineRecorder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,9 +45,9 @@ public final class Timeline {
 
     private static final int MAX_FILE_NAME_CHARS = 120;
 
-    private final Recorder recorder;
+    private final TimelineRecorder recorder;
 
-    Timeline(Recorder recorder) {
+    Timeline(TimelineRecorder recorder) {
         this.recorder = recorder;
     }
 
@@ -183,7 +183,7 @@ public final class Timeline {
      * the page opens at the events that led to it.
      */
     public String html() {
-        return HtmlPage.of(recorder.recording());
+        return HtmlTimeline.of(recorder.recording());
     }
 
     /** Returns the timeline as text of at most {@code width} columns, with a column per node and a line per event. */
@@ -211,7 +211,7 @@ public final class Timeline {
             Recording recording = recorder.recording();
             String lines = JsonLines.of(recording);
             Files.writeString(base.resolveSibling(stem + ".jsonl"), lines);
-            Files.writeString(page, HtmlPage.of(recording, lines));
+            Files.writeString(page, HtmlTimeline.of(recording, lines));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -226,13 +226,13 @@ public final class Timeline {
      */
     public String report(Path base) {
         Objects.requireNonNull(base, "base");
-        String where;
+        String location;
         try {
-            where = "Full timeline: " + writeTo(base).toAbsolutePath();
+            location = "Full timeline: " + writeTo(base).toAbsolutePath();
         } catch (UncheckedIOException e) {
-            where = "Cannot write the timeline to " + base + ": " + e.getMessage();
+            location = "Cannot write the timeline to " + base + ": " + e.getMessage();
         }
-        return ascii(DEFAULT_WIDTH) + where + "\n";
+        return ascii(DEFAULT_WIDTH) + location + "\n";
     }
 
     /**
@@ -251,7 +251,7 @@ public final class Timeline {
     }
 
     /** Returns the directory selected by the system property, or empty if timeline files are disabled. */
-    static Optional<Path> wantedDirectory() {
+    static Optional<Path> configuredDirectory() {
         String directory = System.getProperty(DIRECTORY_PROPERTY, "").strip();
         if (directory.equals(NOWHERE)) {
             return Optional.empty();

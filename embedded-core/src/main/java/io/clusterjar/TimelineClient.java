@@ -1,8 +1,8 @@
 package io.clusterjar;
 
 import io.clusterjar.timeline.EventKind;
-import io.clusterjar.timeline.Recorder;
 import io.clusterjar.timeline.TimelineLane;
+import io.clusterjar.timeline.TimelineRecorder;
 import java.util.Objects;
 
 /**
@@ -11,10 +11,10 @@ import java.util.Objects;
  * @since 0.1.0
  */
 public final class TimelineClient {
-    private final Recorder recorder;
+    private final TimelineRecorder recorder;
     private final TimelineLane lane;
 
-    TimelineClient(Recorder recorder, TimelineLane lane) {
+    TimelineClient(TimelineRecorder recorder, TimelineLane lane) {
         this.recorder = recorder;
         this.lane = lane;
     }
@@ -42,12 +42,12 @@ public final class TimelineClient {
 
     /** An operation in progress. Record exactly one outcome for it. */
     public final class Operation {
-        private final String what;
-        private final long begunNs;
+        private final String command;
+        private final long startNs;
 
-        private Operation(String what, long begunNs) {
-            this.what = what;
-            this.begunNs = begunNs;
+        private Operation(String what, long startNs) {
+            this.command = what;
+            this.startNs = startNs;
         }
 
         /** Records that the operation succeeded with this reply. */
@@ -68,8 +68,8 @@ public final class TimelineClient {
             end(why, 2);
         }
 
-        private void end(String told, long outcome) {
-            recorder.record(EventKind.OPERATION, lane, null, begunNs, outcome, 0, what + " -> " + told);
+        private void end(String result, long outcome) {
+            recorder.record(EventKind.OPERATION, lane, null, startNs, outcome, 0, command + " -> " + result);
         }
     }
 }

@@ -101,12 +101,12 @@ public final class Tls {
      * sessions can be resumed.
      */
     public SSLContext sslContext() {
-        SSLContext made = context;
-        if (made == null) {
-            made = ring.get().clientContext();
-            context = made;
+        SSLContext cached = context;
+        if (cached == null) {
+            cached = ring.get().clientContext();
+            context = cached;
         }
-        return made;
+        return cached;
     }
 
     /** Returns the PEM file of the CA certificate, for {@code redis-cli --cacert}. */

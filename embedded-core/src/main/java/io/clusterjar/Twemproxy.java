@@ -1,7 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.ConfigFiles;
-import io.clusterjar.launch.Place;
+import io.clusterjar.launch.NodeDefinition;
 import io.clusterjar.net.Address;
 import io.clusterjar.proxy.twemproxy.NutcrackerFile;
 import io.clusterjar.proxy.twemproxy.PoolConfig;
@@ -37,19 +37,19 @@ public final class Twemproxy extends ProxySpec {
     /** The configured pools, or empty for one pool of all masters. */
     private final List<PoolConfig> pools;
 
-    private final Map<String, String> changes;
+    private final Map<String, String> overrides;
     private final @Nullable Integer port;
     private final int statsPort;
     private final boolean asWritten;
 
     private Twemproxy(
             List<PoolConfig> pools,
-            Map<String, String> changes,
+            Map<String, String> overrides,
             @Nullable Integer port,
             int statsPort,
             boolean asWritten) {
         this.pools = pools;
-        this.changes = changes;
+        this.overrides = overrides;
         this.port = port;
         this.statsPort = statsPort;
         this.asWritten = asWritten;
@@ -90,10 +90,10 @@ public final class Twemproxy extends ProxySpec {
             throw new IllegalArgumentException(directive + "=" + value
                     + " cannot be overridden: use port(..) for listen; the servers are the deployment's masters");
         }
-        Map<String, String> more = new HashMap<>(changes);
-        more.put(directive, value);
+        Map<String, String> updated = new HashMap<>(overrides);
+        updated.put(directive, value);
         pool("check", List.of(LOOPBACK + ":1:1")).with(directive, value);
-        return new Twemproxy(pools, Map.copyOf(more), port, statsPort, asWritten);
+        return new Twemproxy(pools, Map.copyOf(updated), port, statsPort, asWritten);
     }
 
     /**
@@ -102,7 +102,7 @@ public final class Twemproxy extends ProxySpec {
      * @param port the port of the first pool, or 0 for free ports
      */
     public Twemproxy port(int port) {
-        return new Twemproxy(pools, changes, checkedPort(port), statsPort, asWritten);
+        return new Twemproxy(pools, overrides, checkedPort(port), statsPort, asWritten);
     }
 
     /**
@@ -111,12 +111,12 @@ public final class Twemproxy extends ProxySpec {
      * @param port 1 to 65535, or 0 for a free port (the default)
      */
     public Twemproxy statsPort(int port) {
-        return new Twemproxy(pools, changes, this.port, checkedPort(port), asWritten);
+        return new Twemproxy(pools, overrides, this.port, checkedPort(port), asWritten);
     }
 
     /** Returns a copy that connects to the server addresses in the file instead of the deployment's masters. */
     public Twemproxy asWritten() {
-        return new Twemproxy(pools, changes, port, statsPort, true);
+        return new Twemproxy(pools, overrides, port, statsPort, true);
     }
 
     /**
@@ -132,35 +132,38 @@ public final class Twemproxy extends ProxySpec {
     }
 
     @Override
-    String title() {
+    String namePrefix() {
         return "twemproxy";
     }
 
     @Override
-    Place place(RedisDeployment deployment, String name) {
+    NodeDefinition definition(RedisDeployment deployment, String name) {
         List<ClusterNode> masters = deployment.mastersForProxies();
-        List<PoolConfig> wanted = pools.isEmpty()
+        List<PoolConfig> configured = pools.isEmpty()
                 ? List.of(pool("redis", servers(deployment, masters))
                         .with("redis_auth", deployment.password().isEmpty() ? null : deployment.password()))
                 : pools;
         List<PoolConfig> all = new ArrayList<>();
-        for (PoolConfig pool : wanted) {
-            PoolConfig changed = asWritten || pools.isEmpty() ? pool : before(masters, pool);
-            for (Map.Entry<String, String> change : changes.entrySet()) {
-                changed = changed.with(change.getKey(), change.getValue());
+        for (PoolConfig pool : configured) {
+            PoolConfig changed = asWritten || pools.isEmpty() ? pool : withBackends(masters, pool);
+            for (Map.Entry<String, String> override : overrides.entrySet()) {
+                changed = changed.with(override.getKey(), override.getValue());
             }
-            all.add(port == null ? changed : changed.at(new Address(LOOPBACK, port == 0 ? 0 : port + all.size())));
+            all.add(
+                    port == null
+                            ? changed
+                            : changed.withListen(new Address(LOOPBACK, port == 0 ? 0 : port + all.size())));
         }
         Address stats = new Address(LOOPBACK, statsPort);
-        return Place.ofProxy(name, all.get(0).listen(), new TwemproxyLives(name, all, stats));
+        return NodeDefinition.ofProxy(name, all.get(0).listen(), new TwemproxyFactory(name, all, stats));
     }
 
     /**
      * Uses the Sentinel master names as server names, so that key distribution does not depend on which node is master.
      */
     private static List<String> servers(RedisDeployment deployment, List<ClusterNode> masters) {
-        List<String> names = deployment instanceof EmbeddedSentinel watched
-                ? watched.masterNames()
+        List<String> names = deployment instanceof EmbeddedSentinel sentinelDeployment
+                ? sentinelDeployment.masterNames()
                 : masters.stream().map(ClusterNode::name).toList();
         List<String> servers = new ArrayList<>();
         for (int i = 0; i < masters.size(); i++) {
@@ -169,13 +172,13 @@ public final class Twemproxy extends ProxySpec {
         return servers;
     }
 
-    private static PoolConfig before(List<ClusterNode> masters, PoolConfig pool) {
+    private static PoolConfig withBackends(List<ClusterNode> masters, PoolConfig pool) {
         int servers = pool.servers().size();
         if (servers > masters.size()) {
             throw new IllegalArgumentException("pool " + pool.name() + " has " + servers
                     + " servers, but the deployment has only " + masters.size() + " masters");
         }
-        return pool.moved(
-                masters.stream().map(master -> master.member().address()).toList());
+        return pool.withServerAddresses(
+                masters.stream().map(master -> master.managedNode().address()).toList());
     }
 }

@@ -1,10 +1,10 @@
 package io.clusterjar;
 
-import io.clusterjar.client.WrittenReply;
-import io.clusterjar.launch.RequestWatch.SetTrap;
+import io.clusterjar.client.JavaReplyEncoder;
+import io.clusterjar.launch.RequestRuleRegistry.InstalledRule;
 import io.clusterjar.net.virtual.Endpoints;
 import io.clusterjar.net.virtual.Links;
-import io.clusterjar.requests.Deed;
+import io.clusterjar.requests.RequestAction;
 import io.clusterjar.requests.RequestFilter;
 import io.clusterjar.time.Durations;
 import io.clusterjar.time.TimeLimits;
@@ -58,19 +58,19 @@ public final class When {
      *     {@code Boolean}, or a {@code List}, {@code Set} or {@code Map} of these
      */
     public RequestFault answer(@Nullable Object reply) {
-        WrittenReply.check(reply);
-        return plan("answer", new Deed.Answer(out -> WrittenReply.write(out, reply)));
+        JavaReplyEncoder.check(reply);
+        return inject("answer", new RequestAction.StubReply(out -> JavaReplyEncoder.write(out, reply)));
     }
 
     /** Replies {@code OK} instead of executing the command. */
     public RequestFault answerOk() {
-        return plan("OK", new Deed.Answer(out -> out.status("OK")));
+        return inject("OK", new RequestAction.StubReply(out -> out.status("OK")));
     }
 
     /** Replies with a standard Redis error instead of executing the command. */
     public RequestFault answerError(RedisError error) {
         Objects.requireNonNull(error, "error");
-        return plan(error.name(), new Deed.Refuse(error.text()));
+        return inject(error.name(), new RequestAction.Reject(error.text()));
     }
 
     /**
@@ -84,7 +84,7 @@ public final class When {
             throw new IllegalArgumentException("error=" + error
                     + " must be one line that starts with an upper-case code, such as \"ERR no such thing\"");
         }
-        return plan("\"" + error + "\"", new Deed.Refuse(error));
+        return inject("\"" + error + "\"", new RequestAction.Reject(error));
     }
 
     /** Replies with a {@code MOVED} redirect to {@code node} instead of executing the command. */
@@ -99,7 +99,7 @@ public final class When {
 
     private RequestFault redirect(String code, ClusterNode node) {
         ClusterNode.requireIn(deployment, "node", node);
-        return plan(code + " to " + node.name(), new Deed.Redirect(code, node.member()::address));
+        return inject(code + " to " + node.name(), new RequestAction.Redirect(code, node.managedNode()::address));
     }
 
     /**
@@ -115,7 +115,8 @@ public final class When {
         if (duration.toMillis() < 1) {
             throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be at least 1ms");
         }
-        return plan("delay of " + Durations.formatMs(duration.toMillis()), new Deed.Delay(duration.toMillis()));
+        return inject(
+                "delay of " + Durations.formatMs(duration.toMillis()), new RequestAction.Delay(duration.toMillis()));
     }
 
     /**
@@ -126,7 +127,7 @@ public final class When {
      */
     public RequestFault dropConnection(Moment moment) {
         Objects.requireNonNull(moment, "moment");
-        return plan("connection dropped " + text(moment), new Deed.Drop(moment.inner()));
+        return inject("connection dropped " + text(moment), new RequestAction.Drop(moment.internal()));
     }
 
     /**
@@ -135,7 +136,7 @@ public final class When {
      */
     public RequestFault crashNode(Moment moment) {
         Objects.requireNonNull(moment, "moment");
-        return plan("crash " + text(moment), new Deed.Crash(moment.inner()));
+        return inject("crash " + text(moment), new RequestAction.Crash(moment.internal()));
     }
 
     /**
@@ -153,24 +154,24 @@ public final class When {
             throw new IllegalArgumentException(
                     "moment=WITHIN_REPLY is supported only by dropConnection() and crashNode()");
         }
-        return plan("action " + text(moment), new Deed.Act(moment.inner(), action));
+        return inject("action " + text(moment), new RequestAction.Callback(moment.internal(), action));
     }
 
     private static String text(Moment moment) {
         return moment.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private RequestFault plan(String what, Deed deed) {
+    private RequestFault inject(String label, RequestAction action) {
         deployment.checkOpen();
         RequestFilter filter = pattern.filter();
-        Endpoints from = filter.place().isEmpty() ? Endpoints.all() : Endpoints.of(filter.place());
+        Endpoints from = filter.endpoint().isEmpty() ? Endpoints.all() : Endpoints.of(filter.endpoint());
         Endpoints to = filter.nodes().isEmpty() ? Endpoints.all() : Endpoints.of(filter.nodes());
-        Links links = Links.between(from, to).oneWay().on(Plane.inner(Set.of(Plane.CLIENT)));
-        String description = what + " for " + pattern;
-        SetTrap set = Behind.ask(() -> deployment
+        Links links = Links.between(from, to).oneWay().on(Plane.internal(Set.of(Plane.CLIENT)));
+        String description = label + " for " + pattern;
+        InstalledRule rule = InternalCalls.call(() -> deployment
                 .launcher()
                 .requests()
-                .set(filter, pattern.first(), pattern.last(), deed, links, description));
-        return new PlannedFault(deployment.launcher(), set);
+                .addRule(filter, pattern.first(), pattern.last(), action, links, description));
+        return new DefaultRequestFault(deployment.launcher(), rule);
     }
 }

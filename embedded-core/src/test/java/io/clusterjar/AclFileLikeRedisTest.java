@@ -33,19 +33,22 @@ class AclFileLikeRedisTest {
 
     @Test
     void shouldLoadAndSaveTheSame(RealServer server, @TempDir Path directory) throws IOException {
-        Path theirs = directory.resolve("users.acl");
-        Path own = directory.resolve("ours").resolve("node-1").resolve("users.acl");
-        Files.createFile(theirs);
-        try (RealRedis redis = RealRedis.start(server, "--aclfile", theirs.toString());
-                EmbeddedRedis ours = EmbeddedRedis.builder()
+        Path realFile = directory.resolve("users.acl");
+        Path embeddedFile = directory.resolve("ours").resolve("node-1").resolve("users.acl");
+        Files.createFile(realFile);
+        try (RealRedis redis = RealRedis.start(server, "--aclfile", realFile.toString());
+                EmbeddedRedis embedded = EmbeddedRedis.builder()
                         .directory(directory.resolve("ours"))
                         .config("aclfile", "users.acl")
                         .start();
-                RespClient ownClient = new RespClient(new Socket(InetAddress.getLoopbackAddress(), ours.port()));
-                RespClient theirClient = redis.connect()) {
+                RespClient embeddedClient =
+                        new RespClient(new Socket(InetAddress.getLoopbackAddress(), embedded.port()));
+                RespClient realClient = redis.connect()) {
             for (String file : FILES) {
-                List<String> expected = loadAndSave(theirClient, theirs, file);
-                assertThat(loadAndSave(ownClient, own, file)).as(file).isEqualTo(expected);
+                List<String> expected = loadAndSave(realClient, realFile, file);
+                assertThat(loadAndSave(embeddedClient, embeddedFile, file))
+                        .as(file)
+                        .isEqualTo(expected);
             }
         }
     }

@@ -3,7 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.BesideRedis;
-import io.clusterjar.testing.Conversation;
+import io.clusterjar.testing.ClientScript;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
@@ -26,16 +26,16 @@ class AclLikeRedisTest {
     private static final String HASH = "0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a";
 
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    AclLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    AclLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     @AfterEach
-    void forgetUsers() throws IOException {
-        for (int port : new int[] {redis.port(), ours.port()}) {
+    void resetUsers() throws IOException {
+        for (int port : new int[] {redis.port(), embedded.port()}) {
             try (RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
                 client.call("AUTH", "admin", "x");
                 client.call("ACL", "SETUSER", "default", "reset", "on", "nopass", "~*", "&*", "+@all");
@@ -49,8 +49,8 @@ class AclLikeRedisTest {
     }
 
     /** Runs a script and returns the replies without times, IDs and client details. */
-    private static List<String> play(int port, String script) throws IOException {
-        return Conversation.of(port, script).stream()
+    private static List<String> run(int port, String script) throws IOException {
+        return ClientScript.of(port, script).stream()
                 .map(line -> line.replaceAll(
                                 "\\$\\d+\\\\r\\\\nid=\\d+ .*?( cmd=\\S+ user=\\S+) .*?\\\\r\\\\n", "client$1\\\\r\\\\n")
                         .replaceAll("(age-seconds\\\\r\\\\n)[$,].*?(\\$11\\\\r\\\\nclient-info)", "$1$2")
@@ -170,8 +170,8 @@ class AclLikeRedisTest {
                         + "a acl dryrun alice config get x; a acl dryrun alice config; a acl dryrun alice mset a 1 b 2; "
                         + "a acl dryrun alice"
             })
-    void shouldDoAndTellTheSame(String script) throws IOException {
-        assertThat(play(ours.port(), script)).isEqualTo(play(redis.port(), script));
+    void shouldReplyLikeRedis(String script) throws IOException {
+        assertThat(run(embedded.port(), script)).isEqualTo(run(redis.port(), script));
     }
 
     /** Compares increments, because {@code CONFIG RESETSTAT} does not reset these counters. */
@@ -180,11 +180,11 @@ class AclLikeRedisTest {
         String script = "a acl setuser alice on nopass +get +publish +config|resetstat ~a*; b auth alice x; b get b; "
                 + "b get b; b set a 1; b publish c 1; b auth alice; b auth bob x; b config resetstat; b mget a";
         List<Long> before = denials(redis.port());
-        play(redis.port(), script);
+        run(redis.port(), script);
         List<Long> expected = differences(denials(redis.port()), before);
-        before = denials(ours.port());
-        play(ours.port(), script);
-        assertThat(differences(denials(ours.port()), before))
+        before = denials(embedded.port());
+        run(embedded.port(), script);
+        assertThat(differences(denials(embedded.port()), before))
                 .isEqualTo(expected)
                 .containsExactly(1L, 2L, 2L, 1L);
     }
@@ -206,11 +206,11 @@ class AclLikeRedisTest {
     }
 
     @Test
-    void shouldEndASubscriberThatTakesItsChannelFromItself() throws IOException {
+    void shouldDisconnectSubscriberWhenItRevokesItsOwnChannel() throws IOException {
         String script = "a acl setuser alice on nopass +@all allchannels; b auth alice x; b !resp3; "
                 + "b subscribe x; b acl setuser alice resetchannels; b !end; a acl list";
         try (RealRedis newer = RealRedis.start(RealServer.REDIS_8_0)) { // This script crashes Redis 7.2.8.
-            assertThat(play(ours.port(), script)).isEqualTo(play(newer.port(), script));
+            assertThat(run(embedded.port(), script)).isEqualTo(run(newer.port(), script));
         }
     }
 }

@@ -2,7 +2,7 @@ package io.clusterjar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.client.JavaReply;
+import io.clusterjar.client.JavaReplyDecoder;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the {@code cluster-announce-*} parameters in a cluster of one embedded node and one redis-server. */
 class AnnouncedLikeRedisTest {
-    private static final String THEIRS = "{a}"; // slot 15495
-    private static final String OURS = "{k2}"; // slot 449
+    private static final String REAL_KEY = "{a}"; // slot 15495
+    private static final String EMBEDDED_KEY = "{k2}"; // slot 449
 
     private static EmbeddedCluster cluster;
     private static RealRedis real;
-    private static RespClient ours;
-    private static RespClient theirs;
+    private static RespClient embeddedClient;
+    private static RespClient realClient;
 
     private static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -36,22 +36,22 @@ class AnnouncedLikeRedisTest {
     }
 
     @BeforeAll
-    static void meet() throws IOException {
+    static void startCluster() throws IOException {
         real = RealRedis.start(
                 RealServer.REDIS_7_2, "--cluster-enabled", "yes", "--cluster-port", Integer.toString(freePort()));
-        theirs = real.connect();
+        realClient = real.connect();
         cluster = EmbeddedCluster.builder()
                 .unformed(1)
                 .openBus()
                 .engine(NodeEngine.EMBEDDED)
                 .start();
-        ours = new RespClient(
+        embeddedClient = new RespClient(
                 new Socket(InetAddress.getLoopbackAddress(), cluster.node(0).port()));
-        ours.call("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
-        theirs.call("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
-        ours.call("CLUSTER", "SET-CONFIG-EPOCH", "1");
-        theirs.call("CLUSTER", "SET-CONFIG-EPOCH", "2");
-        theirs.call(
+        embeddedClient.call("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
+        realClient.call("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
+        embeddedClient.call("CLUSTER", "SET-CONFIG-EPOCH", "1");
+        realClient.call("CLUSTER", "SET-CONFIG-EPOCH", "2");
+        realClient.call(
                 "CLUSTER",
                 "MEET",
                 "127.0.0.1",
@@ -60,12 +60,12 @@ class AnnouncedLikeRedisTest {
         cluster.await()
                 .until(
                         "both serve",
-                        () -> ours.call("CLUSTER", "INFO").contains("cluster_state:ok")
-                                && theirs.call("CLUSTER", "INFO").contains("cluster_state:ok"));
+                        () -> embeddedClient.call("CLUSTER", "INFO").contains("cluster_state:ok")
+                                && realClient.call("CLUSTER", "INFO").contains("cluster_state:ok"));
     }
 
     @AfterAll
-    static void part() {
+    static void stopCluster() {
         if (cluster != null) {
             cluster.close();
         }
@@ -75,16 +75,16 @@ class AnnouncedLikeRedisTest {
     }
 
     @BeforeEach
-    void announceNothing() throws IOException {
-        tellBoth("cluster-announce-hostname", "");
-        tellBoth("cluster-preferred-endpoint-type", "ip");
-        tellBoth("cluster-announce-port", "0");
-        tellBoth("cluster-announce-ip", "");
-        tellBoth("cluster-announce-bus-port", "0");
+    void resetAnnouncements() throws IOException {
+        configureBoth("cluster-announce-hostname", "");
+        configureBoth("cluster-preferred-endpoint-type", "ip");
+        configureBoth("cluster-announce-port", "0");
+        configureBoth("cluster-announce-ip", "");
+        configureBoth("cluster-announce-bus-port", "0");
     }
 
-    private static void tellBoth(String name, String value) throws IOException {
-        for (RespClient each : List.of(ours, theirs)) {
+    private static void configureBoth(String name, String value) throws IOException {
+        for (RespClient each : List.of(embeddedClient, realClient)) {
             assertThat(each.call("CONFIG", "SET", name, value)).isEqualTo("+OK\r\n");
         }
     }
@@ -93,7 +93,7 @@ class AnnouncedLikeRedisTest {
     private static List<String> shards(RespClient client) throws IOException {
         byte[] reply = client.call("CLUSTER", "SHARDS").getBytes(StandardCharsets.UTF_8);
         List<String> shards = new ArrayList<>();
-        if (JavaReply.decode(reply, IllegalStateException::new) instanceof List<?> all) {
+        if (JavaReplyDecoder.decode(reply, IllegalStateException::new) instanceof List<?> all) {
             all.forEach(shard -> shards.add(String.valueOf(shard).replaceAll("replication-offset, \\d+", "")));
         }
         shards.sort(null);
@@ -110,28 +110,31 @@ class AnnouncedLikeRedisTest {
                 .toList();
     }
 
-    private static void assertSameOfBoth(String when) throws IOException {
+    private static void assertSameTopology(String when) throws IOException {
         cluster.await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
             try {
-                assertThat(ours.call("CLUSTER", "SLOTS")).as(when).isEqualTo(theirs.call("CLUSTER", "SLOTS"));
-                assertThat(shards(ours)).as(when).isEqualTo(shards(theirs));
-                assertThat(nodes(ours)).as(when).hasSize(2).isEqualTo(nodes(theirs));
+                assertThat(embeddedClient.call("CLUSTER", "SLOTS"))
+                        .as(when)
+                        .isEqualTo(realClient.call("CLUSTER", "SLOTS"));
+                assertThat(shards(embeddedClient)).as(when).isEqualTo(shards(realClient));
+                assertThat(nodes(embeddedClient)).as(when).hasSize(2).isEqualTo(nodes(realClient));
             } catch (IOException e) {
                 throw new AssertionError(e);
             }
         });
-        String sentToThem = ours.call("GET", THEIRS);
-        String sentToUs = theirs.call("GET", OURS);
-        assertThat(sentToThem)
+        String redirectToReal = embeddedClient.call("GET", REAL_KEY);
+        String redirectToEmbedded = realClient.call("GET", EMBEDDED_KEY);
+        assertThat(redirectToReal)
                 .as(when)
                 .startsWith("-MOVED 15495 ")
-                .isEqualTo(sentToUs.replace(" 449 ", " 15495 ")
+                .isEqualTo(redirectToEmbedded
+                        .replace(" 449 ", " 15495 ")
                         .replace(":" + cluster.node(0).port(), ":" + real.port()));
     }
 
     @Test
-    void shouldTellClientsTheSameHostNamesAndPorts() throws IOException {
-        for (List<String> wanted : List.of(
+    void shouldReportTheSameHostNamesAndPorts() throws IOException {
+        for (List<String> setting : List.of(
                 List.of("cluster-announce-hostname", ""),
                 List.of("cluster-preferred-endpoint-type", "hostname"),
                 List.of("cluster-announce-hostname", "node.example"),
@@ -139,26 +142,26 @@ class AnnouncedLikeRedisTest {
                 List.of("cluster-preferred-endpoint-type", "ip"),
                 List.of("cluster-announce-port", "7777"),
                 List.of("cluster-announce-port", "0"))) {
-            tellBoth(wanted.get(0), wanted.get(1));
-            assertSameOfBoth("after " + wanted);
+            configureBoth(setting.get(0), setting.get(1));
+            assertSameTopology("after " + setting);
         }
     }
 
     /** Checks only each node's own line, because its peer cannot reach the announced address. */
     @Test
-    void shouldShowItselfWhereItSaysItIs() throws IOException {
-        for (List<String> wanted : List.of(
+    void shouldReportItsOwnAnnouncedAddress() throws IOException {
+        for (List<String> setting : List.of(
                 List.of("cluster-announce-ip", "10.1.2.3"),
                 List.of("cluster-announce-bus-port", "17777"),
                 List.of("cluster-announce-port", "7777"),
                 List.of("cluster-announce-hostname", "node.example"))) {
-            tellBoth(wanted.get(0), wanted.get(1));
-            assertThat(place(ours)).as("after %s", wanted).isEqualTo(place(theirs));
+            configureBoth(setting.get(0), setting.get(1));
+            assertThat(ownAddress(embeddedClient)).as("after %s", setting).isEqualTo(ownAddress(realClient));
         }
     }
 
     /** Returns the node's own address, with placeholders for ports that are not announced. */
-    private static String place(RespClient client) throws IOException {
+    private static String ownAddress(RespClient client) throws IOException {
         String line = client.call("CLUSTER", "NODES")
                 .lines()
                 .filter(each -> each.contains("myself"))

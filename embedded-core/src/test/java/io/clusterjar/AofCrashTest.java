@@ -73,7 +73,7 @@ class AofCrashTest {
     }
 
     @Test
-    void shouldStartAgainWithWhatWasPromised() throws Exception {
+    void shouldKeepGuaranteedWritesWhenTheJvmIsKilled() throws Exception {
         long[] next = new long[POLICIES.size()];
         for (int round = 0; round < ROUNDS; round++) {
             String where = "round " + round + " of seed " + SEED;
@@ -187,8 +187,8 @@ class AofCrashTest {
             }
             long lastMs = acknowledged.getLast().atMs; // The kill happened after this time.
             for (Acknowledged one : acknowledged) {
-                boolean promised = !fsync.equals("everysec") || one.atMs == 0 || lastMs - one.atMs > WINDOW_MS;
-                assertThat(one.number < number || !promised)
+                boolean guaranteed = !fsync.equals("everysec") || one.atMs == 0 || lastMs - one.atMs > WINDOW_MS;
+                assertThat(one.number < number || !guaranteed)
                         .as("%s: write %d is there, of %d", where, one.number, number)
                         .isTrue();
             }

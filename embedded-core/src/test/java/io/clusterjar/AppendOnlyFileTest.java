@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AppendOnlyFileTest {
     private static final long SEED = 3;
 
-    private static EmbeddedRedisBuilder logging(String fsync) {
+    private static EmbeddedRedisBuilder withAof(String fsync) {
         return EmbeddedRedis.builder().config("appendonly", "yes").config("appendfsync", fsync);
     }
 
@@ -38,8 +38,8 @@ class AppendOnlyFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"always", "everysec", "no"})
-    void shouldHaveEveryChangeWhenItsProcessWasKilled(String fsync) {
-        try (EmbeddedRedis redis = logging(fsync).startStepped(SEED);
+    void shouldKeepEveryWriteWhenKilled(String fsync) {
+        try (EmbeddedRedis redis = withAof(fsync).startStepped(SEED);
                 LocalClient client = redis.client()) {
             ClusterNode node = redis.initialMaster();
             client.execute("SET", "k", "v");
@@ -59,8 +59,8 @@ class AppendOnlyFileTest {
 
     /** As in Redis, a write that is propagated only to replicas is lost at restart. */
     @Test
-    void shouldHaveWhatAScriptWantsLogged() {
-        try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
+    void shouldHonourSetReplInScripts() {
+        try (EmbeddedRedis redis = withAof("always").startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             node.execute(
                     "EVAL",
@@ -76,8 +76,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldNotHaveWhatOnlyReplicasAreTold() {
-        try (EmbeddedRedis redis = logging("always").replicas(1).startStepped(SEED)) {
+    void shouldNotAppendReplicaOnlyCommands() {
+        try (EmbeddedRedis redis = withAof("always").replicas(1).startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v");
             String before = info(node, "aof_current_size");
@@ -91,8 +91,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldHaveWhatWasAnsweredWhenPowerWasLostAndFsyncIsAlways() {
-        try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
+    void shouldKeepAcknowledgedWritesAfterPowerLossWhenFsyncIsAlways() {
+        try (EmbeddedRedis redis = withAof("always").startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             try (LocalClient client = node.client()) {
                 client.execute("SET", "first", "1");
@@ -106,7 +106,7 @@ class AppendOnlyFileTest {
 
     @Test
     void shouldLoseASecondAtMostWhenPowerWasLostAndFsyncIsEverySecond() {
-        try (EmbeddedRedis redis = logging("everysec").startStepped(SEED)) {
+        try (EmbeddedRedis redis = withAof("everysec").startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             node.execute("SET", "synced", "1");
             redis.clock().advance(Duration.ofMillis(10));
@@ -122,8 +122,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldMakeLastWhatAKilledProcessHasLeftToTheOperatingSystem() {
-        try (EmbeddedRedis redis = logging("everysec").startStepped(SEED)) {
+    void shouldFsyncWritesOfTheKilledProcessAfterRestart() {
+        try (EmbeddedRedis redis = withAof("everysec").startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             node.execute("SET", "first", "1");
             redis.clock().advance(Duration.ofMillis(10));
@@ -138,18 +138,18 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldComeBackWholeWhenADeploymentOpensItsDirectoryAgain(@TempDir Path directory) {
+    void shouldRestoreAllDataWhenTheDirectoryIsReopened(@TempDir Path directory) {
         EmbeddedClusterBuilder builder = EmbeddedCluster.builder()
                 .masters(3)
                 .replicas(1)
                 .config("appendonly", "yes")
                 .config("appendfsync", "always")
                 .directory(directory);
-        for (int life = 0; life < 3; life++) {
+        for (int run = 0; run < 3; run++) {
             try (EmbeddedCluster cluster = builder.start();
                     LocalClient client = cluster.client()) {
                 for (int i = 0; i < 30; i++) {
-                    assertThat(client.execute("INCR", "key:" + i)).isEqualTo(life + 1L);
+                    assertThat(client.execute("INCR", "key:" + i)).isEqualTo(run + 1L);
                 }
                 cluster.await().replicated();
                 cluster.nodes().forEach(ClusterNode::crash); // No node shuts down cleanly.
@@ -158,8 +158,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldLogWhatItsMasterSaysWhenItIsAReplica() {
-        try (EmbeddedRedis redis = logging("always").replicas(1).startStepped(SEED)) {
+    void shouldAppendTheReplicationStreamOnAReplica() {
+        try (EmbeddedRedis redis = withAof("always").replicas(1).startStepped(SEED)) {
             ClusterNode replica = redis.node("node-2");
             redis.initialMaster().execute("SET", "k", "v");
             redis.initialMaster().execute("SELECT", "0");
@@ -176,7 +176,7 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldBeginToLogAndEndWhenItIsTold() {
+    void shouldEnableAndDisableAofAtRuntime() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             node.execute("SET", "before", "1");
@@ -202,9 +202,9 @@ class AppendOnlyFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void shouldHaveEverythingWhenItIsStoppedBeforeItsLogHasBegun(String preamble) {
+    void shouldKeepAllDataWhenStoppedDuringTheInitialRewrite(String preamble) {
         try (EmbeddedRedis redis =
-                logging("everysec").config("aof-use-rdb-preamble", preamble).startStepped(SEED)) {
+                withAof("everysec").config("aof-use-rdb-preamble", preamble).startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "old");
             node.execute("CONFIG", "SET", "appendonly", "no");
@@ -221,7 +221,7 @@ class AppendOnlyFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
     void shouldBeShorterWhenItWasRewritten(String preamble) {
-        try (EmbeddedRedis redis = logging("everysec")
+        try (EmbeddedRedis redis = withAof("everysec")
                         .config("aof-use-rdb-preamble", preamble)
                         .config("auto-aof-rewrite-min-size", "20000")
                         .startStepped(SEED);
@@ -252,8 +252,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldTakeNoWritesWhileTheDiskIsFull() {
-        try (EmbeddedRedis redis = logging("everysec").startStepped(SEED)) {
+    void shouldRejectWritesWhileTheDiskIsFull() {
+        try (EmbeddedRedis redis = withAof("everysec").startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v");
             try (Fault full = node.disk().full()) {
@@ -280,8 +280,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldTakeNoWritesWhileFsyncFails() {
-        try (EmbeddedRedis redis = logging("everysec").startStepped(SEED)) {
+    void shouldRejectWritesWhileFsyncFails() {
+        try (EmbeddedRedis redis = withAof("everysec").startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             try (Fault failing = node.disk().failFsync()) {
                 assertThat(failing.isActive()).isTrue();
@@ -298,8 +298,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldEndWhenItCannotKeepWhatItPromisesAlways() {
-        try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
+    void shouldExitWhenAWriteFailsAndFsyncIsAlways() {
+        try (EmbeddedRedis redis = withAof("always").startStepped(SEED)) {
             ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v");
             node.disk().full();
@@ -315,52 +315,52 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldAnswerOnceTheDiskHasIt() {
-        try (EmbeddedRedis redis = logging("always").startStepped(SEED);
+    void shouldReplyOnlyAfterFsync() {
+        try (EmbeddedRedis redis = withAof("always").startStepped(SEED);
                 LocalClient client = redis.initialMaster().client()) {
             redis.initialMaster().disk().slow(Duration.ofSeconds(3));
-            long beganMs = redis.clock().now().toEpochMilli();
+            long startMs = redis.clock().now().toEpochMilli();
             client.execute("SET", "k", "v");
-            assertThat(redis.clock().now().toEpochMilli() - beganMs).isBetween(3000L, 3100L);
+            assertThat(redis.clock().now().toEpochMilli() - startMs).isBetween(3000L, 3100L);
         }
     }
 
     /** A slow disk delays only the caller that wrote to that node. */
     @Test
-    void shouldHoldUpNoOtherNodeWhenItIsAskedFromInside(@TempDir Path directory) {
+    void shouldNotBlockOtherNodesWhenAnInProcessCallWaitsForFsync(@TempDir Path directory) {
         try (EmbeddedRedis redis =
-                logging("always").replicas(1).directory(directory).start()) {
+                withAof("always").replicas(1).directory(directory).start()) {
             ClusterNode slow = redis.initialMaster();
             ClusterNode other = redis.node("node-2");
             slow.disk().slow(Duration.ofMillis(300));
             redis.clock().freeze();
-            CompletableFuture<Object> answer = CompletableFuture.supplyAsync(() -> slow.execute("SET", "k", "v"));
+            CompletableFuture<Object> reply = CompletableFuture.supplyAsync(() -> slow.execute("SET", "k", "v"));
             redis.await().until("it is written", () -> slow.keyCount() == 1);
 
             assertThat(other.execute("PING")).isEqualTo("PONG");
             assertThat(slow.state()).isEqualTo(NodeState.RUNNING);
-            assertThat(answer).isNotDone();
+            assertThat(reply).isNotDone();
 
             redis.clock().advance(Duration.ofMillis(400));
-            assertThat(answer.join()).isEqualTo("OK");
+            assertThat(reply.join()).isEqualTo("OK");
         }
     }
 
     @Test
-    void shouldTellWhoAsksFromInsideWhenItIsKilledBeforeItsWordLasts(@TempDir Path directory) {
-        try (EmbeddedRedis redis = logging("always").directory(directory).start()) {
+    void shouldFailAnInProcessCallWhenKilledBeforeFsync(@TempDir Path directory) {
+        try (EmbeddedRedis redis = withAof("always").directory(directory).start()) {
             ClusterNode node = redis.initialMaster();
             node.disk().slow(Duration.ofSeconds(30));
-            CompletableFuture<Object> told = CompletableFuture.supplyAsync(() -> node.execute("SET", "k", "v"));
+            CompletableFuture<Object> reply = CompletableFuture.supplyAsync(() -> node.execute("SET", "k", "v"));
             redis.await().until("it is written", () -> node.keyCount() == 1);
             node.crash();
-            assertThatThrownBy(told::join).hasMessageContaining("is down");
+            assertThatThrownBy(reply::join).hasMessageContaining("is down");
         }
     }
 
     @Test
-    void shouldWaitForLogs() {
-        try (EmbeddedRedis redis = logging("everysec").replicas(1).startStepped(SEED);
+    void shouldSupportWaitAof() {
+        try (EmbeddedRedis redis = withAof("everysec").replicas(1).startStepped(SEED);
                 LocalClient client = redis.initialMaster().client()) {
             redis.clock().advance(Duration.ofSeconds(3));
             client.execute("SET", "k", "v");
@@ -374,8 +374,8 @@ class AppendOnlyFileTest {
 
     /** The clock is frozen, so that no timer wakes the node. */
     @Test
-    void shouldGoOnWithWhatWasSentBehindAWaitForTheLog() throws IOException {
-        try (EmbeddedRedis redis = logging("always").start();
+    void shouldResumeThePipelineAfterWaitAof() throws IOException {
+        try (EmbeddedRedis redis = withAof("always").start();
                 Socket socket = new Socket(
                         redis.initialMaster().host(), redis.initialMaster().port());
                 RespClient client = new RespClient(socket)) {
@@ -389,8 +389,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldForgetTheLogWhenItBeginsAnew() {
-        try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
+    void shouldDiscardTheAofWhenReset() {
+        try (EmbeddedRedis redis = withAof("always").startStepped(SEED)) {
             redis.initialMaster().execute("SET", "k", "v");
             redis.reset();
             redis.initialMaster().execute("SET", "k2", "v");
@@ -403,8 +403,8 @@ class AppendOnlyFileTest {
     }
 
     @Test
-    void shouldHaveTheFilesOfRedisInItsDirectory(@TempDir Path directory) throws Exception {
-        try (EmbeddedRedis redis = logging("always").directory(directory).start()) {
+    void shouldUseTheFileLayoutOfRedis(@TempDir Path directory) throws Exception {
+        try (EmbeddedRedis redis = withAof("always").directory(directory).start()) {
             redis.initialMaster().execute("SET", "k", "v");
             redis.initialMaster().execute("BGREWRITEAOF");
             redis.await().until("the log is rewritten", () -> info(redis.initialMaster(), "aof_rewrite_in_progress")

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that packages have no cycles, and that no code outside the runtime uses a real clock, thread, random source,
- * socket or file. A node that did could not be replayed from a seed. {@link RoomsTest} checks the allowed package
- * dependencies.
+ * socket or file. A node that did could not be replayed from a seed. {@link PackageDependenciesTest} checks the allowed
+ * package dependencies.
  */
 @Tag("once")
 class ArchitectureTest {
@@ -42,7 +42,7 @@ class ArchitectureTest {
             .and(not(resideInAnyPackage(ROOT, ROOT + ".integration..", ROOT + ".launch..", ROOT + ".runtime..")));
 
     @Test
-    void shouldHaveNoCyclesWhenRoomsUseEachOther() {
+    void shouldHaveNoPackageCycles() {
         slices().matching(ROOT + ".(**)")
                 .should()
                 .beFreeOfCycles()
@@ -74,7 +74,7 @@ class ArchitectureTest {
      * The safepoint is the API layer's only lock. Holding another lock while waiting for a safepoint could deadlock.
      */
     @Test
-    void shouldHoldNoLockWhenInTheFrontOrWhereItIsCarriedOut() {
+    void shouldUseNoLocksInTheApiLayer() {
         noClasses()
                 .that()
                 .resideInAnyPackage(ROOT, ROOT + ".launch..")
@@ -114,7 +114,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void shouldTakeNoChancesWhenOutsideTheRuntime() {
+    void shouldUseNoRandomnessWhenOutsideTheRuntime() {
         noClasses()
                 .that(PURE)
                 .should()
@@ -138,7 +138,7 @@ class ArchitectureTest {
 
     /** These functions can differ in the last bit between processors, but a seed must give the same run everywhere. */
     @Test
-    void shouldCalculateAlikeOnEveryProcessorWhenASimulationDraws() {
+    void shouldUseNoPlatformDependentMathInSimulations() {
         noClasses()
                 .that()
                 .resideInAPackage(ROOT + ".simulation..")
@@ -180,13 +180,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void shouldNotChangeWhenAFieldIsStatic() {
+    void shouldHaveOnlyFinalStaticFields() {
         fields().that().areStatic().should().beFinal().allowEmptyShould(true).check(CLASSES);
     }
 
     /** A comparison that stops at the first difference leaks the length of the matching prefix through its timing. */
     @Test
-    void shouldCompareTheWholeWhenPasswordsAreJudged() {
+    void shouldComparePasswordsInConstantTime() {
         noClasses()
                 .should()
                 .accessTargetWhere(calls(Arrays.class, "equals", "mismatch", "compare")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.runtime.NodeHost;
-import io.clusterjar.runtime.World;
+import io.clusterjar.runtime.NodeRuntime;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -43,11 +43,11 @@ class AwaitDeadlineTest {
     @Test
     void shouldTimeOutWithinOneMomentWhenANodeNeverBecomesIdle() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            World world = redis.launcher().world();
+            NodeRuntime runtime = redis.launcher().runtime();
             redis.clock().freeze();
             Instant start = redis.clock().now();
-            NodeHost host = world.host("spinning");
-            world.atSafepoint(() -> spin(host));
+            NodeHost host = runtime.createHost("spinning");
+            runtime.atSafepoint(() -> spin(host));
             Await await = redis.await().atMost(SHORT).fastForward();
 
             assertThatThrownBy(() -> await.node(redis.node(0)).isDown()).isInstanceOf(AwaitTimeoutException.class);

@@ -39,7 +39,7 @@ class AwaitTest {
     }
 
     @Test
-    void shouldAskThroughARealClientWhenTheConditionHasOne() {
+    void shouldAllowARealClientInTheCondition() {
         try (Jedis writer = new Jedis("127.0.0.1", redis.port(), 60_000);
                 Jedis reader = new Jedis("127.0.0.1", redis.node(1).port(), 60_000)) {
             writer.set("there", "1");
@@ -53,7 +53,7 @@ class AwaitTest {
     }
 
     @Test
-    void shouldGoOnAskingWhenTheClientThrows() {
+    void shouldKeepPollingWhenTheClientThrows() {
         redis.node(1).crash();
         try (Jedis reader = new Jedis("127.0.0.1", redis.node(1).port())) {
             assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(50)).until("it answers", () -> reader.ping()
@@ -75,7 +75,7 @@ class AwaitTest {
     }
 
     @Test
-    void shouldTakeCheckedExceptionsForNotYet() {
+    void shouldRetryAfterCheckedExceptions() {
         AtomicInteger attempts = new AtomicInteger();
         redis.await().untilAsserted(() -> {
             if (attempts.incrementAndGet() < 3) {
@@ -101,7 +101,7 @@ class AwaitTest {
     }
 
     @Test
-    void shouldEndWhenTheConditionIsInterrupted() {
+    void shouldFailWhenTheConditionIsInterrupted() {
         assertThatThrownBy(() -> redis.await().until("it is there", () -> {
                     throw new InterruptedException();
                 }))
@@ -111,7 +111,7 @@ class AwaitTest {
     }
 
     @Test
-    void shouldLookFromOutsideWhenAnotherThreadBringsTheResult() {
+    void shouldAwaitTheResultOfAnotherThread() {
         CompletableFuture<String> popped = CompletableFuture.supplyAsync(() -> {
             try (Jedis jedis = new Jedis("127.0.0.1", redis.port(), 60_000)) {
                 return jedis.blpop(0, "queue").get(1);
@@ -132,7 +132,7 @@ class AwaitTest {
     }
 
     @Test
-    void shouldWaitForLifeAndDeathOfANode() {
+    void shouldAwaitCrashAndRestartOfANode() {
         ClusterNode replica = redis.node(1);
         CompletableFuture<Void> end = CompletableFuture.runAsync(() -> {
             replica.crash();
@@ -147,13 +147,13 @@ class AwaitTest {
 
     /** Otherwise {@code replicated()} would not wait for this replica. */
     @Test
-    void shouldKnowWhomAReplicaFollowsThatWasToldAName() {
+    void shouldFindTheMasterWhenReplicaOfUsesAHostName() {
         redis.node(1).execute("REPLICAOF", "localhost", Integer.toString(redis.port()));
         assertThat(redis.node(1).master()).contains(redis.node(0));
     }
 
     @Test
-    void shouldAnswerOfOneMomentWhenSeveralThingsAreAsked() {
+    void shouldEvaluateSeveralQueriesAtOneMoment() {
         assertThat(redis.<Boolean>atOneMoment(
                         () -> redis.initialMaster().isMaster() && !redis.node(1).isMaster()))
                 .isTrue();

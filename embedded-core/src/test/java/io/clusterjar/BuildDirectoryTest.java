@@ -21,13 +21,13 @@ class BuildDirectoryTest {
         "/p/bin/test, /p/bin",
         "/home/classes/p/q/module/test, "
     })
-    void shouldBeToldByWhereTheClassesAre(String classes, String build) {
-        assertThat(BuildDirectory.above(Path.of(classes)))
+    void shouldBeDerivedFromTheClassesDirectory(String classes, String build) {
+        assertThat(BuildDirectory.findAbove(Path.of(classes)))
                 .isEqualTo(Optional.ofNullable(build).map(Path::of));
     }
 
     @Test
-    void shouldBeUnknownOfClassesThatNoBuildOfOursMade() {
+    void shouldBeEmptyForJdkAndLibraryClasses() {
         assertThat(BuildDirectory.of(String.class)).isEmpty();
         assertThat(BuildDirectory.of(Test.class)).isEmpty();
     }

@@ -17,22 +17,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * port.
  */
 final class BusTap implements AutoCloseable {
-    private final ServerSocket door;
+    private final ServerSocket listener;
     private final List<byte[]> packets = new CopyOnWriteArrayList<>();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private volatile int target;
 
     BusTap() throws IOException {
-        door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
     }
 
     int port() {
-        return door.getLocalPort();
+        return listener.getLocalPort();
     }
 
     /** Sets the node's real bus port. */
-    void leadTo(int busPort) {
+    void forwardTo(int busPort) {
         target = busPort;
     }
 
@@ -49,15 +49,15 @@ final class BusTap implements AutoCloseable {
     private void accept() {
         try {
             while (true) {
-                Socket here = door.accept();
-                sockets.add(here);
+                Socket inbound = listener.accept();
+                sockets.add(inbound);
                 try {
-                    Socket there = new Socket(InetAddress.getLoopbackAddress(), target);
-                    sockets.add(there);
-                    start(() -> carry(here, there));
-                    start(() -> carry(there, here));
+                    Socket outbound = new Socket(InetAddress.getLoopbackAddress(), target);
+                    sockets.add(outbound);
+                    start(() -> relay(inbound, outbound));
+                    start(() -> relay(outbound, inbound));
                 } catch (IOException e) {
-                    here.close(); // The node is down.
+                    inbound.close(); // The node is down.
                 }
             }
         } catch (SocketException closed) {
@@ -67,7 +67,7 @@ final class BusTap implements AutoCloseable {
         }
     }
 
-    private void carry(Socket from, Socket to) {
+    private void relay(Socket from, Socket to) {
         try (from;
                 to) {
             DataInputStream in = new DataInputStream(from.getInputStream());
@@ -91,7 +91,7 @@ final class BusTap implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
         for (Socket socket : sockets) {
             socket.close();
         }

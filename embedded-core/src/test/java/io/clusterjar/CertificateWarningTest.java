@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** The warning about certificates with which real servers could not connect to each other. */
 class CertificateWarningTest {
-    private final KeyRing own = KeyRing.make(List.of("127.0.0.1"));
-    private final KeyRing other = KeyRing.make(List.of("127.0.0.1"));
+    private final KeyRing own = KeyRing.generate(List.of("127.0.0.1"));
+    private final KeyRing other = KeyRing.generate(List.of("127.0.0.1"));
     private final Logger logger = Logger.getLogger(StartChecks.class.getName());
     private final List<String> warnings = new CopyOnWriteArrayList<>();
 

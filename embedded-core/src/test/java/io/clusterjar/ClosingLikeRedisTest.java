@@ -27,7 +27,7 @@ class ClosingLikeRedisTest {
     private static final int READ_TIMEOUT_MS = 60_000;
 
     private final RealRedis redis;
-    private EmbeddedRedis ours;
+    private EmbeddedRedis embedded;
 
     ClosingLikeRedisTest(RealRedis redis) {
         this.redis = redis;
@@ -35,20 +35,22 @@ class ClosingLikeRedisTest {
 
     @BeforeEach
     void start() {
-        ours = EmbeddedRedis.builder().start();
+        embedded = EmbeddedRedis.builder().start();
     }
 
     @AfterEach
     void stop() {
-        ours.close();
+        embedded.close();
     }
 
-    private interface Play {
+    private interface Scenario {
         String on(int port) throws IOException;
     }
 
-    private void shouldBeTheSame(Play play) throws IOException {
-        assertThat(play.on(ours.port())).isEqualTo(play.on(redis.port())).endsWith(" END");
+    private void assertSameAsRedis(Scenario scenario) throws IOException {
+        assertThat(scenario.on(embedded.port()))
+                .isEqualTo(scenario.on(redis.port()))
+                .endsWith(" END");
     }
 
     @ParameterizedTest
@@ -63,15 +65,15 @@ class ClosingLikeRedisTest {
                 "WAIT 5 0"
             })
     void shouldLetAKilledClientWriteOnceAndReadTheEnd(String before) throws IOException {
-        shouldBeTheSame(port -> {
+        assertSameAsRedis(port -> {
             try (Socket victim = connect(port);
                     Socket killer = connect(port)) {
-                String id = ask(victim, "CLIENT ID");
+                String id = call(victim, "CLIENT ID");
                 send(victim, before);
-                ask(killer, "PING");
+                call(killer, "PING");
                 boolean replies = !before.startsWith("BLPOP") && !before.startsWith("X") && !before.startsWith("W");
                 int first = replies ? victim.getInputStream().read() : 0;
-                String killed = ask(killer, "CLIENT KILL ID " + id.substring(1));
+                String killed = call(killer, "CLIENT KILL ID " + id.substring(1));
                 send(victim, "PING");
                 return killed + " " + (char) first + " " + endOf(victim);
             }
@@ -80,7 +82,7 @@ class ClosingLikeRedisTest {
 
     @Test
     void shouldLetKilledReplicasReadTheEnd() throws IOException {
-        shouldBeTheSame(port -> {
+        assertSameAsRedis(port -> {
             try (Socket replica = connect(port);
                     Socket killer = connect(port)) {
                 // Wait for the snapshot first: Redis' child process shares the socket and keeps it open.
@@ -90,8 +92,8 @@ class ClosingLikeRedisTest {
                     line = line(replica);
                 }
                 replica.getInputStream().skipNBytes(Long.parseLong(line.substring(1)));
-                ask(killer, "SET k v");
-                String killed = ask(killer, "CLIENT KILL TYPE replica");
+                call(killer, "SET k v");
+                String killed = call(killer, "CLIENT KILL TYPE replica");
                 send(replica, "REPLCONF ACK 0");
                 return killed + " " + endOf(replica);
             }
@@ -99,30 +101,30 @@ class ClosingLikeRedisTest {
     }
 
     @Test
-    void shouldEndWithoutAResetWhenAClientDoesNotReadWhatItAskedFor() throws IOException {
-        shouldBeTheSame(port -> {
+    void shouldCloseGracefullyWhenTheOutputBufferLimitIsReached() throws IOException {
+        assertSameAsRedis(port -> {
             try (Socket client = connect(port);
                     Socket control = connect(port)) {
-                ask(control, "SET big " + "x".repeat(1_000_000));
-                ask(control, "CONFIG SET client-output-buffer-limit \"normal 100000 0 0\"");
+                call(control, "SET big " + "x".repeat(1_000_000));
+                call(control, "CONFIG SET client-output-buffer-limit \"normal 100000 0 0\"");
                 send(client, "GET big");
                 String end = endOf(client);
-                ask(control, "CONFIG SET client-output-buffer-limit \"normal 0 0 0\"");
-                ask(control, "DEL big");
+                call(control, "CONFIG SET client-output-buffer-limit \"normal 0 0 0\"");
+                call(control, "DEL big");
                 return end;
             }
         });
     }
 
     @Test
-    void shouldEndWithoutAResetWhenARequestIsTooLong() throws IOException {
-        shouldBeTheSame(port -> {
+    void shouldCloseGracefullyWhenARequestIsTooLong() throws IOException {
+        assertSameAsRedis(port -> {
             try (Socket client = connect(port);
                     Socket control = connect(port)) {
-                ask(control, "CONFIG SET client-query-buffer-limit 1048576");
+                call(control, "CONFIG SET client-query-buffer-limit 1048576");
                 client.getOutputStream().write(bytes("*2\r\n$3\r\nGET\r\n$100000000\r\n" + "x".repeat(1_100_000)));
                 String end = endOf(client);
-                ask(control, "CONFIG SET client-query-buffer-limit 1gb");
+                call(control, "CONFIG SET client-query-buffer-limit 1gb");
                 return end;
             }
         });
@@ -131,22 +133,22 @@ class ClosingLikeRedisTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"*x\r\n", "*1\r\n:1\r\n", "POST / HTTP/1.1\r\n", "Host: here\r\n", "*-5\r\n*9999999999\r\n"})
-    void shouldEndWithoutAResetWhenWhatComesIsNoRequest(String garbage) throws IOException {
-        shouldBeTheSame(port -> {
+    void shouldCloseGracefullyAfterAProtocolError(String garbage) throws IOException {
+        assertSameAsRedis(port -> {
             try (Socket client = connect(port)) {
                 client.getOutputStream().write(bytes(garbage));
-                return all(client);
+                return readAll(client);
             }
         });
     }
 
     @Test
-    void shouldEndWithoutAResetWhenAClientHasBeenIdleForTooLong() throws IOException {
-        shouldBeTheSame(port -> {
+    void shouldCloseGracefullyAfterTheIdleTimeout() throws IOException {
+        assertSameAsRedis(port -> {
             try (Socket client = connect(port);
                     Socket control = connect(port)) {
-                ask(client, "PING");
-                ask(control, "CONFIG SET timeout 1");
+                call(client, "PING");
+                call(control, "CONFIG SET timeout 1");
                 String end = endOf(client);
                 allowIdling(port);
                 return end;
@@ -158,7 +160,7 @@ class ClosingLikeRedisTest {
     private static void allowIdling(int port) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try (Socket next = connect(port)) {
-                ask(next, "CONFIG SET timeout 0");
+                call(next, "CONFIG SET timeout 0");
                 return;
             } catch (IOException closed) {
                 if (attempt == 20) {
@@ -169,14 +171,14 @@ class ClosingLikeRedisTest {
     }
 
     @Test
-    void shouldEndWithoutAResetWhenThereAreTooManyClients() throws IOException {
-        shouldBeTheSame(port -> {
+    void shouldCloseGracefullyWhenThereAreTooManyClients() throws IOException {
+        assertSameAsRedis(port -> {
             try (Socket control = connect(port)) {
-                ask(control, "CONFIG SET maxclients 1");
+                call(control, "CONFIG SET maxclients 1");
                 try (Socket client = connect(port)) {
-                    return all(client);
+                    return readAll(client);
                 } finally {
-                    ask(control, "CONFIG SET maxclients 10000");
+                    call(control, "CONFIG SET maxclients 10000");
                 }
             }
         });
@@ -186,42 +188,42 @@ class ClosingLikeRedisTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldDoWhatClientsHadAskedForThatLeaveWhileAScriptRuns(boolean reset) throws IOException {
-        shouldBeTheSame(port -> {
+    void shouldRunPendingRequestsWhenClientsDisconnectDuringAScript(boolean reset) throws IOException {
+        assertSameAsRedis(port -> {
             try (Socket control = connect(port)) {
-                ask(control, "DEL asked behind");
-                ask(control, "CONFIG SET busy-reply-threshold 600000"); // Avoids BUSY on a slow machine.
-                try (Socket runs = connect(port);
-                        Socket asks = connect(port)) {
-                    ask(asks, "PING");
-                    send(runs, "EVAL \"for i = 1, 3e7 do end\" 0", "SET behind 1");
-                    send(asks, "INCR asked");
+                call(control, "DEL asked behind");
+                call(control, "CONFIG SET busy-reply-threshold 600000"); // Avoids BUSY on a slow machine.
+                try (Socket scriptClient = connect(port);
+                        Socket otherClient = connect(port)) {
+                    call(otherClient, "PING");
+                    send(scriptClient, "EVAL \"for i = 1, 3e7 do end\" 0", "SET behind 1");
+                    send(otherClient, "INCR asked");
                     if (reset) {
-                        runs.setSoLinger(true, 0);
-                        asks.setSoLinger(true, 0);
+                        scriptClient.setSoLinger(true, 0);
+                        otherClient.setSoLinger(true, 0);
                     }
                 }
-                ask(control, "PING"); // Waits for the script to finish.
-                return ask(control, "EXISTS asked") + ask(control, "EXISTS behind") + " END";
+                call(control, "PING"); // Waits for the script to finish.
+                return call(control, "EXISTS asked") + call(control, "EXISTS behind") + " END";
             }
         });
     }
 
     @Test
-    void shouldDoAllThatAClientHadAskedForThatLeavesBeforeItsReplies() throws IOException {
-        shouldBeTheSame(port -> {
+    void shouldRunThePipelineWhenTheClientDisconnectsEarly() throws IOException {
+        assertSameAsRedis(port -> {
             try (Socket control = connect(port)) {
-                ask(control, "DEL done");
-                ask(control, "SET big " + "x".repeat(100_000));
+                call(control, "DEL done");
+                call(control, "SET big " + "x".repeat(100_000));
                 try (Socket client = connect(port)) {
                     String[] lines = new String[31];
                     Arrays.fill(lines, "GET big");
                     lines[30] = "SET done 1";
                     send(client, lines);
                 }
-                String done = ask(control, "EXISTS done");
+                String done = call(control, "EXISTS done");
                 for (int tries = 0; tries < 1000 && done.equals(":0"); tries++) {
-                    done = ask(control, "EXISTS done");
+                    done = call(control, "EXISTS done");
                 }
                 return done + " END";
             }
@@ -229,19 +231,19 @@ class ClosingLikeRedisTest {
     }
 
     @Test
-    void shouldNotDoWhatAClientHadAskedForThatLeavesWhileAllArePaused() throws IOException {
-        shouldBeTheSame(port -> {
+    void shouldDropTheRequestWhenAPausedClientDisconnects() throws IOException {
+        assertSameAsRedis(port -> {
             try (Socket control = connect(port)) {
-                ask(control, "CLIENT PAUSE 100000 WRITE");
+                call(control, "CLIENT PAUSE 100000 WRITE");
                 try (Socket client = connect(port)) {
-                    ask(client, "PING");
+                    call(client, "PING");
                     send(client, "SET paused 1");
                 }
-                for (int turns = 0; turns < 5; turns++) {
-                    ask(control, "PING"); // Lets the server detect the disconnect.
+                for (int i = 0; i < 5; i++) {
+                    call(control, "PING"); // Lets the server detect the disconnect.
                 }
-                ask(control, "CLIENT UNPAUSE");
-                return ask(control, "PING") + ask(control, "EXISTS paused") + " END";
+                call(control, "CLIENT UNPAUSE");
+                return call(control, "PING") + call(control, "EXISTS paused") + " END";
             }
         });
     }
@@ -261,9 +263,9 @@ class ClosingLikeRedisTest {
     private static void send(Socket socket, String... lines) throws IOException {
         ByteArrayOutputStream requests = new ByteArrayOutputStream();
         for (String line : lines) {
-            byte[][] words = RespText.words(line);
-            requests.writeBytes(bytes("*" + words.length + "\r\n"));
-            for (byte[] word : words) {
+            byte[][] args = RespText.splitArgs(line);
+            requests.writeBytes(bytes("*" + args.length + "\r\n"));
+            for (byte[] word : args) {
                 requests.writeBytes(bytes("$" + word.length + "\r\n"));
                 requests.writeBytes(word);
                 requests.writeBytes(bytes("\r\n"));
@@ -273,7 +275,7 @@ class ClosingLikeRedisTest {
     }
 
     /** Sends a request and returns its one-line reply. */
-    private static String ask(Socket socket, String line) throws IOException {
+    private static String call(Socket socket, String line) throws IOException {
         send(socket, line);
         return line(socket);
     }
@@ -305,7 +307,7 @@ class ClosingLikeRedisTest {
     }
 
     /** Returns all input, followed by how the connection ended. */
-    private static String all(Socket socket) throws IOException {
+    private static String readAll(Socket socket) throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         InputStream in = socket.getInputStream();
         try {

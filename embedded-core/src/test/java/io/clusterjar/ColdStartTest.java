@@ -50,7 +50,7 @@ class ColdStartTest {
     }
 
     @Test
-    void shouldLoadNothingOfTlsBeforeSomebodyWantsIt() throws IOException {
+    void shouldLoadTlsClassesOnlyOnDemand() throws IOException {
         assertThat(loadedForTls()).isEmpty();
         assertThat(loadedForTls("tls")).isNotEmpty();
     }

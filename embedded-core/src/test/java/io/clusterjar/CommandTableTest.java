@@ -2,7 +2,7 @@ package io.clusterjar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.client.JavaReply;
+import io.clusterjar.client.JavaReplyDecoder;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CommandTableTest {
     /** Unimplemented top-level commands outside the data groups. */
-    private static final Set<String> OTHERS_NOT_YET = Set.of();
+    private static final Set<String> UNIMPLEMENTED = Set.of();
 
     private EmbeddedRedis redis;
     private RespClient client;
@@ -35,8 +35,8 @@ class CommandTableTest {
     void start() throws IOException {
         redis = EmbeddedRedis.builder().start();
         client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redis.port()));
-        ask("HELLO", "3");
-        for (Object info : (Collection<?>) ask("COMMAND")) {
+        call("HELLO", "3");
+        for (Object info : (Collection<?>) call("COMMAND")) {
             add((List<?>) info);
         }
     }
@@ -53,15 +53,15 @@ class CommandTableTest {
     }
 
     @Test
-    void shouldHaveEveryCommandOnDataAndNoOther() {
+    void shouldHaveExactlyTheDataCommandsOfRedis() {
         Map<String, String> expected = new TreeMap<>();
-        for (CommandRows.Row row : CommandRows.ofData()) {
+        for (ReferenceCommands.Row row : ReferenceCommands.dataCommands()) {
             expected.put(row.name(), row.group().replace('_', '-'));
         }
         Map<String, String> found = new TreeMap<>();
         infos.keySet().forEach(name -> {
             String group = (String) documentation(name).get("group");
-            if (CommandRows.DATA_GROUPS.contains(group.replace('-', '_'))) {
+            if (ReferenceCommands.DATA_GROUPS.contains(group.replace('-', '_'))) {
                 found.put(name, group);
             }
         });
@@ -69,38 +69,38 @@ class CommandTableTest {
     }
 
     @Test
-    void shouldNameWhatIsMissingOfOtherGroups() {
+    void shouldImplementAllOtherCommands() {
         Set<String> missing = new TreeSet<>();
-        for (CommandRows.Row row : CommandRows.all()) {
-            String container = row.words().get(0);
+        for (ReferenceCommands.Row row : ReferenceCommands.all()) {
+            String container = row.nameArgs().get(0);
             if (!infos.containsKey(row.name()) && (!row.isSubcommand() || infos.containsKey(container))) {
                 missing.add(row.name());
             }
         }
-        assertThat(missing).isEqualTo(new TreeSet<>(OTHERS_NOT_YET));
+        assertThat(missing).isEqualTo(new TreeSet<>(UNIMPLEMENTED));
     }
 
     @Test
-    void shouldLetRulesNameEveryCommand() {
-        for (CommandRows.Row row : CommandRows.all()) {
-            assertThat(ask("ACL", "SETUSER", "alice", "-" + row.name()))
+    void shouldAcceptEveryCommandInAclRules() {
+        for (ReferenceCommands.Row row : ReferenceCommands.all()) {
+            assertThat(call("ACL", "SETUSER", "alice", "-" + row.name()))
                     .as(row.name())
                     .isEqualTo("OK");
         }
-        ask("ACL", "DELUSER", "alice");
+        call("ACL", "DELUSER", "alice");
     }
 
     @Test
     void shouldCountAndListAsTheTableDoes() {
         Set<String> expected = new TreeSet<>();
-        CommandRows.all().stream().filter(row -> !row.isSubcommand()).forEach(row -> expected.add(row.name()));
+        ReferenceCommands.all().stream().filter(row -> !row.isSubcommand()).forEach(row -> expected.add(row.name()));
         expected.removeIf(name -> !infos.containsKey(name));
-        assertThat(ask("COMMAND", "COUNT")).isEqualTo((long) expected.size());
+        assertThat(call("COMMAND", "COUNT")).isEqualTo((long) expected.size());
 
         Set<String> topLevel = new TreeSet<>(infos.keySet());
         topLevel.removeIf(name -> name.indexOf('|') >= 0);
         assertThat(topLevel).isEqualTo(expected);
-        assertThat(texts(ask("COMMAND", "LIST"))).isEqualTo(infos.keySet());
+        assertThat(texts(call("COMMAND", "LIST"))).isEqualTo(infos.keySet());
         client.call("HELLO", "3");
         assertThat(client.call("COMMAND", "LIST")).startsWith("*"); // An array, not a set.
     }
@@ -108,12 +108,12 @@ class CommandTableTest {
     @Test
     void shouldDescribeEveryCommandAsTheTableDoes() {
         SoftAssertions softly = new SoftAssertions();
-        for (CommandRows.Row row : CommandRows.all()) {
+        for (ReferenceCommands.Row row : ReferenceCommands.all()) {
             if (infos.containsKey(row.name())) {
-                softly.assertThat(described(row.name(), infos.get(row.name())))
+                softly.assertThat(actualText(row.name(), infos.get(row.name())))
                         .as(row.name())
-                        .isEqualTo(facts(row));
-                softly.assertThat(((List<?>) ask("COMMAND", "INFO", row.name())).get(0))
+                        .isEqualTo(expectedText(row));
+                softly.assertThat(((List<?>) call("COMMAND", "INFO", row.name())).get(0))
                         .as("COMMAND INFO %s", row.name())
                         .isEqualTo(infos.get(row.name()));
             }
@@ -122,7 +122,7 @@ class CommandTableTest {
     }
 
     /** Formats a row of the reference table. */
-    private static String facts(CommandRows.Row row) {
+    private static String expectedText(ReferenceCommands.Row row) {
         return text(
                 row.arity(),
                 List.of(row.firstKey(), row.lastKey(), row.keyStep()),
@@ -136,7 +136,7 @@ class CommandTableTest {
     }
 
     /** Formats the output of {@code COMMAND INFO} and {@code COMMAND DOCS} in the same way. */
-    private String described(String name, List<?> info) {
+    private String actualText(String name, List<?> info) {
         Map<?, ?> docs = documentation(name);
         Object deprecated = docs.get("deprecated_since");
         return text(
@@ -156,12 +156,13 @@ class CommandTableTest {
         return List.of(parts).toString();
     }
 
-    private Object ask(String... words) {
-        return JavaReply.decode(client.call(words).getBytes(StandardCharsets.ISO_8859_1), RedisErrorException::new);
+    private Object call(String... args) {
+        return JavaReplyDecoder.decode(
+                client.call(args).getBytes(StandardCharsets.ISO_8859_1), RedisErrorException::new);
     }
 
     private Map<?, ?> documentation(String name) {
-        return (Map<?, ?>) ((Map<?, ?>) ask("COMMAND", "DOCS", name)).get(name);
+        return (Map<?, ?>) ((Map<?, ?>) call("COMMAND", "DOCS", name)).get(name);
     }
 
     private static String keySpec(Map<?, ?> spec) {
@@ -190,9 +191,9 @@ class CommandTableTest {
         return where + "/" + which + "/" + String.join("+", flags);
     }
 
-    private static Set<String> lowerCase(Set<String> words) {
+    private static Set<String> lowerCase(Set<String> values) {
         Set<String> lower = new TreeSet<>();
-        words.forEach(word -> lower.add(word.toLowerCase(Locale.ROOT)));
+        values.forEach(word -> lower.add(word.toLowerCase(Locale.ROOT)));
         return lower;
     }
 

@@ -2,8 +2,8 @@ package io.clusterjar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.CommandRows.Row;
-import io.clusterjar.testing.Page;
+import io.clusterjar.ReferenceCommands.Row;
+import io.clusterjar.testing.GeneratedPage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,12 +55,12 @@ class CommandsPageTest {
             ((Collection<?>) redis.node(0).execute("COMMAND", "LIST"))
                     .forEach(name -> implemented.add(name.toString()));
         }
-        List<String> names = CommandRows.all().stream().map(Row::name).toList();
+        List<String> names = ReferenceCommands.all().stream().map(Row::name).toList();
         assertThat(implemented).containsAll(names);
         assertThat(DIFFERENCES.keySet()).isSubsetOf(names);
 
         Map<String, List<String>> groups = new TreeMap<>();
-        for (Row row : CommandRows.all()) {
+        for (Row row : ReferenceCommands.all()) {
             if (!row.isSubcommand()) {
                 groups.computeIfAbsent(title(row.group()), none -> new ArrayList<>())
                         .add(markdown(row));
@@ -68,7 +68,7 @@ class CommandsPageTest {
         }
         StringBuilder page = new StringBuilder(INTRODUCTION.formatted(names.size()));
         groups.forEach((group, commands) -> page.append("\n## " + group + "\n\n" + wrap(commands)));
-        Page.check("reference/commands.md", page.toString());
+        GeneratedPage.check("reference/commands.md", page.toString());
     }
 
     private static String title(String group) {

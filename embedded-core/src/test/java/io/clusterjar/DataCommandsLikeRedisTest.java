@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.client.JavaReply;
+import io.clusterjar.client.JavaReplyDecoder;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
@@ -69,47 +69,49 @@ class DataCommandsLikeRedisTest {
                             "georadius k 1 2 3 m COUNT 1 ANY ASC"));
 
     private final EmbeddedRedis embedded;
-    private final RespClient ours;
-    private final RespClient theirs;
+    private final RespClient embeddedClient;
+    private final RespClient realClient;
 
     DataCommandsLikeRedisTest(RealRedis redis) throws IOException {
-        theirs = redis.connect();
+        realClient = redis.connect();
         embedded = EmbeddedRedis.builder().start();
-        ours = new RespClient(new Socket(InetAddress.getLoopbackAddress(), embedded.port()));
-        ours.call("HELLO", "3");
-        theirs.call("HELLO", "3");
+        embeddedClient = new RespClient(new Socket(InetAddress.getLoopbackAddress(), embedded.port()));
+        embeddedClient.call("HELLO", "3");
+        realClient.call("HELLO", "3");
     }
 
     @AfterEach
     void stop() {
-        theirs.close();
-        ours.close();
+        realClient.close();
+        embeddedClient.close();
         embedded.close();
     }
 
     @Test
     void shouldDescribeEveryCommandAsRedisDoes() {
         SoftAssertions softly = new SoftAssertions();
-        for (CommandRows.Row row : rows()) {
-            softly.assertThat(info(row, ours)).as("COMMAND INFO %s", row).isEqualTo(info(row, theirs));
+        for (ReferenceCommands.Row row : rows()) {
+            softly.assertThat(info(row, embeddedClient))
+                    .as("COMMAND INFO %s", row)
+                    .isEqualTo(info(row, realClient));
         }
         softly.assertAll();
     }
 
     @Test
-    void shouldRefuseTooFewAndTooManyWordsAsRedisDoes() {
+    void shouldCheckArityAsRedisDoes() {
         SoftAssertions softly = new SoftAssertions();
-        for (CommandRows.Row row : rows()) {
-            int least = Math.abs(row.arity());
-            if (least > row.words().size()) {
-                compare(softly, words(row, least - 1));
+        for (ReferenceCommands.Row row : rows()) {
+            int minArgs = Math.abs(row.arity());
+            if (minArgs > row.nameArgs().size()) {
+                compare(softly, paddedRequest(row, minArgs - 1));
             }
             if (row.arity() > 0) {
-                compare(softly, words(row, least + 1));
+                compare(softly, paddedRequest(row, minArgs + 1));
             }
             if (row.isSubcommand()) {
-                compare(softly, List.of(row.words().get(0)));
-                compare(softly, List.of(row.words().get(0), "nosuch", "a", "b", "c"));
+                compare(softly, List.of(row.nameArgs().get(0)));
+                compare(softly, List.of(row.nameArgs().get(0), "nosuch", "a", "b", "c"));
             }
         }
         softly.assertAll();
@@ -118,10 +120,10 @@ class DataCommandsLikeRedisTest {
     @Test
     void shouldFindKeysAsRedisDoes() {
         SoftAssertions softly = new SoftAssertions();
-        for (CommandRows.Row row : rows()) {
+        for (ReferenceCommands.Row row : rows()) {
             for (List<String> line : lines(row)) {
-                for (String question : List.of("GETKEYS", "GETKEYSANDFLAGS")) {
-                    List<String> request = new ArrayList<>(List.of("COMMAND", question));
+                for (String subcommand : List.of("GETKEYS", "GETKEYSANDFLAGS")) {
+                    List<String> request = new ArrayList<>(List.of("COMMAND", subcommand));
                     request.addAll(line);
                     compare(softly, request);
                 }
@@ -130,56 +132,57 @@ class DataCommandsLikeRedisTest {
         softly.assertAll();
     }
 
-    private List<CommandRows.Row> rows() {
-        return CommandRows.ofData().stream()
+    private List<ReferenceCommands.Row> rows() {
+        return ReferenceCommands.dataCommands().stream()
                 .filter(row -> !CHANGED_SINCE.contains(row.name()))
-                .filter(row -> known(ours, row) && known(theirs, row))
+                .filter(row -> known(embeddedClient, row) && known(realClient, row))
                 .toList();
     }
 
     /** Returns true if the server has the command. {@link CommandTableTest} checks that a node has all of them. */
-    private static boolean known(RespClient client, CommandRows.Row row) {
-        return ((List<?>) ask(client, "COMMAND", "INFO", row.name())).get(0) != null;
+    private static boolean known(RespClient client, ReferenceCommands.Row row) {
+        return ((List<?>) call(client, "COMMAND", "INFO", row.name())).get(0) != null;
     }
 
     private void compare(SoftAssertions softly, List<String> request) {
-        byte[][] words = request.stream()
+        byte[][] args = request.stream()
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toArray(byte[][]::new);
-        softly.assertThat(RespText.showSorted(ours.call(words)))
+        softly.assertThat(RespText.showSorted(embeddedClient.call(args)))
                 .as("%s", request)
-                .isEqualTo(RespText.showSorted(theirs.call(words)));
+                .isEqualTo(RespText.showSorted(realClient.call(args)));
     }
 
     /** Returns requests of minimal and greater length, and with invalid key counts. */
-    private static List<List<String>> lines(CommandRows.Row row) {
-        int least = Math.abs(row.arity());
+    private static List<List<String>> lines(ReferenceCommands.Row row) {
+        int minArgs = Math.abs(row.arity());
         List<List<String>> lines = new ArrayList<>();
-        if (least > 2) {
-            lines.add(words(row, least - 1));
+        if (minArgs > 2) {
+            lines.add(paddedRequest(row, minArgs - 1));
         }
-        if (least > 1) { // Before 7.2, COMMAND GETKEYS rejects a command without arguments.
-            lines.add(words(row, least));
+        if (minArgs > 1) { // Before 7.2, COMMAND GETKEYS rejects a command without arguments.
+            lines.add(paddedRequest(row, minArgs));
         }
         for (int more = 1; row.arity() < 0 && more <= 4; more++) {
-            lines.add(words(row, least + more));
+            lines.add(paddedRequest(row, minArgs + more));
         }
         for (String spec : row.keySpecs()) {
             if (spec.contains("keynum")) {
                 int at = Integer.parseInt(spec.substring(4, spec.indexOf('/')));
                 for (String count : List.of("0", "1", "2", "99", "-1", "x")) {
-                    List<String> line = words(row, least + 3);
+                    List<String> line = paddedRequest(row, minArgs + 3);
                     line.set(at, count);
                     lines.add(line);
                 }
             }
         }
         lines.addAll(OPTIONS.getOrDefault(row.name(), List.of()).stream()
-                .map(line -> Stream.of(RespText.words(line)).map(String::new).toList())
+                .map(line ->
+                        Stream.of(RespText.splitArgs(line)).map(String::new).toList())
                 .toList());
         for (String keyword : List.of("STORE", "storedist", "STREAMS", "KEYS", "BY", "GET")) {
             for (int more = 0; row.flags().contains("movablekeys") && more <= 3; more++) {
-                List<String> line = words(row, least + more);
+                List<String> line = paddedRequest(row, minArgs + more);
                 line.addAll(List.of(keyword, "dst", "dst2"));
                 lines.add(line);
                 lines.add(longer(line, "0", "0"));
@@ -195,30 +198,31 @@ class DataCommandsLikeRedisTest {
     }
 
     /** Returns the command name, padded with distinct arguments to {@code count} elements. */
-    private static List<String> words(CommandRows.Row row, int count) {
-        List<String> words = new ArrayList<>(row.words());
-        while (words.size() < count) {
-            words.add("w" + words.size());
+    private static List<String> paddedRequest(ReferenceCommands.Row row, int count) {
+        List<String> args = new ArrayList<>(row.nameArgs());
+        while (args.size() < count) {
+            args.add("w" + args.size());
         }
-        return words;
+        return args;
     }
 
     /** Returns {@code COMMAND INFO} without tips and without the text of notes. */
-    private static String info(CommandRows.Row row, RespClient client) {
-        List<Object> info = new ArrayList<>((List<?>) ((List<?>) ask(client, "COMMAND", "INFO", row.name())).get(0));
+    private static String info(ReferenceCommands.Row row, RespClient client) {
+        List<Object> info = new ArrayList<>((List<?>) ((List<?>) call(client, "COMMAND", "INFO", row.name())).get(0));
         info.remove(9);
         info.remove(7);
         List<Object> specs = new ArrayList<>();
         for (Object spec : (Collection<?>) info.get(7)) {
-            Map<Object, Object> said = new LinkedHashMap<>((Map<?, ?>) spec);
-            said.computeIfPresent("notes", (key, note) -> "some");
-            specs.add(said);
+            Map<Object, Object> fields = new LinkedHashMap<>((Map<?, ?>) spec);
+            fields.computeIfPresent("notes", (key, note) -> "some");
+            specs.add(fields);
         }
         info.set(7, specs);
         return info.toString().replace(", noscript", "");
     }
 
-    private static Object ask(RespClient client, String... words) {
-        return JavaReply.decode(client.call(words).getBytes(StandardCharsets.ISO_8859_1), RedisErrorException::new);
+    private static Object call(RespClient client, String... args) {
+        return JavaReplyDecoder.decode(
+                client.call(args).getBytes(StandardCharsets.ISO_8859_1), RedisErrorException::new);
     }
 }

@@ -3,7 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.BesideRedis;
-import io.clusterjar.testing.Conversation;
+import io.clusterjar.testing.ClientScript;
 import io.clusterjar.testing.RealRedis;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis("--enable-debug-command yes")
 class DebugLikeRedisTest {
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    DebugLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    DebugLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     @ParameterizedTest
@@ -51,20 +51,20 @@ class DebugLikeRedisTest {
                         + "a strlen p:3; a debug populate x",
                 "r !replica; a set k 1; a debug replicate set k 2; a get k; a set k 3; a debug replicate",
             })
-    void shouldAnswerTheSame(String script) throws IOException {
-        assertThat(Conversation.of(ours.port(), script)).isEqualTo(Conversation.of(redis.port(), script));
+    void shouldReplyLikeRedis(String script) throws IOException {
+        assertThat(ClientScript.of(embedded.port(), script)).isEqualTo(ClientScript.of(redis.port(), script));
     }
 
     /** Not compared with redis-server, which matches ten million strings and takes many seconds on a busy machine. */
     @Test
-    void shouldPassTheTestOfPatterns() {
-        assertThat(ours.node(0).execute("DEBUG", "STRINGMATCH-TEST"))
+    void shouldPassStringmatchTest() {
+        assertThat(embedded.node(0).execute("DEBUG", "STRINGMATCH-TEST"))
                 .isEqualTo("Apparently Redis did not crash: test passed");
     }
 
     @Test
-    void shouldCountChainsOfTables() {
-        ClusterNode node = ours.node(0);
+    void shouldReportHashTableStatistics() {
+        ClusterNode node = embedded.node(0);
         node.execute("FLUSHALL");
         node.execute("DEBUG", "POPULATE", "1000");
         node.execute("SADD", "letters", "a", "b", "c", "d".repeat(100));
@@ -75,7 +75,7 @@ class DebugLikeRedisTest {
     }
 
     @Test
-    void shouldExpireNothingByItselfWhileTheCronRests() {
+    void shouldNotExpireActivelyWhileCronIsPaused() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             ClusterNode node = redis.node(0);
             node.execute("DEBUG", "PAUSE-CRON", "1");
@@ -89,7 +89,7 @@ class DebugLikeRedisTest {
     }
 
     @Test
-    void shouldLosePacketsAndLinksOfTheBusWhenTold() {
+    void shouldKillBusLinksAndDropBusPackets() {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             ClusterNode voter = cluster.node(1);

@@ -15,7 +15,7 @@ class DeploymentSpecTest {
     }
 
     @Test
-    void shouldStayAsItIsWhenItsBuilderIsToldMore() {
+    void shouldNotChangeWhenItsBuilderChanges() {
         EmbeddedClusterBuilder builder = sixNodes();
         DeploymentSpec spec = builder.spec();
 
@@ -32,7 +32,7 @@ class DeploymentSpecTest {
     }
 
     @Test
-    void shouldStartAsOftenAsWanted() {
+    void shouldStartSeveralDeployments() {
         DeploymentSpec spec = EmbeddedRedis.builder().config("hz", "20").spec();
 
         try (RedisDeployment first = spec.start();
@@ -43,7 +43,7 @@ class DeploymentSpecTest {
     }
 
     @Test
-    void shouldTellWhatIsNotAsUsualButNoSecretWhenPrinted() {
+    void shouldPrintNonDefaultSettingsWithoutSecrets() {
         DeploymentSpec spec = EmbeddedRedis.builder()
                 .replicas(2)
                 .password("very secret")
@@ -87,10 +87,10 @@ class DeploymentSpecTest {
     /** The same seed must give the same run. */
     @Test
     void shouldReplicateInVirtualTimeWhenStandalone() {
-        assertThat(lifeOfAReplica(7)).isEqualTo(lifeOfAReplica(7));
+        assertThat(runReplicationScenario(7)).isEqualTo(runReplicationScenario(7));
     }
 
-    private static String lifeOfAReplica(long seed) {
+    private static String runReplicationScenario(long seed) {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).startStepped(seed);
                 LocalClient client = redis.client()) {
             client.set("a", "1");
@@ -108,7 +108,7 @@ class DeploymentSpecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"mymaster", "shard1", "5"})
-    void shouldTellWhenSentinelsSuspectWhateverTheMasterIsCalled(String name) {
+    void shouldReportDownAfterForAnyMasterName(String name) {
         EmbeddedSentinelBuilder builder = EmbeddedSentinel.builder().masters("first", name);
         assertThat(builder.spec().nodeTimeout()).isEqualTo(Duration.ofSeconds(30));
         assertThat(EmbeddedSentinel.builder()
@@ -120,7 +120,7 @@ class DeploymentSpecTest {
     }
 
     @Test
-    void shouldHearWhatSentinelsAreToldOfTheEngine() {
+    void shouldHonourTheEngineOfASentinelBuilder() {
         EmbeddedSentinelBuilder real = EmbeddedSentinel.builder().engine(NodeEngine.PROCESS);
         assertThat(real.spec().engine()).isEqualTo(NodeEngine.PROCESS);
         assertThatThrownBy(real::start).isInstanceOf(EngineLimitException.class).hasMessageContaining("sentinels");

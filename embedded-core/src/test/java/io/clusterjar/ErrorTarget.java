@@ -7,11 +7,11 @@ import java.net.Socket;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A cluster of three masters and three replicas on which {@link ErrorTextsTest} runs its tables. */
+/** A cluster of three masters and three replicas on which {@link ClusterErrorRepliesTest} runs its tables. */
 abstract class ErrorTarget implements AutoCloseable {
     static final int NODES = 6;
 
-    private static final String NOBODY = "f".repeat(40);
+    private static final String UNKNOWN_ID = "f".repeat(40);
 
     private final Map<String, RespClient> clients = new LinkedHashMap<>();
 
@@ -35,20 +35,20 @@ abstract class ErrorTarget implements AutoCloseable {
         });
     }
 
-    final String named(String line) {
-        String named = line.replace("NOBODY", NOBODY);
+    final String expandPlaceholders(String line) {
+        String expanded = line.replace("NOBODY", UNKNOWN_ID);
         for (int i = 0; i < NODES; i++) {
-            named = named.replace("ID" + i, id(i)).replace("PORT" + i, Integer.toString(port(i)));
+            expanded = expanded.replace("ID" + i, id(i)).replace("PORT" + i, Integer.toString(port(i)));
         }
-        return named;
+        return expanded;
     }
 
-    final String unnamed(String reply) {
-        String unnamed = reply.replace(NOBODY, "NOBODY");
+    final String insertPlaceholders(String reply) {
+        String masked = reply.replace(UNKNOWN_ID, "NOBODY");
         for (int i = 0; i < NODES; i++) {
-            unnamed = unnamed.replace(":" + port(i), ":PORT" + i);
+            masked = masked.replace(":" + port(i), ":PORT" + i);
         }
-        return unnamed;
+        return masked;
     }
 
     @Override

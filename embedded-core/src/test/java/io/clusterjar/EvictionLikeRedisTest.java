@@ -3,7 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.BesideRedis;
-import io.clusterjar.testing.Conversation;
+import io.clusterjar.testing.ClientScript;
 import io.clusterjar.testing.RealRedis;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,11 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis
 class EvictionLikeRedisTest {
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    EvictionLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    EvictionLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     @ParameterizedTest
@@ -44,7 +44,7 @@ class EvictionLikeRedisTest {
                 "a config set maxmemory-clients 1; a ping; b ping; a config set maxmemory 100kb maxmemory-clients 1%; a ping; "
                         + "b ping; a config set maxmemory 0 maxmemory-clients 0"
             })
-    void shouldAnswerTheSame(String script) throws IOException {
-        assertThat(Conversation.of(ours.port(), script)).isEqualTo(Conversation.of(redis.port(), script));
+    void shouldReplyLikeRedis(String script) throws IOException {
+        assertThat(ClientScript.of(embedded.port(), script)).isEqualTo(ClientScript.of(redis.port(), script));
     }
 }

@@ -90,7 +90,7 @@ class EvictionTest {
     }
 
     @Test
-    void shouldStayWithinTheLimitWhenManyWritesLetEveryKindOfValueGrow() {
+    void shouldStayWithinTheLimitWhenValuesOfEveryTypeGrow() {
         SplittableRandom random = new SplittableRandom(7);
         try (EmbeddedRedis redis = start("allkeys-lru");
                 LocalClient client = redis.node(0).client()) {
@@ -106,7 +106,7 @@ class EvictionTest {
 
     @ParameterizedTest
     @CsvSource({"allkeys-lru, 0.85", "allkeys-lfu, 0.85", "allkeys-random, 0.3"})
-    void shouldSpareWhatIsUsed(String policy, double least) {
+    void shouldKeepHotKeys(String policy, double least) {
         try (EmbeddedRedis redis = start(policy)) {
             ClusterNode node = redis.node(0);
             int keys = 0;
@@ -134,7 +134,7 @@ class EvictionTest {
     }
 
     @Test
-    void shouldRemoveWhatHasNotLongToLiveFirst() {
+    void shouldEvictTheShortestTtlFirst() {
         try (EmbeddedRedis redis = start("volatile-ttl")) {
             ClusterNode node = redis.node(0);
             for (int i = 0; i < 8_000; i++) {
@@ -149,7 +149,7 @@ class EvictionTest {
     }
 
     @Test
-    void shouldRefuseWritesWhenNothingMayGo() {
+    void shouldRejectWritesWhenNoKeyIsEvictable() {
         try (EmbeddedRedis redis = start("volatile-lru")) {
             ClusterNode node = redis.node(0);
             assertThatThrownBy(() -> {
@@ -166,7 +166,7 @@ class EvictionTest {
     }
 
     @Test
-    void shouldTellReplicasWhichKeysWent() {
+    void shouldPropagateEvictionsToReplicas() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .replicas(1)
                 .config(Map.of("maxmemory", "" + LIMIT_BYTES, "maxmemory-policy", "allkeys-random"))
@@ -185,7 +185,7 @@ class EvictionTest {
 
     /** A script's writes are replicated when it ends, so none of its keys may be evicted earlier. */
     @Test
-    void shouldLetAllKeysStayWhileAScriptRuns() throws IOException {
+    void shouldNotEvictWhileAScriptRuns() throws IOException {
         String script = "for i = 1, 8000 do redis.call('SET', 'key:' .. i, string.rep('x', 1000)) end "
                 + "for i = 1, 3e7 do end return redis.call('DBSIZE')";
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
@@ -193,10 +193,10 @@ class EvictionTest {
                         .config(Map.of("maxmemory", "" + LIMIT_BYTES, "maxmemory-policy", "allkeys-random"))
                         .config("busy-reply-threshold", "1")
                         .start();
-                RespClient runs = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redis.port()));
+                RespClient scriptClient = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redis.port()));
                 RespClient other = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redis.port()))) {
-            runs.send(Bytes.latin1("EVAL"), Bytes.latin1(script), Bytes.latin1("0"));
-            CompletableFuture<byte[]> reply = CompletableFuture.supplyAsync(runs::read);
+            scriptClient.send(Bytes.latin1("EVAL"), Bytes.latin1(script), Bytes.latin1("0"));
+            CompletableFuture<byte[]> reply = CompletableFuture.supplyAsync(scriptClient::read);
             while (!reply.isDone()) { // Other clients keep sending requests.
                 other.call("PING");
             }
@@ -210,7 +210,7 @@ class EvictionTest {
     }
 
     @Test
-    void shouldCloseTheClientThatTakesMost() throws IOException {
+    void shouldEvictTheLargestClient() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .config("maxmemory-clients", "2mb")
                         .start();

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code ClusterNode.execute}, which obeys the node's rules but needs no connection or authentication. */
 class ExecuteTest {
-    private static void refuses(ClusterNode node, String error, String... words) {
-        assertThatThrownBy(() -> node.execute(words))
-                .as(String.join(" ", words))
+    private static void assertRejected(ClusterNode node, String error, String... args) {
+        assertThatThrownBy(() -> node.execute(args))
+                .as(String.join(" ", args))
                 .isInstanceOf(RedisErrorException.class)
                 .hasMessageStartingWith(error);
     }
@@ -29,10 +29,10 @@ class ExecuteTest {
             master.execute("SET", "key", "v");
             cluster.await().converged();
 
-            refuses(replica, "MOVED 12539 " + master.address(), "SET", "key", "lost");
-            refuses(replica, "READONLY You can't write against a read only replica.", "FLUSHALL");
-            refuses(other, "MOVED 12539 " + master.address(), "SET", "key", "lost");
-            refuses(other, "MOVED 12539 " + master.address(), "GET", "key");
+            assertRejected(replica, "MOVED 12539 " + master.address(), "SET", "key", "lost");
+            assertRejected(replica, "READONLY You can't write against a read only replica.", "FLUSHALL");
+            assertRejected(other, "MOVED 12539 " + master.address(), "SET", "key", "lost");
+            assertRejected(other, "MOVED 12539 " + master.address(), "GET", "key");
             assertThat(replica.execute("GET", "key")).isEqualTo("v");
             assertThat(replica.execute("DBSIZE")).isEqualTo(1L);
             assertThat(other.execute("DBSIZE")).isEqualTo(0L);
@@ -43,38 +43,38 @@ class ExecuteTest {
     void shouldAnswerLikeRedisWhenARequestIsWrong() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             ClusterNode node = redis.initialMaster();
-            refuses(node, "ERR unknown command 'NONSENSE', with args beginning with: 'a' ", "NONSENSE", "a");
-            refuses(node, "ERR wrong number of arguments for 'get' command", "GET");
+            assertRejected(node, "ERR unknown command 'NONSENSE', with args beginning with: 'a' ", "NONSENSE", "a");
+            assertRejected(node, "ERR wrong number of arguments for 'get' command", "GET");
             assertThatThrownBy(node::execute).isInstanceOf(IllegalArgumentException.class);
         }
     }
 
     @Test
-    void shouldAnswerAtOnceWhenAClientWouldWait() {
+    void shouldReturnImmediatelyWhenAClientWouldBlock() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             ClusterNode node = redis.initialMaster();
             assertThat(node.execute("BLPOP", "queue", "0")).isNull();
             assertThat(node.execute("WAIT", "1", "0")).isEqualTo(0L);
             node.execute("CLIENT", "PAUSE", "100000", "ALL");
             assertThat(node.execute("GET", "k")).isNull();
-            refuses(node, "ERR clients are paused", "SET", "k", "v");
+            assertRejected(node, "ERR clients are paused", "SET", "k", "v");
             node.execute("CLIENT", "UNPAUSE");
             assertThat(node.execute("SET", "k", "v")).isEqualTo("OK");
         }
     }
 
     @Test
-    void shouldRefuseWhatHoldsForLaterCommandsAndForgetTheRest() {
+    void shouldKeepNoConnectionStateBetweenCalls() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             ClusterNode node = redis.initialMaster();
-            for (String[] words : List.of(
+            for (String[] args : List.of(
                     new String[] {"MULTI"},
                     new String[] {"WATCH", "k"},
                     new String[] {"SUBSCRIBE", "news"},
                     new String[] {"MONITOR"},
                     new String[] {"CLIENT", "REPLY", "OFF"},
                     new String[] {"CLIENT", "TRACKING", "ON"})) {
-                refuses(node, "ERR '" + words[0].toLowerCase(Locale.ROOT), words);
+                assertRejected(node, "ERR '" + args[0].toLowerCase(Locale.ROOT), args);
             }
             node.execute("SELECT", "3");
             node.execute("SET", "k", "v");
@@ -83,7 +83,7 @@ class ExecuteTest {
     }
 
     @Test
-    void shouldAskForNoPasswordAndAllowDebugWhenClientsNeedBoth() {
+    void shouldBypassPasswordAndDebugRestrictions() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .password("secret")
                 .config("enable-debug-command", "no")

@@ -58,7 +58,7 @@ class ExternalServersTest {
     }
 
     @Test
-    void shouldFindAllNodesByOne() {
+    void shouldDiscoverAllNodesFromOneAddress() {
         try (EmbeddedCluster cluster = external().start()) {
             assertThat(cluster.engine()).isEqualTo(NodeEngine.EXTERNAL);
             assertThat(cluster.addresses()).isEqualTo(running.addresses());
@@ -76,7 +76,7 @@ class ExternalServersTest {
     }
 
     @Test
-    void shouldSeeAFailOverAndFindAServerAgain() {
+    void shouldDetectAFailoverAndReconnect() {
         try (EmbeddedCluster cluster = external().start()) {
             ClusterNode old = cluster.masterOf("cart:42");
             Fault crash = running.masterOf("cart:42").crash();
@@ -95,7 +95,7 @@ class ExternalServersTest {
     }
 
     @Test
-    void shouldNotTakeWhatServersSaidBeforeForNow() {
+    void shouldNotUseStaleServerStatus() {
         try (EmbeddedCluster cluster = external().start();
                 LocalClient client = running.client()) {
             cluster.await().replicated();
@@ -128,7 +128,7 @@ class ExternalServersTest {
     }
 
     @Test
-    void shouldRefuseToBeginAnewAmongKeysThatATestHasLeft() {
+    void shouldRejectResetWhenKeysRemain() {
         try (EmbeddedCluster cluster = external().start()) {
             cluster.reset();
             write("cart:42");
@@ -148,17 +148,17 @@ class ExternalServersTest {
     }
 
     @Test
-    void shouldGiveBackWhatItHasChanged() {
-        EmbeddedClusterBuilder wanted =
+    void shouldRestoreTheConfigurationWhenClosed() {
+        EmbeddedClusterBuilder builder =
                 external().config(Map.of("maxmemory", "100mb", "user", "alice on >secret ~* +@all"));
-        assertThatThrownBy(wanted::start)
+        assertThatThrownBy(builder::start)
                 .isInstanceOf(EngineLimitException.class)
                 .hasMessageContaining("maxmemory=104857600")
                 .hasMessageContaining("has 0");
         ClusterNode server = running.node(0);
         server.execute("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
 
-        try (EmbeddedCluster cluster = wanted.externalData(ExternalData.FLUSH).start()) {
+        try (EmbeddedCluster cluster = builder.externalData(ExternalData.FLUSH).start()) {
             assertThat(parameter(server, "maxmemory")).isEqualTo("104857600");
             try (LocalClient alice = cluster.client("alice", "secret")) {
                 alice.set("k", "v");
@@ -175,7 +175,7 @@ class ExternalServersTest {
     }
 
     @Test
-    void shouldBeginAnewWhenAReplicaHasTakenThePlaceOfItsMaster() {
+    void shouldResetAfterAFailover() {
         try (EmbeddedCluster cluster =
                 external().externalData(ExternalData.FLUSH).start()) {
             ClusterNode master = running.masterOf("cart:42");
@@ -202,7 +202,7 @@ class ExternalServersTest {
     }
 
     @Test
-    void shouldSayWhichEngineCanDoMore() {
+    void shouldNameTheRequiredEngineWhenAnOperationIsUnsupported() {
         try (EmbeddedCluster cluster = external().start()) {
             ClusterNode node = cluster.node(0);
             List<Runnable> impossible = List.of(
@@ -283,10 +283,11 @@ class ExternalServersTest {
     }
 
     @Test
-    void shouldBeToldByTheEnvironmentToo() {
+    void shouldReadSettingsFromEnvironmentVariables() {
         Map<String, String> environment = Map.of("CLUSTERJAR_REDIS_SERVER", "/opt/redis", "CLUSTERJAR_ENGINE", "");
-        assertThat(Setting.find(NodeEngine.BINARY_PROPERTY, environment)).isEqualTo("/opt/redis");
-        assertThat(Setting.find(NodeEngine.PROPERTY, environment)).isNull();
-        assertThat(Setting.find(NodeEngine.EXTERNAL_PROPERTY, environment)).isNull();
+        assertThat(SystemSettings.find(NodeEngine.BINARY_PROPERTY, environment)).isEqualTo("/opt/redis");
+        assertThat(SystemSettings.find(NodeEngine.PROPERTY, environment)).isNull();
+        assertThat(SystemSettings.find(NodeEngine.EXTERNAL_PROPERTY, environment))
+                .isNull();
     }
 }

@@ -33,10 +33,10 @@ import redis.clients.jedis.params.FailoverParams;
 
 /** Tests how network and node faults appear to a Jedis client. */
 class FaultsOverTcpTest {
-    private static final DefaultJedisClientConfig IMPATIENT =
+    private static final DefaultJedisClientConfig SHORT_TIMEOUT =
             DefaultJedisClientConfig.builder().timeoutMillis(200).build();
 
-    private static final DefaultJedisClientConfig PATIENT =
+    private static final DefaultJedisClientConfig LONG_TIMEOUT =
             DefaultJedisClientConfig.builder().timeoutMillis(60_000).build();
 
     private EmbeddedCluster cluster;
@@ -50,7 +50,7 @@ class FaultsOverTcpTest {
         client = RedisClusterClient.builder()
                 .nodes(Set.of(
                         new HostAndPort(cluster.node(0).host(), cluster.node(0).port())))
-                .clientConfig(IMPATIENT)
+                .clientConfig(SHORT_TIMEOUT)
                 .maxAttempts(20)
                 .build();
         master = cluster.masterOf("key");
@@ -64,7 +64,7 @@ class FaultsOverTcpTest {
     }
 
     private Jedis direct(ClusterNode node) {
-        return new Jedis(node.host(), node.port(), PATIENT);
+        return new Jedis(node.host(), node.port(), LONG_TIMEOUT);
     }
 
     // ---- Partitions
@@ -103,7 +103,7 @@ class FaultsOverTcpTest {
     }
 
     @Test
-    void shouldFailOverWhenAMasterHearsButCannotSpeak() {
+    void shouldFailOverWhenAMasterCanReceiveButNotSend() {
         client.set("key", "before");
         cluster.await().replicated();
         try (Fault cut = cluster.network().isolate(master, Cut.BLACKHOLE.oneWay())) {
@@ -158,7 +158,7 @@ class FaultsOverTcpTest {
     @ParameterizedTest
     @EnumSource(CrashMode.class)
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows refuses connections to a full backlog")
-    void shouldComeBackWhereAViewExpectsItWhenTheViewWasMadeMeanwhile(CrashMode mode) {
+    void shouldRestartAtTheAddressOfAViewCreatedWhileDown(CrashMode mode) {
         master.crash(mode);
         ClientView late = cluster.clientView("late");
         HostAndPort seen = HostAndPort.from(late.addressOf(master));
@@ -173,17 +173,17 @@ class FaultsOverTcpTest {
         master.restart();
 
         assertThat(late.addressOf(master)).isEqualTo(seen.toString());
-        try (Jedis jedis = new Jedis(seen, PATIENT)) {
+        try (Jedis jedis = new Jedis(seen, LONG_TIMEOUT)) {
             assertThat(jedis.clusterNodes()).contains(late.addresses()).doesNotContain(addresses());
         }
     }
 
     /** Clients use these commands to discover replicas without a cluster or Sentinel. */
     @Test
-    void shouldNameTheAddressesOfItsViewToAClientThatAsksForRoles() {
+    void shouldReportViewAddressesInRoleAndInfo() {
         ClientView view = cluster.clientView("z1");
-        try (Jedis ofMaster = new Jedis(HostAndPort.from(view.addressOf(master)), PATIENT);
-                Jedis ofReplica = new Jedis(HostAndPort.from(view.addressOf(replica)), PATIENT)) {
+        try (Jedis ofMaster = new Jedis(HostAndPort.from(view.addressOf(master)), LONG_TIMEOUT);
+                Jedis ofReplica = new Jedis(HostAndPort.from(view.addressOf(replica)), LONG_TIMEOUT)) {
             assertThat(ofMaster.info("replication")).contains("ip=127.0.0.1,port=" + view.portOf(replica) + ",");
             assertThat(ofReplica.info("replication")).contains("master_port:" + view.portOf(master) + "\r\n");
             assertThat(ofMaster.role().toString()).contains("[127.0.0.1, " + view.portOf(replica) + ",");
@@ -192,13 +192,13 @@ class FaultsOverTcpTest {
     }
 
     @Test
-    void shouldKnowWhomAClientMeansByTheAddressesOfItsView() {
+    void shouldResolveViewAddressesInCommands() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start()) {
             ClientView view = redis.clientView("z1");
             ClusterNode first = redis.node("node-1");
             ClusterNode second = redis.node("node-2");
-            try (Jedis ofFirst = new Jedis(HostAndPort.from(view.addressOf(first)), PATIENT);
-                    Jedis ofSecond = new Jedis(HostAndPort.from(view.addressOf(second)), PATIENT)) {
+            try (Jedis ofFirst = new Jedis(HostAndPort.from(view.addressOf(first)), LONG_TIMEOUT);
+                    Jedis ofSecond = new Jedis(HostAndPort.from(view.addressOf(second)), LONG_TIMEOUT)) {
                 assertThat(ofSecond.replicaof("127.0.0.1", view.portOf(first)))
                         .isEqualTo("OK Already connected to specified master");
                 HostAndPort next = HostAndPort.from(view.addressOf(second));
@@ -232,7 +232,7 @@ class FaultsOverTcpTest {
     }
 
     @Test
-    void shouldCrashWhenAClientSaysSegfault() {
+    void shouldCrashOnDebugSegfault() {
         try (Jedis jedis = direct(master)) {
             assertThatThrownBy(() -> jedis.sendCommand(() -> "DEBUG".getBytes(StandardCharsets.US_ASCII), "SEGFAULT"))
                     .isInstanceOf(JedisConnectionException.class);
@@ -247,14 +247,14 @@ class FaultsOverTcpTest {
     }
 
     @Test
-    void shouldComeBackEmptyButKnownWhenItCrashedAndRestartedBeforeAnybodyNoticed() {
+    void shouldStayMasterWithoutDataWhenRestartedBeforeFailover() {
         client.set("key", "in memory only");
         String id = master.id();
-        String history = replicationId();
+        String oldReplicationId = replicationId();
         master.crash();
         master.restart();
         assertThat(master.id()).isEqualTo(id);
-        assertThat(replicationId()).isNotEqualTo(history); // A new ID forces a full resync.
+        assertThat(replicationId()).isNotEqualTo(oldReplicationId); // A new ID forces a full resync.
         cluster.await().fastForward().converged();
         assertThat(cluster.masterOf("key")).isSameAs(master);
         assertThat(client.get("key")).isNull(); // As in Redis, the replica copies the empty master.
@@ -270,7 +270,7 @@ class FaultsOverTcpTest {
     }
 
     @Test
-    void shouldComeBackWithItsDataWhenItHadSavedThem() {
+    void shouldRestartWithItsSavedData() {
         client.set("key", "saved");
         try (Jedis jedis = direct(master)) {
             jedis.save();
@@ -284,7 +284,7 @@ class FaultsOverTcpTest {
     }
 
     @Test
-    void shouldComeBackAsAStrangerWhenItsDiskIsLost() {
+    void shouldRestartWithANewIdWhenItsDiskIsLost() {
         String id = master.id();
         client.set("key", "kept by the replica");
         cluster.await().replicated();
@@ -294,9 +294,9 @@ class FaultsOverTcpTest {
         assertThat(master.id()).isNotEqualTo(id);
         assertThat(master.slots()).isEmpty();
         assertThat(String.valueOf(master.execute("CLUSTER", "NODES")).lines()).hasSize(1);
-        try (Jedis stranger = direct(master);
+        try (Jedis wiped = direct(master);
                 Jedis promoted = direct(replica)) {
-            assertThatThrownBy(() -> stranger.get("key")).hasMessage("CLUSTERDOWN Hash slot not served");
+            assertThatThrownBy(() -> wiped.get("key")).hasMessage("CLUSTERDOWN Hash slot not served");
             cluster.await().fastForward().node(replica).isClusterOk();
             assertThat(promoted.get("key")).isEqualTo("kept by the replica");
         }
@@ -306,15 +306,15 @@ class FaultsOverTcpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "FORCE", "TAKEOVER"})
-    void shouldHandOverWhenAnOperatorFailsOver(String option) {
+    void shouldSwitchRolesOnManualFailover(String option) {
         AtomicBoolean done = new AtomicBoolean();
-        AtomicInteger told = new AtomicInteger();
+        AtomicInteger acknowledged = new AtomicInteger();
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
             for (boolean last = false; !last; ) { // The last round starts after the old master has been demoted.
-                last = done.get() && told.get() >= 50;
-                client.set("key", "value " + (told.get() + 1));
-                client.set("{key}" + told.get(), "kept");
-                told.incrementAndGet();
+                last = done.get() && acknowledged.get() >= 50;
+                client.set("key", "value " + (acknowledged.get() + 1));
+                client.set("{key}" + acknowledged.get(), "kept");
+                acknowledged.incrementAndGet();
             }
         });
         try (Jedis jedis = direct(replica)) {
@@ -331,16 +331,16 @@ class FaultsOverTcpTest {
         writer.join();
         cluster.await().converged();
 
-        assertThat(client.get("key")).isEqualTo("value " + told.get());
+        assertThat(client.get("key")).isEqualTo("value " + acknowledged.get());
         if (option.isEmpty()) { // Only the default mode waits for the replica to catch up.
-            for (int i = 0; i < told.get(); i++) {
+            for (int i = 0; i < acknowledged.get(); i++) {
                 assertThat(client.get("{key}" + i)).isEqualTo("kept");
             }
         }
     }
 
     @Test
-    void shouldGiveAReplicaToAMasterThatLostItsOnlyOne() {
+    void shouldMigrateAReplicaToAnOrphanedMaster() {
         cluster.close();
         client.close();
         cluster = EmbeddedCluster.builder().masters(3).replicas(2).start();
@@ -368,7 +368,7 @@ class FaultsOverTcpTest {
     }
 
     @Test
-    void shouldTellTheClientWhenTheClusterIsDown() {
+    void shouldReplyClusterDownWhenAShardIsLost() {
         master.crash();
         replica.crash();
         ClusterNode other = cluster.masters().get(0);

@@ -30,9 +30,9 @@ class HeapAttacksTest {
     /** Size of large collections and long pipelines. */
     private static final int MANY = Integer.getInteger("clusterjar.test.keys", 20_000);
     /** Generous in the short run, to tolerate a busy machine. */
-    private static final long PATIENCE_MS = MANY < 1_000_000 ? 30_000 : 1_000;
+    private static final long TIMEOUT_MS = MANY < 1_000_000 ? 30_000 : 1_000;
 
-    private static final int AT_ONCE = 1000;
+    private static final int BATCH_SIZE = 1000;
     /** Size of the collections that many clients read with expensive commands such as {@code SORT}. */
     private static final int TEXTS = 2000;
 
@@ -55,7 +55,7 @@ class HeapAttacksTest {
     private final List<Socket> sockets = new ArrayList<>();
 
     private interface Attack {
-        void begin(CrowdedHeap heap, RespClient client) throws IOException;
+        void begin(HeapPressureJvm heap, RespClient client) throws IOException;
     }
 
     static Stream<String> collectors() {
@@ -64,7 +64,7 @@ class HeapAttacksTest {
     }
 
     @AfterEach
-    void hangUp() throws IOException {
+    void closeSockets() throws IOException {
         for (Socket socket : sockets) {
             socket.close();
         }
@@ -73,62 +73,62 @@ class HeapAttacksTest {
 
     @ParameterizedTest
     @MethodSource("collectors")
-    void shouldAnswerOthersWhateverIsAsked(String collector) throws IOException {
-        try (CrowdedHeap heap = new CrowdedHeap(collector)) {
-            outlive(heap, "SETRANGE to 512 MB", (jvm, client) -> client.call("SETRANGE", "k", "536870911", "x"));
-            outlive(
+    void shouldServeOthersDuringLargeRequests(String collector) throws IOException {
+        try (HeapPressureJvm heap = new HeapPressureJvm(collector)) {
+            assertSurvives(heap, "SETRANGE to 512 MB", (jvm, client) -> client.call("SETRANGE", "k", "536870911", "x"));
+            assertSurvives(
                     heap,
                     "a bulk of 512 MB",
                     (jvm, client) -> send(jvm, "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$536870912\r\nx"));
-            outlive(heap, "APPEND without end", HeapAttacksTest::append);
-            outlive(heap, "a pipeline that nobody reads", this::pipeline);
-            outlive(heap, "HGETALL by many", this::readAll);
-            outlive(heap, "LCS of 2 MB", HeapAttacksTest::compare);
-            outlive(heap, "ZUNIONSTORE", HeapAttacksTest::unite);
-            outlive(heap, "a script that writes without end", HeapAttacksTest::writeByScript);
-            outlive(heap, "a script that keeps all it makes", HeapAttacksTest::fillScript);
-            assertThat(heap.tell("states")).isEqualTo("[RUNNING, RUNNING]");
+            assertSurvives(heap, "APPEND without end", HeapAttacksTest::append);
+            assertSurvives(heap, "a pipeline that nobody reads", this::pipeline);
+            assertSurvives(heap, "HGETALL by many", this::readAll);
+            assertSurvives(heap, "LCS of 2 MB", HeapAttacksTest::compare);
+            assertSurvives(heap, "ZUNIONSTORE", HeapAttacksTest::union);
+            assertSurvives(heap, "a script that writes without end", HeapAttacksTest::writeByScript);
+            assertSurvives(heap, "a script that keeps all it makes", HeapAttacksTest::fillScript);
+            assertThat(heap.send("states")).isEqualTo("[RUNNING, RUNNING]");
         }
     }
 
     @Test
-    void shouldAnswerOthersWhateverIsAskedByMany() throws IOException {
-        try (CrowdedHeap heap = new CrowdedHeap("-XX:+UseG1GC")) {
+    void shouldServeOthersDuringManyLargeReplies() throws IOException {
+        try (HeapPressureJvm heap = new HeapPressureJvm("-XX:+UseG1GC")) {
             for (String request : LONG_REPLIES) {
-                outlive(heap, request, (jvm, client) -> askForAll(jvm, client, request));
+                assertSurvives(heap, request, (jvm, client) -> requestFromAllClients(jvm, client, request));
             }
-            outlive(heap, "PUBLISH", this::publish);
-            assertThat(heap.tell("states")).isEqualTo("[RUNNING, RUNNING]");
+            assertSurvives(heap, "PUBLISH", this::publish);
+            assertThat(heap.send("states")).isEqualTo("[RUNNING, RUNNING]");
         }
     }
 
     /** Runs the attack and checks that another client and the application are unaffected. */
-    private void outlive(CrowdedHeap heap, String name, Attack attack) throws IOException {
+    private void assertSurvives(HeapPressureJvm heap, String name, Attack attack) throws IOException {
         try (RespClient client = heap.client();
                 RespClient other = heap.client()) {
-            heap.tell("work");
+            heap.send("work");
             attack.begin(heap, client);
-            long beganNs = System.nanoTime();
+            long startNs = System.nanoTime();
             assertThat(other.call("PING")).as(name).isEqualTo("+PONG\r\n");
-            assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs))
+            assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs))
                     .as("milliseconds to a PONG: " + name)
-                    .isLessThan(PATIENCE_MS);
-            hangUp();
-            assertThat(heap.tell("rest"))
+                    .isLessThan(TIMEOUT_MS);
+            closeSockets();
+            assertThat(heap.send("rest"))
                     .as("the application's memory: " + name)
                     .isEqualTo("failed 0 times");
             assertThat(other.call("FLUSHALL")).as(name).isEqualTo("+OK\r\n");
         }
     }
 
-    private Socket send(CrowdedHeap heap, String requests) throws IOException {
+    private Socket send(HeapPressureJvm heap, String requests) throws IOException {
         Socket socket = heap.socket();
         sockets.add(socket);
         socket.getOutputStream().write(requests.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
 
-    private static void append(CrowdedHeap heap, RespClient client) {
+    private static void append(HeapPressureJvm heap, RespClient client) {
         String piece = "x".repeat(100_000);
         String reply;
         do {
@@ -137,14 +137,14 @@ class HeapAttacksTest {
         assertThat(reply).startsWith(OOM);
     }
 
-    private static void writeByScript(CrowdedHeap heap, RespClient client) {
+    private static void writeByScript(HeapPressureJvm heap, RespClient client) {
         String script = "while true do redis.call('RPUSH', 'k', string.rep('x', 1e5)) end";
         assertThat(client.call("EVAL", script, "0")).startsWith("-");
         assertThat(client.call("LLEN", "k")).startsWith(":").isNotEqualTo(":0\r\n");
     }
 
     /** The memory of an aborted script must be available to the next script immediately. */
-    private static void fillScript(CrowdedHeap heap, RespClient client) {
+    private static void fillScript(HeapPressureJvm heap, RespClient client) {
         String script = "local t = {} while true do t[#t + 1] = string.rep('x', 1e5) end";
         assertThat(client.call("EVAL", script, "0")).startsWith("-ERR not enough memory");
         script = "local t = {} while true do table.insert(t, 1) end";
@@ -153,14 +153,14 @@ class HeapAttacksTest {
         assertThat(client.call("EVAL", script, "0")).isEqualTo(":20000\r\n");
     }
 
-    private void pipeline(CrowdedHeap heap, RespClient client) throws IOException {
+    private void pipeline(HeapPressureJvm heap, RespClient client) throws IOException {
         client.call("SET", "k", "v".repeat(1000));
-        byte[] requests = "GET k\r\n".repeat(AT_ONCE).getBytes(StandardCharsets.US_ASCII);
-        Socket deaf = heap.socket();
-        sockets.add(deaf);
-        OutputStream out = deaf.getOutputStream();
+        byte[] requests = "GET k\r\n".repeat(BATCH_SIZE).getBytes(StandardCharsets.US_ASCII);
+        Socket unread = heap.socket();
+        sockets.add(unread);
+        OutputStream out = unread.getOutputStream();
         try {
-            for (int i = 0; i < MANY; i += AT_ONCE) {
+            for (int i = 0; i < MANY; i += BATCH_SIZE) {
                 out.write(requests);
             }
         } catch (IOException e) {
@@ -168,14 +168,14 @@ class HeapAttacksTest {
         }
     }
 
-    private void readAll(CrowdedHeap heap, RespClient client) throws IOException {
+    private void readAll(HeapPressureJvm heap, RespClient client) throws IOException {
         fill(client, MANY, "HSET", "h", i -> new String[] {"field" + i, "value" + i});
         for (int i = 0; i < CLIENTS; i++) {
             send(heap, "HGETALL h\r\n");
         }
     }
 
-    private void askForAll(CrowdedHeap heap, RespClient client, String request) throws IOException {
+    private void requestFromAllClients(HeapPressureJvm heap, RespClient client, String request) throws IOException {
         client.call("SETRANGE", "long", "999999", "x");
         String key = request.replaceAll("(?s).*?(list|zset|set|stream|long).*", "$1");
         String text = "x".repeat(90);
@@ -195,7 +195,7 @@ class HeapAttacksTest {
         }
     }
 
-    private void publish(CrowdedHeap heap, RespClient client) throws IOException {
+    private void publish(HeapPressureJvm heap, RespClient client) throws IOException {
         for (int i = 0; i < CLIENTS; i++) {
             send(heap, i % 2 == 0 ? "SUBSCRIBE news\r\n" : "MONITOR\r\n");
         }
@@ -205,28 +205,28 @@ class HeapAttacksTest {
         }
     }
 
-    private static void compare(CrowdedHeap heap, RespClient client) {
+    private static void compare(HeapPressureJvm heap, RespClient client) {
         client.call("SETRANGE", "a", "1999999", "x");
         client.call("SETRANGE", "b", "1999999", "y");
         assertThat(client.call("LCS", "a", "b")).startsWith("-");
     }
 
-    private static void unite(CrowdedHeap heap, RespClient client) {
+    private static void union(HeapPressureJvm heap, RespClient client) {
         fill(client, MANY, "ZADD", "z", i -> new String[] {Integer.toString(i), "member" + i});
         assertThat(client.call("ZUNIONSTORE", "u", "2", "z", "z")).matches("(?s)(:|" + OOM + ").*");
     }
 
     private interface Element {
-        String[] words(int i);
+        String[] args(int i);
     }
 
     /** Adds {@code count} elements, or as many as fit. */
     private static void fill(RespClient client, int count, String command, String key, Element element) {
         String reply = ":";
-        for (int from = 0; from < count && reply.startsWith(":"); from += AT_ONCE) {
-            List<String> words = new ArrayList<>(List.of(command, key));
-            IntStream.range(from, from + AT_ONCE).forEach(i -> words.addAll(List.of(element.words(i))));
-            reply = client.call(words.toArray(new String[0]));
+        for (int from = 0; from < count && reply.startsWith(":"); from += BATCH_SIZE) {
+            List<String> args = new ArrayList<>(List.of(command, key));
+            IntStream.range(from, from + BATCH_SIZE).forEach(i -> args.addAll(List.of(element.args(i))));
+            reply = client.call(args.toArray(new String[0]));
         }
         assertThat(reply).matches("(?s)(:|" + OOM + ").*");
     }

@@ -25,10 +25,10 @@ class HelpLikeRedisTest {
                 "ACL", "CLIENT", "CLUSTER", "COMMAND", "CONFIG", "DEBUG", "LATENCY", "MEMORY", "MODULE", "OBJECT",
                 "PUBSUB", "SLOWLOG", "XGROUP", "XINFO"
             })
-    void shouldHelpInRedisWords(String container) throws IOException {
-        String theirs = help(redis.port(), container);
+    void shouldReturnTheHelpTextOfRedis(String container) throws IOException {
+        String expected = help(redis.port(), container);
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(1).start()) {
-            assertThat(help(cluster.node(0).port(), container)).isEqualTo(theirs);
+            assertThat(help(cluster.node(0).port(), container)).isEqualTo(expected);
         }
     }
 

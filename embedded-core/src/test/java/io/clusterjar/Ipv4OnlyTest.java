@@ -29,7 +29,7 @@ class Ipv4OnlyTest {
     }
 
     @Test
-    void shouldLiveOnWhenAnAddressIsOfIpv6() throws IOException {
+    void shouldKeepRunningWhenGivenAnIpv6Address() throws IOException {
         Process process = OtherJvm.start(
                 System.getProperty("java.home"),
                 List.of("-Djava.net.preferIPv4Stack=true", "-XX:TieredStopAtLevel=1"),

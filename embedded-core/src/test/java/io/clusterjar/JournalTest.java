@@ -7,8 +7,8 @@ import static io.clusterjar.RequestPattern.writes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.requests.ExchangeLog;
-import io.clusterjar.runtime.SteppedWorld;
+import io.clusterjar.requests.JournalBuffer;
+import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.testing.Allocated;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +39,7 @@ class JournalTest {
         return new Jedis(node.host(), node.port(), 60_000);
     }
 
-    private static List<String> told(List<JournalEntry> entries) {
+    private static List<String> lines(List<JournalEntry> entries) {
         return entries.stream()
                 .map(JournalEntry::toString)
                 .map(line -> line.replaceFirst("^[0-9:.]{12} ", ""))
@@ -47,7 +47,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldTellWhoAskedWhomForWhatAndWhatTheReplyWas() {
+    void shouldRecordClientNodeRequestAndReply() {
         try (Journal journal = cluster.journal();
                 Jedis jedis = connect(master)) {
             jedis.clientSetname("shop");
@@ -70,7 +70,7 @@ class JournalTest {
                     .isBetween(
                             cluster.clock().now().minusSeconds(10),
                             cluster.clock().now());
-            assertThat(told(journal.requests(anyRequest().key("cart:*"))))
+            assertThat(lines(journal.requests(anyRequest().key("cart:*"))))
                     .containsExactly(
                             "shop#" + get.connectionId() + " > " + master.name() + ": SET cart:42 book -> OK",
                             "shop#" + get.connectionId() + " > " + master.name() + ": GET cart:42 -> \"book\"");
@@ -78,7 +78,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldTellWhoWaitsForAReplyThatMayNeverCome() throws Exception {
+    void shouldListBlockedRequests() throws Exception {
         try (Journal journal = cluster.journal();
                 Jedis jedis = connect(master)) {
             jedis.clientSetname("worker");
@@ -103,7 +103,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldTellOfRedirectsAndWhoReadsWhere() {
+    void shouldRecordRedirectsAndReplicaReads() {
         ClusterNode replica = cluster.replicaOf(KEY);
         try (Journal journal = cluster.journal();
                 Jedis jedis = connect(replica)) {
@@ -123,7 +123,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldTellWhatTransactionsAndScriptsRan() {
+    void shouldRecordCommandsInTransactionsAndScripts() {
         try (Journal journal = cluster.journal();
                 Jedis jedis = connect(master)) {
             jedis.clientSetname("shop");
@@ -134,7 +134,7 @@ class JournalTest {
             }
             jedis.eval("redis.call('INCR', KEYS[1]) redis.pcall('LPOP', KEYS[1]) return 7", 1, KEY);
 
-            assertThat(told(journal.entries()).stream().map(line -> line.replaceFirst("^.*?: ", "")))
+            assertThat(lines(journal.entries()).stream().map(line -> line.replaceFirst("^.*?: ", "")))
                     .containsExactly(
                             "MULTI -> OK",
                             "INCR cart:42 -> QUEUED",
@@ -150,10 +150,10 @@ class JournalTest {
     }
 
     @Test
-    void shouldTellOfPipelinesSubscriptionsAndThoseWhoWait() throws Exception {
+    void shouldRecordPipelinesSubscriptionsAndBlockingCommands() throws Exception {
         try (Journal journal = cluster.journal();
                 Jedis jedis = connect(master);
-                Jedis waits = new Jedis(
+                Jedis blocked = new Jedis(
                         master.host(),
                         master.port(),
                         DefaultJedisClientConfig.builder()
@@ -165,7 +165,7 @@ class JournalTest {
                 pipeline.incr(KEY);
                 pipeline.sync();
             }
-            Thread waiter = new Thread(() -> waits.blpop(0, "{cart:42}:queue"));
+            Thread waiter = new Thread(() -> blocked.blpop(0, "{cart:42}:queue"));
             waiter.start();
             cluster.await().until("it waits", () -> ((String) master.execute("INFO", "clients"))
                     .contains("blocked_clients:1"));
@@ -181,7 +181,7 @@ class JournalTest {
                     },
                     "news");
 
-            assertThat(told(journal.requests(command("SET", "INCR", "BLPOP", "SUBSCRIBE", "UNSUBSCRIBE"))))
+            assertThat(lines(journal.requests(command("SET", "INCR", "BLPOP", "SUBSCRIBE", "UNSUBSCRIBE"))))
                     .extracting(line -> line.replaceFirst("^.*?: ", ""))
                     .containsExactly(
                             "SET cart:42 1 -> OK",
@@ -194,7 +194,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldKeepSecretsAndNotTellOfReplicasOrOfTheTestItself() {
+    void shouldOmitSecretsReplicationAndTestCommands() {
         try (Journal journal = cluster.journal();
                 Jedis jedis = connect(master)) {
             master.execute("SET", KEY, "book");
@@ -208,7 +208,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldTellNothingMoreWhenClosed() {
+    void shouldStopRecordingWhenClosed() {
         Journal journal = cluster.journal();
         try (LocalClient client = cluster.client()) {
             client.set(KEY, "1");
@@ -218,7 +218,7 @@ class JournalTest {
         }
         cluster.close();
 
-        assertThat(told(journal.requests()))
+        assertThat(lines(journal.requests()))
                 .containsExactly("in-jvm#" + journal.requests().get(0).connectionId() + " > " + master.name()
                         + ": SET cart:42 1 -> OK");
     }
@@ -238,7 +238,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldTellOfNodesThatHaveLeft() {
+    void shouldKeepEntriesOfRemovedNodes() {
         try (Journal journal = cluster.journal()) {
             ClusterNode late = cluster.addMaster();
             try (LocalClient client = late.client()) {
@@ -266,7 +266,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldBeThereFromTheBeginningWhenTheDeploymentIsToldSo() {
+    void shouldRecordFromTheStartWhenEnabledInTheBuilder() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().journal(true).startStepped(1);
                 LocalClient client = redis.client()) {
             client.set("a", "1");
@@ -283,9 +283,9 @@ class JournalTest {
     }
 
     @Test
-    void shouldCostNothingAfterAResetWhenNobodyHoldsItAnyMore() {
-        ExchangeLog log = new ExchangeLog();
-        cluster.launcher().requests().begin(log, new Object());
+    void shouldStopRecordingAfterResetWhenUnreferenced() {
+        JournalBuffer log = new JournalBuffer();
+        cluster.launcher().requests().startJournal(log, new Object());
         cluster.faults(); // Replaces the last safepoint action, which the nodes still reference.
         Allocated.inUseBytes(); // Forces a garbage collection.
         cluster.reset();
@@ -298,7 +298,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldStandInTheTimelineWhenThatIsWanted() {
+    void shouldAppearInTheTimelineWhenEnabled() {
         try (Journal journal = cluster.journal().showInTimeline();
                 LocalClient client = cluster.client()) {
             client.set(KEY, "1");
@@ -312,7 +312,7 @@ class JournalTest {
     }
 
     @Test
-    void shouldChangeNothingOfWhatHappensInVirtualTime() {
+    void shouldNotAffectARunInVirtualTime() {
         assertThat(hashOfARun(true)).isEqualTo(hashOfARun(false));
     }
 
@@ -330,7 +330,7 @@ class JournalTest {
                 client.incr("key " + i % 7);
                 stepped.clock().advance(Duration.ofMillis(100));
             }
-            return SteppedWorld.of(Backstage.of(stepped, Launcher.class).world())
+            return VirtualTimeRuntime.of(Backstage.of(stepped, Launcher.class).runtime())
                     .traceHash();
         }
     }

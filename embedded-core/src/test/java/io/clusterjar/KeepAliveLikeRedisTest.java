@@ -22,28 +22,28 @@ class KeepAliveLikeRedisTest {
     private static final String KEEP_ALIVE = "02";
 
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    KeepAliveLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    KeepAliveLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     @Test
-    void shouldAskAClientThatIsSilentAfterAsLongAsRedisDoes() throws IOException {
-        assertThat(timerOfASilentClient(ours.port()))
-                .isEqualTo(timerOfASilentClient(redis.port()))
+    void shouldProbeAnIdleClientAfterTheSameTimeAsRedis() throws IOException {
+        assertThat(timerOfAnIdleClient(embedded.port()))
+                .isEqualTo(timerOfAnIdleClient(redis.port()))
                 .isEqualTo("asked after 300 s");
     }
 
-    private static String timerOfASilentClient(int port) throws IOException {
-        try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port);
+    private static String timerOfAnIdleClient(int port) throws IOException {
+        try (Socket idle = new Socket(InetAddress.getLoopbackAddress(), port);
                 RespClient next = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
             next.call("PING"); // Ensures that the first connection has been accepted.
             for (String family : new String[] {"tcp", "tcp6"}) {
                 for (String line : Files.readAllLines(Path.of("/proc/net", family))) {
                     String[] fields = line.strip().split(" +");
-                    if (isAt(fields[1], port) && isAt(fields[2], silent.getLocalPort())) {
+                    if (isAt(fields[1], port) && isAt(fields[2], idle.getLocalPort())) {
                         return timer(fields[5].split(":"));
                     }
                 }

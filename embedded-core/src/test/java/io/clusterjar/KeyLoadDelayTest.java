@@ -131,12 +131,12 @@ class KeyLoadDelayTest {
         DeploymentSpec spec = builder().replicas(1).directory(directory).spec();
         long emptyStartMs;
         try (RedisDeployment redis = spec.startStepped(1)) {
-            emptyStartMs = redis.launcher().world().time().nowMs();
+            emptyStartMs = redis.launcher().runtime().time().nowMs();
             populate(redis.node(0));
             redis.await().replicated();
         }
         try (RedisDeployment redis = spec.startStepped(1)) {
-            assertThat(redis.launcher().world().time().nowMs() - emptyStartMs).isBetween(9_000L, 12_000L);
+            assertThat(redis.launcher().runtime().time().nowMs() - emptyStartMs).isBetween(9_000L, 12_000L);
             assertThat(redis.node(0).execute("DBSIZE")).isEqualTo((long) KEYS);
         }
     }

@@ -55,20 +55,20 @@ class KeyPositionsLikeRedisTest {
 
     @Test
     void shouldFindTheSameKeys(RealRedis redis) throws IOException {
-        List<String> seen = new ArrayList<>();
+        List<String> actual = new ArrayList<>();
         List<String> expected = new ArrayList<>();
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().start();
-                RespClient own =
-                        new RespClient(new Socket("127.0.0.1", ours.node(0).port()));
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                RespClient client =
+                        new RespClient(new Socket("127.0.0.1", embedded.node(0).port()));
                 RespClient real = redis.connect()) {
-            for (String how : new String[] {"command getkeys ", "command getkeysandflags "}) {
+            for (String prefix : new String[] {"command getkeys ", "command getkeysandflags "}) {
                 for (String request : REQUESTS) {
-                    byte[][] words = RespText.words(how + request);
-                    seen.add(request + " -> " + RespText.show(own.call(words)));
-                    expected.add(request + " -> " + RespText.show(real.call(words)));
+                    byte[][] args = RespText.splitArgs(prefix + request);
+                    actual.add(request + " -> " + RespText.show(client.call(args)));
+                    expected.add(request + " -> " + RespText.show(real.call(args)));
                 }
             }
         }
-        assertThat(seen).isEqualTo(expected);
+        assertThat(actual).isEqualTo(expected);
     }
 }

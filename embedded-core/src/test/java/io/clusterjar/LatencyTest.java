@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the {@code LATENCY} commands in virtual time, where the samples are exact. */
 class LatencyTest {
     @Test
-    void shouldDrawLatencies() {
+    void shouldReportGraphAndDoctor() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .config("latency-monitor-threshold", "10")
                 .startStepped(1)) {
@@ -37,7 +37,7 @@ class LatencyTest {
     }
 
     @Test
-    void shouldKeepTheGreatestLatencyOfASecondAndTheLatest160() {
+    void shouldKeepTheMaximumPerSecondFor160Samples() {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().config("latency-monitor-threshold", "1").startStepped(1)) {
             ClusterNode node = redis.node(0);

@@ -32,7 +32,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldShowRepliesAsJavaKnowsThem() {
+    void shouldConvertRepliesToJavaTypes() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 LocalClient client = redis.client()) {
             assertThat(client.execute("RPUSH", "list", "a", "b")).isEqualTo(2L);
@@ -52,7 +52,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldGoOnWithTheNewMasterWhenTheOldOneCrashed() {
+    void shouldUseTheNewMasterAfterAFailover() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).start();
                 LocalClient client = cluster.client()) {
@@ -69,7 +69,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldDoWhatItsUserMayWhenItComesAsOne() {
+    void shouldApplyTheAclRulesOfItsUser() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).start();
                 LocalClient reader = cluster.client("ann", "secret")) {
             for (ClusterNode node : cluster.nodes()) {
@@ -80,8 +80,8 @@ class LocalClientTest {
             assertThat(reader.get("cart:42")).isEqualTo("book");
             assertThatThrownBy(() -> reader.set("cart:42", "none")).hasMessageContaining("NOPERM");
             assertThatThrownBy(() -> reader.get("stock")).hasMessageContaining("NOPERM");
-            try (LocalClient stranger = cluster.client("ann", "wrong")) {
-                assertThatThrownBy(() -> stranger.get("cart:42"))
+            try (LocalClient unauthorised = cluster.client("ann", "wrong")) {
+                assertThatThrownBy(() -> unauthorised.get("cart:42"))
                         .isInstanceOfSatisfying(RedisErrorException.class, error -> assertThat(error.code())
                                 .isEqualTo("WRONGPASS"));
             }
@@ -89,7 +89,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldLeaveForGoodWhenItIsClosed() {
+    void shouldNotReconnectWhenClosed() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             LocalClient client = redis.client();
             client.set("k", "v");
@@ -117,7 +117,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldSayWhichNodeDoesNotRunWhenItIsAsked() {
+    void shouldNameTheNodeThatIsNotRunning() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 LocalClient client = redis.client()) {
             client.set("a", "b");
@@ -132,7 +132,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldAskTheOwnerAtOnceWhereverItsCommandHasTheKey() {
+    void shouldRouteWithoutRedirectsForAnyKeyPosition() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).start();
                 LocalClient client = cluster.client()) {
             for (int i = 0; i < 20; i++) {
@@ -156,7 +156,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldAskAMasterWhenTheCommandHasNoKey() {
+    void shouldRouteKeylessCommandsToAMaster() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(1).replicas(1).start();
                 LocalClient client = cluster.client()) {
@@ -266,7 +266,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldTellTheNodeAgainWhoItIsWhenItsConnectionIsLost() {
+    void shouldRestoreConnectionStateAfterReconnecting() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .password("secret")
                         .config("user", "alice on >pw ~* +@all -client|setname")
@@ -280,14 +280,14 @@ class LocalClientTest {
             client.execute("SELECT", "5");
             client.execute("SELECT", "99");
             assertThat(client.execute("EXEC")).asString().contains("PONG, OK, ", "out of range");
-            String itself = "name=shop .* db=5 .* user=alice .* resp=3 lib-name=till ";
-            assertThat(info(client)).containsPattern(itself);
+            String expected = "name=shop .* db=5 .* user=alice .* resp=3 lib-name=till ";
+            assertThat(info(client)).containsPattern(expected);
 
             redis.initialMaster().restart();
-            assertThat(info(client)).containsPattern(itself);
+            assertThat(info(client)).containsPattern(expected);
             redis.initialMaster().execute("CLIENT", "KILL", "TYPE", "normal");
             pauseAll(redis);
-            assertThat(info(client)).containsPattern(itself);
+            assertThat(info(client)).containsPattern(expected);
 
             redis.initialMaster().execute("ACL", "SETUSER", "alice", "resetpass", ">other");
             redis.initialMaster().execute("CLIENT", "KILL", "TYPE", "normal");
@@ -301,7 +301,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldBeginAnewWhenItHasResetItsConnection() {
+    void shouldForgetConnectionStateAfterReset() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 LocalClient client = redis.client()) {
             client.execute("SELECT", "5");
@@ -313,7 +313,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldNameTheWordThatIsNullAndGoOn() {
+    void shouldNameANullArgumentAndStayUsable() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 LocalClient client = redis.client()) {
             byte[] word = {'k'};
@@ -328,14 +328,14 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldNotTakeALateWelcomeForAReply() {
+    void shouldNotMistakeADelayedAuthReplyForACommandReply() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .password("secret")
                         .config("user", "alice on >pw ~a* +get")
                         .start();
                 LocalClient holder = redis.client();
                 LocalClient alice = redis.client("alice", "pw");
-                LocalClient stranger = redis.client("alice", "wrong")) {
+                LocalClient unauthorised = redis.client("alice", "wrong")) {
             redis.initialMaster().execute("SET", "a", "1");
             pauseAll(redis); // The pause also delays AUTH.
             assertThat(holder.get("a")).isEqualTo("1");
@@ -343,7 +343,7 @@ class LocalClientTest {
             assertThat(alice.get("a")).isEqualTo("1");
             assertThatThrownBy(() -> alice.get("b")).hasMessageStartingWith("NOPERM");
             pauseAll(redis);
-            assertThatThrownBy(() -> stranger.get("a")).hasMessageStartingWith("WRONGPASS");
+            assertThatThrownBy(() -> unauthorised.get("a")).hasMessageStartingWith("WRONGPASS");
         }
     }
 
@@ -352,11 +352,11 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldGoOnWhenItWasAskedToSubscribe() {
+    void shouldRejectStreamingCommandsAndStayUsable() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().password("secret").start();
                 LocalClient client = redis.client()) {
-            for (String[] talk : new String[][] {{"subscribe", "news"}, {"MONITOR"}, {"CLIENT", "REPLY", "OFF"}}) {
-                assertThatThrownBy(() -> client.execute(talk))
+            for (String[] command : new String[][] {{"subscribe", "news"}, {"MONITOR"}, {"CLIENT", "REPLY", "OFF"}}) {
+                assertThatThrownBy(() -> client.execute(command))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("does not support commands that stream messages");
             }
@@ -371,7 +371,7 @@ class LocalClientTest {
     }
 
     @Test
-    void shouldLetClientsAndReplicasInWhateverAlphabetThePasswordIsIn() {
+    void shouldAuthenticateWithNonAsciiCredentials() {
         String password = "p\u00e4ssword \u2602";
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .replicas(1)

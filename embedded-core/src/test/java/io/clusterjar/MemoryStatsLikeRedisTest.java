@@ -2,7 +2,7 @@ package io.clusterjar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.client.JavaReply;
+import io.clusterjar.client.JavaReplyDecoder;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
@@ -26,8 +26,8 @@ class MemoryStatsLikeRedisTest {
 
     @Test
     void shouldHaveAllFields() throws IOException {
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().start()) {
-            assertThat(fields(ours.port()))
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().start()) {
+            assertThat(fields(embedded.port()))
                     .isEqualTo(fields(redis.port()))
                     .contains("fragmentation.bytes Long", "db.3 LinkedHashMap");
         }
@@ -39,7 +39,7 @@ class MemoryStatsLikeRedisTest {
             client.call("SELECT", "3");
             client.call("SET", "k", "v");
             List<String> fields = new ArrayList<>();
-            Map<?, ?> stats = (Map<?, ?>) JavaReply.decode(
+            Map<?, ?> stats = (Map<?, ?>) JavaReplyDecoder.decode(
                     client.call("MEMORY", "STATS").getBytes(StandardCharsets.ISO_8859_1), RedisErrorException::new);
             stats.forEach(
                     (name, value) -> fields.add(name + " " + value.getClass().getSimpleName()));

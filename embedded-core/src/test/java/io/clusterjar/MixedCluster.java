@@ -31,12 +31,12 @@ final class MixedCluster implements AutoCloseable {
     /** Used at the start, to leave time for handshakes. */
     private static final Duration FIRST_NODE_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String OK = "+OK\r\n";
 
-    final EmbeddedCluster ours;
+    final EmbeddedCluster embedded;
     final List<Peer> peers = new ArrayList<>();
-    private final List<RealRedis> theirs = new ArrayList<>();
+    private final List<RealRedis> realServers = new ArrayList<>();
     private final List<BusTap> taps = new ArrayList<>();
 
     /** An embedded node or a redis-server process. */
@@ -47,9 +47,9 @@ final class MixedCluster implements AutoCloseable {
 
         void restart();
 
-        default String call(String... words) {
+        default String call(String... args) {
             try (RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port()))) {
-                return client.call(words);
+                return client.call(args);
             } catch (IOException e) {
                 throw new java.io.UncheckedIOException(e);
             }
@@ -60,7 +60,7 @@ final class MixedCluster implements AutoCloseable {
         }
 
         /** Returns the fields of the node's own line in {@code CLUSTER NODES}. */
-        default List<String> itself() {
+        default List<String> ownLine() {
             return call("CLUSTER", "NODES")
                     .lines()
                     .filter(line -> line.contains("myself"))
@@ -70,11 +70,11 @@ final class MixedCluster implements AutoCloseable {
         }
 
         default boolean isMaster() {
-            return itself().get(2).contains("master");
+            return ownLine().get(2).contains("master");
         }
     }
 
-    private record Ours(ClusterNode node) implements Peer {
+    private record EmbeddedPeer(ClusterNode node) implements Peer {
         @Override
         public int port() {
             return node.port();
@@ -91,7 +91,7 @@ final class MixedCluster implements AutoCloseable {
         }
     }
 
-    private record Theirs(RealRedis redis) implements Peer {
+    private record RealPeer(RealRedis redis) implements Peer {
         @Override
         public int port() {
             return redis.port();
@@ -115,9 +115,9 @@ final class MixedCluster implements AutoCloseable {
                 .nodeTimeout(FIRST_NODE_TIMEOUT)
                 .start());
         try {
-            for (ClusterNode node : cluster.ours.nodes()) {
-                cluster.peers.add(new Ours(node));
-                cluster.peers.add(new Theirs(cluster.startReal(server)));
+            for (ClusterNode node : cluster.embedded.nodes()) {
+                cluster.peers.add(new EmbeddedPeer(node));
+                cluster.peers.add(new RealPeer(cluster.startReal(server)));
             }
             cluster.form();
             return cluster;
@@ -127,8 +127,8 @@ final class MixedCluster implements AutoCloseable {
         }
     }
 
-    private MixedCluster(EmbeddedCluster ours) {
-        this.ours = ours;
+    private MixedCluster(EmbeddedCluster embedded) {
+        this.embedded = embedded;
     }
 
     private RealRedis startReal(RealServer server) throws IOException {
@@ -138,13 +138,13 @@ final class MixedCluster implements AutoCloseable {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             bus = free.getLocalPort();
         }
-        tap.leadTo(bus);
+        tap.forwardTo(bus);
         List<String> options = new ArrayList<>(List.of("--cluster-enabled", "yes", "--cluster-port", "" + bus));
         options.addAll(List.of("--cluster-announce-bus-port", "" + tap.port()));
         options.addAll(List.of("--cluster-node-timeout", "" + FIRST_NODE_TIMEOUT.toMillis()));
         options.addAll(List.of("--repl-diskless-sync-delay", "0"));
         RealRedis redis = RealRedis.start(server, options.toArray(String[]::new));
-        theirs.add(redis);
+        realServers.add(redis);
         return redis;
     }
 
@@ -153,13 +153,13 @@ final class MixedCluster implements AutoCloseable {
         peers.forEach(peer -> create.add("127.0.0.1:" + peer.port()));
         create.addAll(List.of("--cluster-replicas", "1"));
         cli(create.toArray(String[]::new));
-        awaitWhole();
+        awaitConverged();
     }
 
     /** Runs a {@code redis-cli --cluster} subcommand, which must succeed. */
-    String cli(String... words) throws IOException, InterruptedException {
+    String cli(String... args) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(RedisCli.binary(), "--cluster"));
-        line.addAll(List.of(words));
+        line.addAll(List.of(args));
         line.add("--cluster-yes");
         Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
         process.getOutputStream().close();
@@ -181,9 +181,9 @@ final class MixedCluster implements AutoCloseable {
      * Waits until all nodes report {@code cluster_state:ok} and agree on slot owners, and each master has an online
      * replica.
      */
-    void awaitWhole() {
+    void awaitConverged() {
         nodeTimeout(NODE_TIMEOUT, peer -> true);
-        ours.await().atMost(PATIENCE).untilAsserted(() -> {
+        embedded.await().atMost(TIMEOUT).untilAsserted(() -> {
             String owners = owners(peers.get(0).call("CLUSTER", "NODES"));
             for (Peer peer : peers) {
                 require(peer, peer.call("CLUSTER", "INFO").contains("cluster_state:ok"), "cluster_state:ok");
@@ -203,9 +203,9 @@ final class MixedCluster implements AutoCloseable {
     private static String owners(String nodes) {
         return nodes.lines()
                 .map(line -> line.split(" "))
-                .filter(words -> words.length > 8)
-                .map(words -> words[0]
-                        + Stream.of(words)
+                .filter(fields -> fields.length > 8)
+                .map(fields -> fields[0]
+                        + Stream.of(fields)
                                 .skip(8)
                                 .filter(slots -> !slots.startsWith("["))
                                 .toList())
@@ -216,7 +216,7 @@ final class MixedCluster implements AutoCloseable {
     /** Waits until all surviving nodes see three masters and report {@code cluster_state:ok}. */
     void awaitSuccessorOf(Peer dead) {
         nodeTimeout(NODE_TIMEOUT, peer -> peer != dead);
-        ours.await().atMost(PATIENCE).until("another master serves", () -> peers.stream()
+        embedded.await().atMost(TIMEOUT).until("another master serves", () -> peers.stream()
                 .filter(peer -> peer != dead)
                 .allMatch(peer -> peer.call("CLUSTER", "INFO").contains("cluster_state:ok")
                         && hasSuccessor(peer.call("CLUSTER", "NODES"))));
@@ -245,7 +245,7 @@ final class MixedCluster implements AutoCloseable {
     /** Writes one key per master and waits until its replica acknowledges it. */
     void awaitReplicated(String... keyOfEach) {
         for (String key : keyOfEach) {
-            ask(client -> {
+            callOwner(client -> {
                 String set = client.call("SET", key, "here");
                 return set.equals(OK) ? client.call("WAIT", "1", "50000") : set;
             });
@@ -253,13 +253,13 @@ final class MixedCluster implements AutoCloseable {
     }
 
     /** Runs the request on each master until one does not redirect, and expects one replica's acknowledgement. */
-    private void ask(java.util.function.Function<RespClient, String> question) {
+    private void callOwner(java.util.function.Function<RespClient, String> request) {
         for (Peer peer : masters()) {
             try (RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), peer.port()))) {
-                String answer = question.apply(client);
-                if (!answer.startsWith("-MOVED")) {
-                    if (!answer.equals(":1\r\n")) {
-                        throw new AssertionError("no replica of 127.0.0.1:" + peer.port() + " follows: " + answer);
+                String reply = request.apply(client);
+                if (!reply.startsWith("-MOVED")) {
+                    if (!reply.equals(":1\r\n")) {
+                        throw new AssertionError("no replica of 127.0.0.1:" + peer.port() + " follows: " + reply);
                     }
                     return;
                 }
@@ -281,8 +281,8 @@ final class MixedCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        ours.close();
-        for (RealRedis redis : theirs) {
+        embedded.close();
+        for (RealRedis redis : realServers) {
             redis.close();
         }
         for (BusTap tap : taps) {

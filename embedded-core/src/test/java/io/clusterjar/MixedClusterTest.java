@@ -44,7 +44,7 @@ class MixedClusterTest {
     private static String[] keyOfEach(MixedCluster cluster) {
         List<String> keys = new ArrayList<>();
         for (Peer master : cluster.masters()) {
-            String slots = master.itself().get(8);
+            String slots = master.ownLine().get(8);
             int first = Integer.parseInt(slots.split("-")[0]);
             for (int i = 0; ; i++) {
                 if (EmbeddedCluster.slotOf("mark" + i) >= first
@@ -79,7 +79,7 @@ class MixedClusterTest {
                     assertThat(jedis.get("key:" + key)).as("key:" + key).isEqualTo("value " + key);
                 }
                 master.restart();
-                cluster.awaitWhole();
+                cluster.awaitConverged();
             }
             moveBothWays(cluster);
             for (int key = 0; key < written; key++) {
@@ -87,21 +87,21 @@ class MixedClusterTest {
             }
             assertThat(cluster.cli("check", "127.0.0.1:" + masters.get(0).port()))
                     .contains("[OK] All 16384 slots covered.");
-            readBack(cluster);
+            assertPacketsRoundTrip(cluster);
         }
     }
 
     private static void moveBothWays(MixedCluster cluster) throws Exception {
-        Peer ours = cluster.masters().stream()
+        Peer embedded = cluster.masters().stream()
                 .filter(peer -> cluster.peers.indexOf(peer) % 2 == 0)
                 .findFirst()
                 .orElseThrow();
-        Peer theirs = cluster.masters().stream()
+        Peer real = cluster.masters().stream()
                 .filter(peer -> cluster.peers.indexOf(peer) % 2 == 1)
                 .findFirst()
                 .orElseThrow();
-        reshard(cluster, ours, theirs);
-        reshard(cluster, theirs, ours);
+        reshard(cluster, embedded, real);
+        reshard(cluster, real, embedded);
     }
 
     private static void reshard(MixedCluster cluster, Peer from, Peer to) throws Exception {
@@ -114,11 +114,11 @@ class MixedClusterTest {
                 to.id(),
                 "--cluster-slots",
                 "100");
-        cluster.awaitWhole();
+        cluster.awaitConverged();
     }
 
     /** Checks that every recorded bus packet decodes, and encodes to the same bytes. */
-    private static void readBack(MixedCluster cluster) {
+    private static void assertPacketsRoundTrip(MixedCluster cluster) {
         Set<BusType> seen = EnumSet.noneOf(BusType.class);
         cluster.packets().forEach(bytes -> {
             BusPacket packet = BusCodec.decode(bytes, 0, bytes.length);

@@ -3,7 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.BesideRedis;
-import io.clusterjar.testing.Conversation;
+import io.clusterjar.testing.ClientScript;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
@@ -24,20 +24,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis("--enable-debug-command yes")
 class MonitorLikeRedisTest {
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    MonitorLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    MonitorLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     private void compare(String script) throws IOException {
-        assertThat(play(ours.port(), script)).isEqualTo(play(redis.port(), script));
+        assertThat(run(embedded.port(), script)).isEqualTo(run(redis.port(), script));
     }
 
     /** Runs a script and returns its output without times, ports and the script runner's own pings. */
-    private static List<String> play(int port, String script) throws IOException {
-        return Conversation.of(port, script).stream()
+    private static List<String> run(int port, String script) throws IOException {
+        return ClientScript.of(port, script).stream()
                 .map(line -> line.replaceAll("\\+\\d{10}\\.\\d{6} \\[(\\d+) 127.0.0.1:\\d+]", "+[$1]")
                         .replace("+[0] \"PING\"\\r\\n", ""))
                 .toList();
@@ -78,14 +78,14 @@ class MonitorLikeRedisTest {
                         + "b migrate 127.0.0.1 1 nokey 0 10 auth; "
                         + "b migrate 127.0.0.1 1 nokey 0 10 foo auth secret",
             })
-    void shouldShow(String script) throws IOException {
+    void shouldMonitorLikeRedis(String script) throws IOException {
         compare("m monitor; " + script);
     }
 
     @Test
-    void shouldNotShowWhatAPauseHadHeld() throws IOException {
+    void shouldHidePausedCommandsLikeRedis() throws IOException {
         String script = "m monitor; b client pause 100000 write; a set k 1; a get k; b client unpause; a get k";
-        assertThat(play(ours.port(), script)).isEqualTo(play(redis.port(), script));
+        assertThat(run(embedded.port(), script)).isEqualTo(run(redis.port(), script));
     }
 
     @Test
@@ -102,7 +102,7 @@ class MonitorLikeRedisTest {
             "ACL GETUSER default",
             "SET k v",
         };
-        assertThat(slowLogAfter(ours.port(), requests))
+        assertThat(slowLogAfter(embedded.port(), requests))
                 .isEqualTo(slowLogAfter(redis.port(), requests))
                 .contains("(redacted)")
                 .doesNotContain("secret", "name");
@@ -118,7 +118,7 @@ class MonitorLikeRedisTest {
             client.call("CONFIG", "SET", "slowlog-log-slower-than", "-1");
             byte[] log = client.call("SLOWLOG GET 128".split(" ")).getBytes(StandardCharsets.ISO_8859_1);
             client.call("CONFIG", "SET", "masterauth", "", "masteruser", "");
-            return Stream.of(RespText.wordsOf(log))
+            return Stream.of(RespText.bulkStrings(log))
                     .map(word -> new String(word, StandardCharsets.ISO_8859_1))
                     .filter(word -> !word.startsWith("127.0.0.1:"))
                     .toList();

@@ -26,7 +26,7 @@ class NewClusterTest {
     }
 
     @Test
-    void shouldServeWithoutAGreetingAndNeverPingAllAtOnce() {
+    void shouldStartWithoutHandshakesAndSpreadItsPings() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(NODES / 2)
                 .replicas(1)
@@ -51,7 +51,7 @@ class NewClusterTest {
 
     @ParameterizedTest
     @ValueSource(longs = {60L * 24 * 3600 * 1000, Long.MAX_VALUE})
-    void shouldServeWhenNobodyIsToBeSuspectedForLong(long nodeTimeoutMs) {
+    void shouldWorkWithAVeryLongNodeTimeout(long nodeTimeoutMs) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
                 .nodeTimeout(Duration.ofMillis(nodeTimeoutMs))
@@ -64,7 +64,7 @@ class NewClusterTest {
     }
 
     @Test
-    void shouldHearOfACrashInTimeWhenItComesRightAfterTheStart() {
+    void shouldDetectACrashRightAfterTheStart() {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).startStepped(3)) {
             ClusterNode master = cluster.masterOfSlot(0);

@@ -18,17 +18,17 @@ class NoScriptOverrideLikeRedisTest {
     private static final String TYPES = "string integer double bignum null array set map attrib verbatim true false";
 
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    NoScriptOverrideLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    NoScriptOverrideLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     @ParameterizedTest
     @CsvSource({"2, 2", "2, 3", "3, 2", "3, 3"})
     void shouldReplyLikeRedisWhenDenialIsDisabled(String clientVersion, String scriptVersion) throws IOException {
-        assertThat(replies(ours.port(), clientVersion, scriptVersion))
+        assertThat(replies(embedded.port(), clientVersion, scriptVersion))
                 .isEqualTo(replies(redis.port(), clientVersion, scriptVersion));
     }
 

@@ -16,7 +16,7 @@ class NodeDiskTest {
     }
 
     @Test
-    void shouldStopWhenAVoteCannotBeMadeToLast() {
+    void shouldStopWhenAVoteCannotBePersisted() {
         try (EmbeddedCluster cluster = sixNodes().startStepped(1)) {
             Fault first = cluster.node(1).disk().failFsync();
             cluster.node(2).disk().failFsync();
@@ -39,7 +39,7 @@ class NodeDiskTest {
 
     /** As with a network client, the node must stop if it cannot persist its cluster state. */
     @Test
-    void shouldStopWhenItCannotWriteWhatItIsToldFromInside() {
+    void shouldStopWhenAnInProcessChangeCannotBePersisted() {
         try (EmbeddedCluster cluster = sixNodes().startStepped(1);
                 LocalClient client = cluster.node(2).client()) {
             cluster.node(1).disk().full();
@@ -75,7 +75,7 @@ class NodeDiskTest {
     }
 
     @Test
-    void shouldStandStillWhenAnFsyncTakesLong() {
+    void shouldBlockDuringASlowFsync() {
         try (EmbeddedCluster cluster = sixNodes().startStepped(1)) {
             cluster.node(1).disk().slow(Duration.ofSeconds(1));
 
@@ -90,7 +90,7 @@ class NodeDiskTest {
     }
 
     @Test
-    void shouldStandStillForBothWhenTwoFsyncsComeInOneTurn() {
+    void shouldBlockForBothFsyncsOfOneIteration() {
         try (EmbeddedCluster cluster = sixNodes().startStepped(1);
                 LocalClient client = cluster.node(1).client()) {
             cluster.node(1).disk().slow(Duration.ofSeconds(1));
@@ -122,7 +122,7 @@ class NodeDiskTest {
     }
 
     @Test
-    void shouldForgetWhatWasSavedUnderEachNameWhenReset() {
+    void shouldDeleteEveryRdbFileWhenReset() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .config("enable-protected-configs", "yes")
                 .startStepped(1)) {
@@ -137,7 +137,7 @@ class NodeDiskTest {
     }
 
     @Test
-    void shouldRefuseWhenPowerIsLostOfANodeWithADirectory(@TempDir Path directory) {
+    void shouldRejectPowerLossWhenTheNodeHasADirectory(@TempDir Path directory) {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().directory(directory).start()) {
             ClusterNode node = redis.nodes().get(0);
             assertThatThrownBy(() -> node.crash(CrashMode.POWER_LOSS))
@@ -152,7 +152,7 @@ class NodeDiskTest {
     }
 
     @Test
-    void shouldSaveInTheBackgroundWithoutStandingStillWhenTheDiskIsSlow() {
+    void shouldNotBlockOnBgsaveWhenTheDiskIsSlow() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             ClusterNode node = redis.initialMaster();
             node.disk().slow(Duration.ofSeconds(2));
@@ -191,7 +191,7 @@ class NodeDiskTest {
     /** Like Redis, the replica keeps the RDB file of a full resync. */
     @ParameterizedTest
     @ValueSource(strings = {"3600 1", ""})
-    void shouldHaveWhatCameFromItsMasterWhenBothWereKilled(String save) {
+    void shouldLoadTheLastFullResyncWhenMasterAndReplicaCrashed(String save) {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().replicas(1).config("save", save).startStepped(1)) {
             ClusterNode replica = redis.node("node-2");

@@ -42,62 +42,62 @@ class OpenBusTest {
     @Test
     void shouldJoinNodesOfTwoClustersThatMeetOverTcp() {
         EmbeddedClusterBuilder builder = EmbeddedCluster.builder().unformed(2).openBus();
-        try (EmbeddedCluster here = builder.start();
-                EmbeddedCluster there = builder.start()) {
-            join(here.node(0), here.node(1), there.node(0), there.node(1));
-            here.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
-            there.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
+        try (EmbeddedCluster local = builder.start();
+                EmbeddedCluster remote = builder.start()) {
+            join(local.node(0), local.node(1), remote.node(0), remote.node(1));
+            local.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
+            remote.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
 
-            here.await().clusterOk();
-            there.await().clusterOk();
+            local.await().clusterOk();
+            remote.await().clusterOk();
 
-            there.await().until("all know the master here", () -> there.nodes().stream()
-                    .allMatch(node -> Backstage.knows(node, here.node(0).id())));
-            there.node(1).execute("CLUSTER", "REPLICATE", here.node(0).id());
-            here.node(0).client().set("k2", "follows"); // slot 449
-            there.await().until("the write has crossed", () -> there.node(1).keyCount() == 1);
+            remote.await().until("all know the master here", () -> remote.nodes().stream()
+                    .allMatch(node -> Backstage.knows(node, local.node(0).id())));
+            remote.node(1).execute("CLUSTER", "REPLICATE", local.node(0).id());
+            local.node(0).client().set("k2", "follows"); // slot 449
+            remote.await().until("the write has crossed", () -> remote.node(1).keyCount() == 1);
 
             assertThatIllegalStateException()
-                    .isThrownBy(() -> here.clock().advance(Duration.ofSeconds(20)))
+                    .isThrownBy(() -> local.clock().advance(Duration.ofSeconds(20)))
                     .withMessageContaining("that node runs in real time");
             assertThatIllegalStateException()
-                    .isThrownBy(() -> there.masterOf("k2"))
+                    .isThrownBy(() -> remote.masterOf("k2"))
                     .withMessageContaining("outside");
         }
     }
 
     @Test
-    void shouldHearNothingFromOutsideWhileTheBusIsCut() {
+    void shouldIsolateExternalPeersWhileTheBusIsCut() {
         EmbeddedClusterBuilder builder =
                 EmbeddedCluster.builder().unformed(1).openBus().nodeTimeout(Duration.ofMillis(500));
-        try (EmbeddedCluster here = builder.start();
-                EmbeddedCluster there = builder.start()) {
-            join(here.node(0), there.node(0));
-            here.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
-            there.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
-            here.await().clusterOk();
-            there.await().clusterOk();
+        try (EmbeddedCluster local = builder.start();
+                EmbeddedCluster remote = builder.start()) {
+            join(local.node(0), remote.node(0));
+            local.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
+            remote.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
+            local.await().clusterOk();
+            remote.await().clusterOk();
 
-            Fault cut = here.network().isolate(here.node(0));
-            here.await().node(here.node(0)).isClusterDown();
-            there.await().node(there.node(0)).isClusterDown();
+            Fault cut = local.network().isolate(local.node(0));
+            local.await().node(local.node(0)).isClusterDown();
+            remote.await().node(remote.node(0)).isClusterDown();
 
             cut.close();
 
-            here.await().clusterOk();
-            there.await().clusterOk();
-            assertThat(here.timeline().jsonLines()).contains("outside");
+            local.await().clusterOk();
+            remote.await().clusterOk();
+            assertThat(local.timeline().jsonLines()).contains("outside");
         }
     }
 
     @Test
-    void shouldServeOnWhenStrangersTalkToTheBus() throws IOException {
+    void shouldKeepServingWhenTheBusReceivesGarbage() throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().openBus().start()) {
-            try (Socket stranger = new Socket(InetAddress.getLoopbackAddress(), bus(cluster.node(0)))) {
-                stranger.getOutputStream()
+            try (Socket intruder = new Socket(InetAddress.getLoopbackAddress(), bus(cluster.node(0)))) {
+                intruder.getOutputStream()
                         .write("GET / HTTP/1.1\r\n\r\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
 
-                assertThatThrownBy(() -> stranger.getInputStream().readNBytes(1))
+                assertThatThrownBy(() -> intruder.getInputStream().readNBytes(1))
                         .isInstanceOf(SocketException.class)
                         .hasMessage("Connection reset");
             }
@@ -107,7 +107,7 @@ class OpenBusTest {
     }
 
     @Test
-    void shouldStartNodesThatAreNoClusterYetAndTakeThemApartAgain() {
+    void shouldReturnToUnformedNodesWhenReset() {
         try (EmbeddedCluster nodes = EmbeddedCluster.builder().unformed(3).start()) {
             List<String> ids = nodes.nodes().stream().map(ClusterNode::id).toList();
             assertThat(nodes.masters()).hasSize(3).allMatch(node -> node.slots().isEmpty());
@@ -138,7 +138,7 @@ class OpenBusTest {
     }
 
     @Test
-    void shouldRefuseANumberOfUnformedNodesThatCannotBe() {
+    void shouldRejectAnInvalidNumberOfUnformedNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EmbeddedCluster.builder().unformed(0))
                 .withMessage("unformed=0 is not within 1 to 1000");

@@ -61,9 +61,9 @@ class OverriddenSettingsTest {
                 .tls()
                 .sentinelConfig("tls-auth-clients", "yes")
                 .startStepped(1)) {
-            assertThat(redis.sentinel(0).member().firstParameter("tls-auth-clients"))
+            assertThat(redis.sentinel(0).managedNode().initialParameter("tls-auth-clients"))
                     .isEqualTo("yes");
-            assertThat(redis.node(0).member().firstParameter("tls-auth-clients"))
+            assertThat(redis.node(0).managedNode().initialParameter("tls-auth-clients"))
                     .isEqualTo("optional");
         }
     }

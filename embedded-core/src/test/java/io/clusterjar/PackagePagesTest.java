@@ -45,7 +45,7 @@ class PackagePagesTest {
     }
 
     @Test
-    void shouldTellWhichLossesAreExcused() {
+    void shouldReportNoInexcusableLoss() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).start();
                 RedisClusterClient jedis = RedisClusterClient.create(
@@ -65,7 +65,7 @@ class PackagePagesTest {
     }
 
     @Test
-    void shouldLiveThroughTwentySeeds() {
+    void shouldPassTwentySeeds() {
         Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
                 .faults(FaultMix.standard()) // partitions, crashes, clock and disk faults
                 .workload(run -> run.thread("shop", () -> {
@@ -87,17 +87,17 @@ class PackagePagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "check/", "simulation/"})
-    void shouldShowWhatIsTestedHere(String directory) throws IOException {
+    void shouldMatchThePackageJavadoc(String directory) throws IOException {
         List<String> page =
                 Files.readAllLines(Path.of("src/main/java/io/clusterjar/" + directory + "package-info.java"));
         List<String> example = page.subList(page.indexOf(BEGIN) + 1, page.indexOf(END));
 
-        assertThat(words(Files.readString(Path.of("src/test/java/io/clusterjar/PackagePagesTest.java"))))
-                .contains(words(String.join("\n", example).replaceAll("(?m)^ \\*", "")));
+        assertThat(stripWhitespace(Files.readString(Path.of("src/test/java/io/clusterjar/PackagePagesTest.java"))))
+                .contains(stripWhitespace(String.join("\n", example).replaceAll("(?m)^ \\*", "")));
     }
 
     /** Removes whitespace, because the Javadoc and the test may wrap lines differently. */
-    private static String words(String text) {
+    private static String stripWhitespace(String text) {
         return text.replaceAll("\\s+", "");
     }
 }

@@ -26,7 +26,7 @@ final class Ports {
     }
 
     /** Returns the first of {@code count} consecutive free ports whose bus ports are in range. */
-    static int freeRow(int count) throws java.io.IOException {
+    static int freeRange(int count) throws java.io.IOException {
         int begin = 20_100 + (int) (ProcessHandle.current().pid() % 1000) * 10; // Avoids collisions with other JVMs.
         for (int first = begin; first + count < Address.MAX_PORT + 1 - Address.BUS_PORT_OFFSET; first += count) {
             if (isFree(first, count)) {

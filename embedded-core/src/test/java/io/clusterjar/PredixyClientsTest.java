@@ -27,7 +27,7 @@ class PredixyClientsTest {
 
     private static void send(RespClient client, String... requests) {
         for (String request : requests) {
-            client.send(RespText.words(request));
+            client.send(RespText.splitArgs(request));
         }
     }
 
@@ -36,7 +36,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldStayInATransactionThatIsBegunTwice() throws IOException {
+    void shouldStayInATransactionAfterANestedMulti() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             ProxyNode proxy = redis.proxy(Predixy.defaults());
             try (RespClient client = connect(proxy);
@@ -52,7 +52,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldWatchKeysThoughItCouldNotBefore() {
+    void shouldWatchKeysAfterAFailedWatch() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             ProxyNode proxy = redis.proxy(Predixy.defaults().with("ServerFailureLimit", "1"));
             try (LocalClient client = proxy.client();
@@ -79,7 +79,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldEndWhoLosesTheServerOfHisTransaction() throws IOException {
+    void shouldDisconnectAClientWhenItsTransactionServerIsLost() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             ProxyNode proxy = redis.proxy(Predixy.defaults());
             try (RespClient client = connect(proxy)) {
@@ -96,7 +96,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldFindEachMasterAgainForWhoHasLeftAllChannels() throws IOException {
+    void shouldRouteByKeyAgainAfterUnsubscribing() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().masters(2).start()) {
             ProxyNode proxy = redis.proxy(Predixy.defaults());
             try (RespClient client = connect(proxy);
@@ -126,7 +126,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldKeepWhoWaitsAtAServerThatIsLost() throws IOException {
+    void shouldKeepABlockedClientWhenItsServerIsLost() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             ProxyNode proxy = redis.proxy(Predixy.defaults());
             try (RespClient client = connect(proxy)) {
@@ -143,7 +143,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldNeedNoFurtherConnectionForEachWaitThatIsSentElsewhere() {
+    void shouldReuseConnectionsForRedirectedBlockingCommands() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(2).startStepped(1)) {
             ProxyNode proxy = cluster.proxy(Predixy.defaults());
             String slot = Integer.toString(EmbeddedCluster.slotOf("k"));
@@ -167,7 +167,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldPassOnErrorsOfScriptsThatBeginAsRedirectsDo() throws IOException {
+    void shouldForwardScriptErrorsThatResembleRedirects() throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(1).start()) {
             ProxyNode proxy = cluster.proxy(Predixy.defaults());
             try (RespClient client = connect(proxy)) {
@@ -180,7 +180,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldNotSendAwayWhoHasJustBeenAnswered() {
+    void shouldRestartTheIdleTimeoutAfterAReply() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             ProxyNode proxy = redis.proxy(Predixy.defaults().and("ClientTimeout 2"));
             try (LocalClient client = proxy.client()) {
@@ -213,7 +213,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldServeFromOneNodeWhatHasReplicasInProduction() {
+    void shouldMapAGroupWithReplicasToOneNode() {
         String file = "StandaloneServerPool {\nGroup a {\n+ 10.0.0.1:6379\n+ 10.0.0.2:6379\n+ 10.0.0.3:6379\n}\n}\n";
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
                 LocalClient client = redis.proxy(Predixy.config(file).port(0)).client()) {
@@ -259,7 +259,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldComeToAnEndOfAllKeysWhileItWatchesSome() {
+    void shouldCompleteAScanWhileWatching() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
                 LocalClient client = redis.proxy(Predixy.defaults()).client()) {
             for (int i = 0; i < 100; i++) {
@@ -271,7 +271,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldTellItsNameWhateverItIs() {
+    void shouldReportANonAsciiName() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
                 LocalClient client =
                         redis.proxy(Predixy.defaults().and("Name K\u00f6ln")).client()) {

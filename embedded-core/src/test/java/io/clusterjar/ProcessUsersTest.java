@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("once")
 @Tag("slow")
 class ProcessUsersTest {
-    private static final String COPIER = "copier on >one +psync +replconf +ping";
+    private static final String REPLICATION_USER = "copier on >one +psync +replconf +ping";
 
     @BeforeAll
     static void requireServer() {
@@ -51,12 +51,12 @@ class ProcessUsersTest {
 
     @Test
     void shouldControlServersWhenTheDefaultUserIsOff() {
-        assertControlled(processes().config("user", "default off").config("user", COPIER));
+        assertControlled(processes().config("user", "default off").config("user", REPLICATION_USER));
     }
 
     @Test
     void shouldControlServersWhenAnAclFileTurnsTheDefaultUserOff() throws IOException {
-        String users = "user default off\nuser " + COPIER;
+        String users = "user default off\nuser " + REPLICATION_USER;
         // The aclfile name is relative to the working directory.
         Path file = Files.createTempFile(Path.of(""), "users", ".acl");
         try {

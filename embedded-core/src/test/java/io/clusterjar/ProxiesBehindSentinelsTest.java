@@ -35,11 +35,11 @@ class ProxiesBehindSentinelsTest {
                 ClusterNode old = redis.masterNamed("one");
                 old.crash();
                 redis.await().masterOf("one").isNot(old);
-                assertAllThere(redis, twemproxy);
+                assertAllKeysReadable(redis, twemproxy);
 
                 old.restart();
                 redis.clock().advance(Duration.ofMinutes(1));
-                assertAllThere(redis, twemproxy);
+                assertAllKeysReadable(redis, twemproxy);
             }
         }
     }
@@ -58,7 +58,7 @@ class ProxiesBehindSentinelsTest {
         }
     }
 
-    private static void assertAllThere(EmbeddedSentinel redis, ProxySpec spec) {
+    private static void assertAllKeysReadable(EmbeddedSentinel redis, ProxySpec spec) {
         try (ProxyNode proxy = redis.proxy(spec);
                 LocalClient client = proxy.client()) {
             for (int i = 0; i < 50; i++) {

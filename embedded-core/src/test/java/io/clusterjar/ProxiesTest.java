@@ -48,7 +48,7 @@ class ProxiesTest {
             """;
 
     @Test
-    void shouldKeepKeysWhereTheFileOfProductionKeepsThem() {
+    void shouldDistributeKeysByTheProductionFile() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().masters(3).start()) {
             redis.clock().freeze(); // Prevents ejection because of a timeout.
             ProxyNode proxy = redis.proxy(Twemproxy.config(FILE.replace("10.1.2.3:22121", "0.0.0.0:0")));
@@ -74,11 +74,11 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldLeaveOutAServerThatItCannotReachThoughOthersCan() {
+    void shouldEjectAServerThatOnlyTheProxyCannotReach() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().masters(3).startStepped(5)) {
             ProxyNode proxy = redis.proxy(Twemproxy.config(FILE).port(0));
             try (LocalClient client = proxy.client();
-                    LocalClient beside = redis.node(1).client()) {
+                    LocalClient direct = redis.node(1).client()) {
                 String key = "";
                 for (int i = 0; redis.node(1).keyCount() == 0; i++) {
                     key = "k" + i;
@@ -91,7 +91,7 @@ class ProxiesTest {
                             .withMessage("ERR Connection timed out");
                     assertThat(cut.isActive()).isTrue();
                     assertThat(client.get(lost)).isNull(); // The key now maps to another server.
-                    assertThat(beside.get(lost)).isEqualTo("v");
+                    assertThat(direct.get(lost)).isEqualTo("v");
                 }
                 redis.clock().advance(Duration.ofSeconds(31));
                 assertThat(client.get(lost)).isEqualTo("v");
@@ -101,7 +101,7 @@ class ProxiesTest {
 
     /** Configures the clients as docs/guides/proxies.md describes. */
     @Test
-    void shouldServeClientsThatDoNotGreetATwemproxy() {
+    void shouldServeTwemproxyClientsWithoutAHandshake() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             ProxyNode proxy = redis.proxy(Twemproxy.defaults());
             JedisClientConfig plain = DefaultJedisClientConfig.builder()
@@ -127,7 +127,7 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldHaveAMasterForEachServerAlsoWhereTwoAreAtOnePlace() {
+    void shouldMapServersWithTheSameAddressToDifferentMasters() {
         String file =
                 FILE.replaceAll("(?s)servers:.*", "servers:\n   - 10.0.0.1:6379:1 one\n   - 10.0.0.1:6379:1 two\n");
         try (EmbeddedRedis redis = EmbeddedRedis.builder().masters(2).startStepped(1)) {
@@ -168,7 +168,7 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldLeaveBehindWhatABlackHoleHasSwallowedBeforeAReset() {
+    void shouldDiscardBlackHoledRequestsWhenReset() {
         for (ProxySpec spec : List.of(Twemproxy.defaults(), Predixy.defaults().with("ServerTimeout", "0"))) {
             try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(5)) {
                 ProxyNode proxy = redis.proxy(spec);
@@ -208,17 +208,17 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldForgetAddedNodesWhenTheClusterBeginsAnew() {
+    void shouldForgetAddedNodesWhenReset() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).startStepped(5)) {
             ProxyNode before = cluster.proxy(Predixy.defaults());
             cluster.addMaster();
             cluster.rebalance();
-            ProxyNode behind = cluster.proxy(Predixy.defaults());
+            ProxyNode after = cluster.proxy(Predixy.defaults());
             cluster.clock().advance(Duration.ofSeconds(3)); // Lets the proxies discover the new node.
 
             cluster.reset();
 
-            for (ProxyNode proxy : List.of(before, behind)) {
+            for (ProxyNode proxy : List.of(before, after)) {
                 cluster.masters().forEach(master -> master.execute("FLUSHALL"));
                 try (LocalClient client = proxy.client()) {
                     for (int i = 0; i < 50; i++) {
@@ -240,7 +240,7 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldBeFoundAtTheLoopbackWhenItListensEverywhere() {
+    void shouldReportLoopbackForAWildcardAddress() {
         String file = "all: {listen: '0.0.0.0:22121', redis: true, servers: ['10.0.0.1:6379:1']}";
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             assertThat(redis.proxy(Twemproxy.config(file)).address()).isEqualTo("127.0.0.1:22121");
@@ -248,7 +248,7 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldGiveWayToTheProxyOfTheNextTest() {
+    void shouldReleaseItsPortForTheNextProxy() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().masters(3).start()) {
             int port;
             try (ProxyNode first = redis.proxy(Twemproxy.config(FILE).port(0))) {
@@ -270,7 +270,7 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldNameThemApartWhenSeveralThreadsOpenThem() {
+    void shouldAssignUniqueNamesWhenOpenedConcurrently() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             List<CompletableFuture<ProxyNode>> opened = Stream.generate(
                             () -> CompletableFuture.supplyAsync(() -> redis.proxy(Twemproxy.defaults())))
@@ -344,7 +344,7 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldLendConnectionsToWhoBlocksListensOrIsInATransaction() throws InterruptedException {
+    void shouldDedicateConnectionsToStatefulClients() throws InterruptedException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start()) {
             ProxyNode proxy = redis.proxy(Predixy.defaults().with("StaticSlaveReadPriority", "100"));
             try (Jedis jedis = new Jedis(proxy.host(), proxy.port(), 60_000);
@@ -358,7 +358,7 @@ class ProxiesTest {
                 assertThat(redis.node(1).execute("INFO", "commandstats").toString())
                         .contains("cmdstat_get");
 
-                List<String> heard = new ArrayList<>();
+                List<String> received = new ArrayList<>();
                 Thread listener = new Thread(() -> jedis.subscribe(
                         new JedisPubSub() {
                             @Override
@@ -370,7 +370,7 @@ class ProxiesTest {
 
                             @Override
                             public void onMessage(String channel, String message) {
-                                heard.add(channel + " " + message);
+                                received.add(channel + " " + message);
                                 unsubscribe("news", "more");
                             }
                         },
@@ -378,20 +378,20 @@ class ProxiesTest {
                         "more"));
                 listener.start();
                 listener.join(60_000);
-                assertThat(heard).containsExactly("news hello");
+                assertThat(received).containsExactly("news hello");
 
-                Thread waiter = new Thread(() -> heard.addAll(jedis.blpop(50, "list")));
+                Thread waiter = new Thread(() -> received.addAll(jedis.blpop(50, "list")));
                 waiter.start();
                 other.lpush("list", "x");
                 waiter.join(60_000);
-                assertThat(heard).endsWith("list", "x");
+                assertThat(received).endsWith("list", "x");
                 assertThat(jedis.ping()).isEqualTo("PONG");
             }
         }
     }
 
     @Test
-    void shouldFollowWhatSentinelsSayAndObeyItsAuthority() {
+    void shouldFollowSentinelsAndEnforceAuthorityRules() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
                 .masters("one", "two")
                 .replicas(1)
@@ -427,7 +427,7 @@ class ProxiesTest {
     }
 
     @Test
-    void shouldSayWhatDoesNotFit() {
+    void shouldExplainAnInvalidConfiguration() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> redis.proxy(Twemproxy.config(FILE)))

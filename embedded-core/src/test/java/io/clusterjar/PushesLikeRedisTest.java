@@ -3,7 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.BesideRedis;
-import io.clusterjar.testing.Conversation;
+import io.clusterjar.testing.ClientScript;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
@@ -19,15 +19,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis
 class PushesLikeRedisTest {
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    PushesLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    PushesLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     private void compare(String script) throws IOException {
-        assertThat(Conversation.of(ours.port(), script)).isEqualTo(Conversation.of(redis.port(), script));
+        assertThat(ClientScript.of(embedded.port(), script)).isEqualTo(ClientScript.of(redis.port(), script));
     }
 
     @ParameterizedTest
@@ -105,7 +105,7 @@ class PushesLikeRedisTest {
                 "a client reply off; a reset; a ping",
                 "a client reply off; a nosuch; a get; a client reply skip; a client reply on; a ping",
             })
-    void shouldPassOverTheWishNotToBeAnswered(String script) throws IOException {
+    void shouldSendPushesWhenRepliesAreOff(String script) throws IOException {
         compare(script);
     }
 
@@ -131,14 +131,14 @@ class PushesLikeRedisTest {
                 "a xlen k; a xrange k - +; a xread streams k 0; a xinfo stream k; a xpending k g; a xdel k 1; a xtrim k maxlen 1; "
                         + "a xack k g 1; a xreadgroup group g c streams k >; a xautoclaim k g c 0 0; a xclaim k g c 0 1",
             })
-    void shouldTellWhichKeysWereMissed(String script) throws IOException {
+    void shouldNotifyKeyMisses(String script) throws IOException {
         compare("p psubscribe __keyevent*; z config set notify-keyspace-events Em; " + script
                 + "; z config set notify-keyspace-events \"\"");
     }
 
     @Test
-    void shouldForgetWhoReadWhatWithAFlushOrAChangeAndNotBefore() throws IOException {
-        assertThat(keysTracked(ours.port()))
+    void shouldTrackKeysUntilAFlushOrAChange() throws IOException {
+        assertThat(keysTracked(embedded.port()))
                 .isEqualTo(keysTracked(redis.port()))
                 .containsExactly("2", "0", "1", "1", "0");
     }
@@ -146,22 +146,22 @@ class PushesLikeRedisTest {
     private static List<String> keysTracked(int port) throws IOException {
         try (RespClient reader = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
                 RespClient control = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
-            List<String> seen = new ArrayList<>();
+            List<String> counts = new ArrayList<>();
             control.call("FLUSHALL");
             reader.call("HELLO", "3");
             reader.call("CLIENT", "TRACKING", "ON");
             reader.call("MGET", "one", "two");
-            seen.add(keysTracked(control));
+            counts.add(keysTracked(control));
             control.call("FLUSHDB", "ASYNC"); // The database is empty.
-            seen.add(keysTracked(control));
+            counts.add(keysTracked(control));
             reader.read(); // Consumes the invalidation.
             reader.call("GET", "one");
-            seen.add(keysTracked(control));
+            counts.add(keysTracked(control));
             reader.call("CLIENT", "TRACKING", "OFF");
-            seen.add(keysTracked(control));
+            counts.add(keysTracked(control));
             control.call("SET", "one", "1");
-            seen.add(keysTracked(control));
-            return seen;
+            counts.add(keysTracked(control));
+            return counts;
         }
     }
 

@@ -36,13 +36,13 @@ class RedisCliOverTlsTest {
         }
     }
 
-    private String run(String... words) throws IOException, InterruptedException {
+    private String run(String... args) throws IOException, InterruptedException {
         Tls tls = cluster.tls();
         List<String> line = new ArrayList<>(List.of(RedisCli.binary(), "--tls"));
         line.addAll(List.of("--cacert", tls.caCertificate().toString()));
         line.addAll(List.of("--cert", tls.clientCertificate().toString()));
         line.addAll(List.of("--key", tls.clientKey().toString()));
-        line.addAll(List.of(words));
+        line.addAll(List.of(args));
         Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -50,22 +50,22 @@ class RedisCliOverTlsTest {
         return output;
     }
 
-    private String follow(String... words) throws IOException, InterruptedException {
+    private String runWithRedirects(String... args) throws IOException, InterruptedException {
         List<String> line =
                 new ArrayList<>(List.of("-c", "-p", "" + cluster.node(0).port()));
-        line.addAll(List.of(words));
+        line.addAll(List.of(args));
         return run(line.toArray(String[]::new));
     }
 
     @Test
     void shouldFollowRedirectsBeforeAndAfterAFailOver() throws Exception {
-        assertThat(follow("set", "foo", "bar")).isEqualTo("OK\n"); // Redirected from the first node.
+        assertThat(runWithRedirects("set", "foo", "bar")).isEqualTo("OK\n"); // Redirected from the first node.
         cluster.await().replicated();
         ClusterNode old = cluster.masterOf("foo");
         old.crash();
         cluster.await().fastForward().masterOf("foo").isNot(old);
         cluster.await().fastForward().clusterOk();
-        assertThat(follow("get", "foo")).isEqualTo("bar\n");
+        assertThat(runWithRedirects("get", "foo")).isEqualTo("bar\n");
     }
 
     @Test

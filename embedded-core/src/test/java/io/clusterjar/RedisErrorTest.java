@@ -17,20 +17,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RedisErrorTest {
     @ParameterizedTest
     @EnumSource
-    void shouldSayWhatNodesSay(RedisError error) throws Exception {
+    void shouldMatchAnErrorThatNodesSend(RedisError error) throws Exception {
         Path classes = Path.of(
                 Engine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        List<Path> saying = new ArrayList<>();
+        List<Path> matches = new ArrayList<>();
         try (Stream<Path> files = Files.walk(classes)) {
             for (Path file :
                     (Iterable<Path>) files.filter(path -> path.toString().endsWith(".class"))::iterator) {
                 if (read(file).contains(error.text()) && !file.endsWith("RedisError.class")) {
-                    saying.add(file);
+                    matches.add(file);
                 }
             }
         }
 
-        assertThat(saying).isNotEmpty();
+        assertThat(matches).isNotEmpty();
     }
 
     private static String read(Path file) throws IOException {

@@ -49,7 +49,7 @@ class RenamedCommandsLikeRedisTest {
             "zconfig REWRITE");
 
     @Test
-    void shouldAnswerAsRedis() throws IOException {
+    void shouldReplyLikeRedis() throws IOException {
         try (RealRedis real = RealRedis.start(
                         "--rename-command",
                         "CONFIG",
@@ -64,21 +64,21 @@ class RenamedCommandsLikeRedisTest {
                         .config("rename-command", "CONFIG zconfig")
                         .config("rename-command", "flushall \"\"\nget Read")
                         .start();
-                RespClient theirs = real.connect();
-                RespClient ours = new RespClient(new Socket(
+                RespClient realClient = real.connect();
+                RespClient embeddedClient = new RespClient(new Socket(
                         redis.initialMaster().host(), redis.initialMaster().port()))) {
             for (String request : REQUESTS) {
-                String[] words = request.split(" ");
-                assertThat(ours.call(words)).as(request).isEqualTo(theirs.call(words));
+                String[] args = request.split(" ");
+                assertThat(embeddedClient.call(args)).as(request).isEqualTo(realClient.call(args));
             }
-            assertThat(List.of(ours.call("ACL", "CAT", "dangerous").split("\r\n")))
+            assertThat(List.of(embeddedClient.call("ACL", "CAT", "dangerous").split("\r\n")))
                     .containsExactlyInAnyOrder(
-                            theirs.call("ACL", "CAT", "dangerous").split("\r\n"));
+                            realClient.call("ACL", "CAT", "dangerous").split("\r\n"));
         }
     }
 
     @Test
-    void shouldTellReplicasWhatWasAsked() {
+    void shouldReplicateRenamedCommands() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .replicas(1)
                 .config("rename-command", "set store")
@@ -94,7 +94,7 @@ class RenamedCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldSayWhatCannotBe() {
+    void shouldRejectInvalidRenames() {
         assertThatThrownBy(EmbeddedRedis.builder().config("rename-command", "nosuch x")::start)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("rename-command nosuch x: No such command in rename-command");

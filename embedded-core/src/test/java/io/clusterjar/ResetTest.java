@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class ResetTest {
     @Test
-    void shouldBeginAnewWhenClusterFailedOver() {
+    void shouldRestoreTheInitialStateAfterAFailover() {
         try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             ClusterNode first = cluster.masterOf("a");
             first.execute("SET", "a", "1");
@@ -48,7 +48,7 @@ class ResetTest {
     }
 
     @Test
-    void shouldForgetWhatEndedThoseWhoHaveLeft() {
+    void shouldClearTheFaultsOfAddedNodes() {
         try (var cluster = EmbeddedCluster.builder().masters(2).startStepped(1)) {
             Fault crash = cluster.addMaster().crash();
 
@@ -74,7 +74,7 @@ class ResetTest {
     }
 
     @Test
-    void shouldTellSubscribersOfASlotThatIsElsewhereAgain() throws IOException {
+    void shouldUnsubscribeShardChannelsWhenTheirSlotMovesBack() throws IOException {
         try (var cluster = EmbeddedCluster.builder().masters(2).start()) {
             ClusterNode first = cluster.masterOf("moved");
             ClusterNode other = cluster.node(1 - first.index());
@@ -90,7 +90,7 @@ class ResetTest {
     }
 
     @Test
-    void shouldForgetWhatClientsHadAskedForThatHaveLeft() throws IOException {
+    void shouldDiscardDelayedRequestsOfDisconnectedClients() throws IOException {
         try (var redis = EmbeddedRedis.builder().start()) {
             redis.when(command("INCR")).delay(Duration.ofMinutes(10));
             try (RespClient gone = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redis.port()))) {
@@ -107,7 +107,7 @@ class ResetTest {
     }
 
     @Test
-    void shouldDoNothingInTheNextLifeThatWasDelayed() throws IOException {
+    void shouldDiscardDelayedRequests() throws IOException {
         try (var redis = EmbeddedRedis.builder().start();
                 RespClient client = client(redis.port())) {
             redis.when(command("INCR")).delay(Duration.ofMinutes(10));
@@ -122,7 +122,7 @@ class ResetTest {
     }
 
     @Test
-    void shouldDoNothingInTheNextLifeThatClientsHadSentBehindAFault() throws IOException {
+    void shouldDiscardRequestsHeldByAFault() throws IOException {
         List<Consumer<EmbeddedRedis>> faults =
                 List.of(redis -> redis.network().isolate(redis.initialMaster()), redis -> redis.initialMaster()
                         .pause());
@@ -148,7 +148,7 @@ class ResetTest {
     }
 
     @Test
-    void shouldRunClocksRightAgainWhenTheyWereTamperedWith() {
+    void shouldRestoreClocks() {
         try (var cluster = EmbeddedCluster.builder().masters(1).start()) {
             cluster.clock().speed(100);
             cluster.clock().freeze();
@@ -165,7 +165,7 @@ class ResetTest {
     }
 
     @Test
-    void shouldShowWhatItsClockHadGainedUntilItIsReset() {
+    void shouldKeepAccumulatedDriftUntilReset() {
         try (var cluster = EmbeddedCluster.builder().masters(1).startStepped(7)) {
             NodeClock clock = cluster.node(0).clock();
             Fault drift = clock.drift(2);
@@ -202,17 +202,17 @@ class ResetTest {
                         .start();
                 RespClient subscriber = client(redis.sentinel(0).port())) {
             subscriber.call("SUBSCRIBE", "+switch-master");
-            BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+            BlockingQueue<String> events = new LinkedBlockingQueue<>();
             redis.listen((sentinel, event, message) -> {
                 if (event.equals("+switch-master")
                         && sentinel.equals(redis.sentinel(0).name())) {
-                    heard.add(message);
+                    events.add(message);
                 }
             });
             ClusterNode promoted = redis.node(1);
             redis.node(0).crash();
             redis.await().fastForward().masterOf("mymaster").is(promoted);
-            String there = Bytes.text(subscriber.read());
+            String switchMessage = Bytes.text(subscriber.read());
             try (RespClient client = client(promoted.port())) {
                 client.call("SET", "cart:42", "book");
 
@@ -221,10 +221,10 @@ class ResetTest {
                 assertThatThrownBy(() -> client.call("SET", "cart:42", "pen")).isInstanceOf(UncheckedIOException.class);
             }
             String[] ports = {" " + redis.node(0).port(), " " + promoted.port()};
-            assertThat(there).contains("mymaster 127.0.0.1" + ports[0] + " 127.0.0.1" + ports[1]);
-            String back = "mymaster 127.0.0.1" + ports[1] + " 127.0.0.1" + ports[0];
-            assertThat(Bytes.text(subscriber.read())).contains(back);
-            assertThat(heard).as("it belonged to what is over").hasSize(1);
+            assertThat(switchMessage).contains("mymaster 127.0.0.1" + ports[0] + " 127.0.0.1" + ports[1]);
+            String switchBackMessage = "mymaster 127.0.0.1" + ports[1] + " 127.0.0.1" + ports[0];
+            assertThat(Bytes.text(subscriber.read())).contains(switchBackMessage);
+            assertThat(events).as("it belonged to what is over").hasSize(1);
         }
     }
 

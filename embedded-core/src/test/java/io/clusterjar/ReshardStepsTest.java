@@ -30,8 +30,8 @@ class ReshardStepsTest {
             .findFirst()
             .orElseThrow();
     private final int slot = EmbeddedCluster.slotOf(A);
-    private final String ask = "ASK " + slot + " " + target.address();
-    private final String back = "MOVED " + slot + " " + source.address();
+    private final String askTarget = "ASK " + slot + " " + target.address();
+    private final String movedToSource = "MOVED " + slot + " " + source.address();
 
     private ClusterNode other(ClusterNode master) {
         return cluster.masters().stream()
@@ -53,70 +53,70 @@ class ReshardStepsTest {
         cluster.close();
     }
 
-    private static String told(ClusterNode node, String... words) {
+    private static String reply(ClusterNode node, String... args) {
         try {
-            return String.valueOf(node.execute(words));
+            return String.valueOf(node.execute(args));
         } catch (RedisErrorException e) {
             return String.valueOf(e.getMessage());
         }
     }
 
-    private static String toldWhenAsking(ClusterNode node, String... words) {
+    private static String replyAfterAsking(ClusterNode node, String... args) {
         try (LocalClient client = node.client()) {
             client.execute("ASKING");
-            return String.valueOf(client.execute(words));
+            return String.valueOf(client.execute(args));
         } catch (RedisErrorException e) {
             return String.valueOf(e.getMessage());
         }
     }
 
     @Test
-    void shouldSendOnOnlyForMissingKeysWhenTheSlotIsOpen() {
+    void shouldRedirectOnlyMissingKeysWhenTheSlotIsOpen() {
         try (Resharding held = cluster.reshard(A).to(target, ReshardStep.OPENED)) {
-            assertThat(told(source, "GET", A)).isEqualTo("1");
-            assertThat(told(source, "GET", MISSING)).isEqualTo(ask);
-            assertThat(told(source, "MGET", A, MISSING)).startsWith("TRYAGAIN");
-            assertThat(told(target, "GET", A)).isEqualTo(back);
-            assertThat(toldWhenAsking(target, "GET", A)).isEqualTo("null");
+            assertThat(reply(source, "GET", A)).isEqualTo("1");
+            assertThat(reply(source, "GET", MISSING)).isEqualTo(askTarget);
+            assertThat(reply(source, "MGET", A, MISSING)).startsWith("TRYAGAIN");
+            assertThat(reply(target, "GET", A)).isEqualTo(movedToSource);
+            assertThat(replyAfterAsking(target, "GET", A)).isEqualTo("null");
             assertThat(held.keysMoved()).isZero();
         }
         assertThat(cluster.masterOf(A)).isSameAs(target);
     }
 
     @Test
-    void shouldAskForPatienceWhenHalfOfTheKeysHaveMoved() {
+    void shouldReplyTryAgainWhenHalfOfTheKeysHaveMoved() {
         try (Resharding held = cluster.reshard(A).to(target, ReshardStep.HALF_MOVED)) {
             assertThat(held.keysMoved()).isEqualTo(1);
-            assertThat(told(source, "GET", A)).isEqualTo(ask);
-            assertThat(told(source, "GET", B)).isEqualTo("2");
-            assertThat(told(source, "MGET", A, B)).startsWith("TRYAGAIN");
-            assertThat(toldWhenAsking(target, "GET", A)).isEqualTo("1");
-            assertThat(toldWhenAsking(target, "MGET", A, B)).startsWith("TRYAGAIN");
+            assertThat(reply(source, "GET", A)).isEqualTo(askTarget);
+            assertThat(reply(source, "GET", B)).isEqualTo("2");
+            assertThat(reply(source, "MGET", A, B)).startsWith("TRYAGAIN");
+            assertThat(replyAfterAsking(target, "GET", A)).isEqualTo("1");
+            assertThat(replyAfterAsking(target, "MGET", A, B)).startsWith("TRYAGAIN");
         }
-        assertThat(told(target, "MGET", A, B)).isEqualTo("[1, 2]");
+        assertThat(reply(target, "MGET", A, B)).isEqualTo("[1, 2]");
     }
 
     @Test
-    void shouldSendOnForEveryKeyUntilTheTargetOwnsTheSlotForAll() {
+    void shouldReplyAskUntilAllNodesKnowTheNewOwner() {
         try (Resharding held = cluster.reshard(A).to(target, ReshardStep.ALL_MOVED)) {
-            assertThat(told(source, "MGET", A, B)).isEqualTo(ask);
-            assertThat(told(target, "MGET", A, B)).isEqualTo(back);
-            assertThat(toldWhenAsking(target, "MGET", A, B)).isEqualTo("[1, 2]");
+            assertThat(reply(source, "MGET", A, B)).isEqualTo(askTarget);
+            assertThat(reply(target, "MGET", A, B)).isEqualTo(movedToSource);
+            assertThat(replyAfterAsking(target, "MGET", A, B)).isEqualTo("[1, 2]");
 
             held.advanceTo(ReshardStep.TAKEN);
 
-            assertThat(told(source, "GET", A)).isEqualTo(ask);
-            assertThat(told(third, "GET", A)).isEqualTo(back);
-            assertThat(told(target, "MGET", A, B)).isEqualTo("[1, 2]");
+            assertThat(reply(source, "GET", A)).isEqualTo(askTarget);
+            assertThat(reply(third, "GET", A)).isEqualTo(movedToSource);
+            assertThat(reply(target, "MGET", A, B)).isEqualTo("[1, 2]");
         }
         String moved = "MOVED " + slot + " " + target.address();
-        assertThat(told(source, "GET", A)).isEqualTo(moved);
-        assertThat(told(third, "GET", A)).isEqualTo(moved);
+        assertThat(reply(source, "GET", A)).isEqualTo(moved);
+        assertThat(reply(third, "GET", A)).isEqualTo(moved);
         cluster.await().converged();
     }
 
     @Test
-    void shouldTellWhereItStandsAndRefuseToGoBack() {
+    void shouldReportItsStepAndRejectEarlierOnes() {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.OPENED);
         assertThat(cluster.faults())
                 .containsExactly("slot " + slot + " migrating to " + target.name() + ": open, no key has moved");
@@ -145,11 +145,11 @@ class ReshardStepsTest {
             cluster.await().fastForward().masterOf(B).isNot(source);
             assertThat(held.isActive()).isTrue();
         }
-        assertThat(told(target, "MGET", A, B)).isEqualTo("[1, 2]");
+        assertThat(reply(target, "MGET", A, B)).isEqualTo("[1, 2]");
     }
 
     @Test
-    void shouldSayWhoIsDownAndGoOnWhenItIsBack() {
+    void shouldNameAPausedNodeAndContinueWhenItResumes() {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.OPENED);
         target.pause();
         assertThatThrownBy(held::close)
@@ -157,11 +157,11 @@ class ReshardStepsTest {
                 .hasMessageStartingWith(target.name() + " is paused; slots can only migrate between running masters");
         target.resume();
         held.close();
-        assertThat(told(target, "GET", A)).isEqualTo("1");
+        assertThat(reply(target, "GET", A)).isEqualTo("1");
     }
 
     @Test
-    void shouldLeaveNobodyMuteWhenTheSlotCannotBeTaken() {
+    void shouldLeaveNoNetworkFaultWhenTheSlotCannotBeTaken() {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.ALL_MOVED);
         target.crash();
         assertThatThrownBy(() -> held.advanceTo(ReshardStep.TAKEN)).hasMessageStartingWith(target.name() + " is down");
@@ -171,67 +171,67 @@ class ReshardStepsTest {
     }
 
     /** Checks that {@code owner} has both keys and that the slot is not migrating. */
-    private void assertAllIsWith(ClusterNode owner) {
+    private void assertSoleOwner(ClusterNode owner) {
         assertThat(cluster.masterOf(A)).isSameAs(owner);
-        assertThat(told(owner, "MGET", A, B)).isEqualTo("[1, 2]");
+        assertThat(reply(owner, "MGET", A, B)).isEqualTo("[1, 2]");
         assertThat(cluster.masters().stream().mapToLong(ClusterNode::keyCount).sum())
                 .isEqualTo(2);
         assertThat(cluster.masters())
-                .noneMatch(node -> told(node, "CLUSTER", "NODES").contains("[" + slot));
+                .noneMatch(node -> reply(node, "CLUSTER", "NODES").contains("[" + slot));
     }
 
     @Test
-    void shouldTakeAllKeysAlongWhenHalfOfThemHadGoneElsewhere() {
+    void shouldMoveAllKeysWhenAnotherMigrationIsHalfDone() {
         source.execute("EXPIRE", A, "1000");
         cluster.reshard(A).to(target, ReshardStep.HALF_MOVED);
         assertThat(cluster.reshard(A).to(third).slots()).isEqualTo(1);
-        assertAllIsWith(third);
+        assertSoleOwner(third);
         assertThat((Long) third.execute("TTL", A)).isBetween(1L, 1000L);
 
         cluster.reshard(A).to(source, ReshardStep.HALF_MOVED);
         cluster.reshard(A).to(target, ReshardStep.OPENED).close();
-        assertAllIsWith(target);
+        assertSoleOwner(target);
     }
 
     @Test
-    void shouldTakeWhatTheOwnerHasForNewerThanWhatHadGoneElsewhere() {
+    void shouldPreferTheOwnersCopyOfAKey() {
         cluster.reshard(A).to(target, ReshardStep.HALF_MOVED);
         source.execute("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
         source.execute("SET", A, "new");
         cluster.reshard(A).to(third);
-        assertThat(told(third, "MGET", A, B)).isEqualTo("[new, 2]");
+        assertThat(reply(third, "MGET", A, B)).isEqualTo("[new, 2]");
     }
 
     @Test
-    void shouldCallItOffWhenTheOwnerIsTheTarget() {
+    void shouldCancelTheMigrationWhenTheOwnerIsTheTarget() {
         cluster.reshard(A).to(target, ReshardStep.HALF_MOVED);
         source.execute("CONFIG", "SET", "maxmemory", "1");
         assertThatThrownBy(() -> cluster.reshard(A).to(source)).hasMessageContaining("cannot take keys back");
-        assertThat(told(source, "GET", A)).isEqualTo(ask);
-        assertThat(toldWhenAsking(target, "GET", A)).isEqualTo("1");
+        assertThat(reply(source, "GET", A)).isEqualTo(askTarget);
+        assertThat(replyAfterAsking(target, "GET", A)).isEqualTo("1");
 
         source.execute("CONFIG", "SET", "maxmemory", "0");
         cluster.reshard(A).to(source);
-        assertAllIsWith(source);
+        assertSoleOwner(source);
     }
 
     @Test
-    void shouldGiveKeysBackWhenTheirTargetLeaves() {
+    void shouldReturnKeysWhenTheTargetIsRemoved() {
         try (Resharding held = cluster.reshard(A).to(target, ReshardStep.HALF_MOVED)) {
             cluster.removeNode(target);
             assertThat(held.isActive()).isFalse();
             assertThat(cluster.faults()).isEmpty();
         }
-        assertAllIsWith(source);
+        assertSoleOwner(source);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldGiveKeysBackWhenTheirTargetLeavesWhosePlaceIsTaken(boolean soIsTheOwners) {
+    void shouldReturnKeysWhenAFailedOverTargetIsRemoved(boolean ownerFailsOver) {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.HALF_MOVED);
         cluster.await().replicated();
         int other = target.slots().get(0).first();
-        if (soIsTheOwners) {
+        if (ownerFailsOver) {
             source.crash();
             cluster.await().fastForward().masterOf(A).isNot(source);
         }
@@ -241,25 +241,25 @@ class ReshardStepsTest {
         cluster.removeNode(target);
 
         assertThat(held.isActive()).isFalse();
-        assertAllIsWith(cluster.masterOf(A));
-        assertThat(cluster.masterOf(A) == source).isNotEqualTo(soIsTheOwners);
+        assertSoleOwner(cluster.masterOf(A));
+        assertThat(cluster.masterOf(A) == source).isNotEqualTo(ownerFailsOver);
     }
 
     @Test
-    void shouldBringAKeyHomeThatWasWrittenAnewWhenItsOldSelfHadExpired() {
+    void shouldReturnAKeyThatWasRecreatedAfterExpiry() {
         source.execute("DEBUG", "SET-ACTIVE-EXPIRE", "0"); // The expired key stays in memory.
         source.execute("PEXPIRE", A, "10");
         cluster.reshard(A).to(target, ReshardStep.OPENED);
         cluster.clock().advance(Duration.ofMillis(20));
-        assertThat(toldWhenAsking(target, "SET", A, "new")).isEqualTo("OK");
+        assertThat(replyAfterAsking(target, "SET", A, "new")).isEqualTo("OK");
 
         cluster.reshard(A).to(source);
 
-        assertThat(told(source, "MGET", A, B)).isEqualTo("[new, 2]");
+        assertThat(reply(source, "MGET", A, B)).isEqualTo("[new, 2]");
     }
 
     @Test
-    void shouldNotCallASlotWholeWhoseKeysGoDownBeforeTheyAreHome() {
+    void shouldFailWhenTheTargetCrashesBeforeKeysAreReturned() {
         cluster.reshard(A).to(target, ReshardStep.HALF_MOVED);
         source.crash();
         source.restart(); // After a restart, it rejects writes for a while.
@@ -283,11 +283,11 @@ class ReshardStepsTest {
 
         cluster.await().fastForward().masterOfSlot(other).isNot(target);
         cluster.reshard(A).to(third);
-        assertAllIsWith(third);
+        assertSoleOwner(third);
     }
 
     @Test
-    void shouldForgetWhatIsHeldWhenAllBeginsAnew() {
+    void shouldCancelAHeldMigrationWhenReset() {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.TAKEN);
         cluster.reset();
         assertThat(held.isActive()).isFalse();
@@ -297,12 +297,14 @@ class ReshardStepsTest {
     }
 
     @Test
-    void shouldMoveSomeSlotsAndTellHowFarItIs() {
-        List<ReshardProgress> heard = new ArrayList<>();
+    void shouldMoveSlotsAndReportProgress() {
+        List<ReshardProgress> updates = new ArrayList<>();
         int before = slotCount(source);
-        ReshardProgress moved =
-                cluster.reshard(10).from(source, source).onProgress(heard::add).to(target);
-        assertThat(heard).hasSize(10).last().isEqualTo(moved);
+        ReshardProgress moved = cluster.reshard(10)
+                .from(source, source)
+                .onProgress(updates::add)
+                .to(target);
+        assertThat(updates).hasSize(10).last().isEqualTo(moved);
         assertThat(moved).hasToString("10 of 10 slots, " + moved.keys() + " keys");
         assertThat(slotCount(source)).isEqualTo(before - 10);
         assertThat(cluster.masterOfSlot(source.slots().get(0).first() - 1)).isSameAs(target);
@@ -314,7 +316,7 @@ class ReshardStepsTest {
     }
 
     @Test
-    void shouldRefuseWhatCannotBe() {
+    void shouldRejectInvalidArguments() {
         ClusterNode replica = cluster.replicasOf(source).get(0);
         assertThatThrownBy(() -> cluster.reshard(0)).hasMessage("slots=0 is not within 1 to 16384");
         assertThatThrownBy(() -> cluster.reshard(A).to(replica)).hasMessageContaining("is a replica");

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 /** Repeats a failover followed by a restart of all nodes, and checks that no key is lost. */
 class RestartOfAllNodesTest {
     private static final int ROUNDS = 100;
-    private static final int KEYS_A_ROUND = 10;
+    private static final int KEYS_PER_WRITE = 10;
 
     private static void write(EmbeddedCluster cluster, int from) {
         try (LocalClient client = cluster.client()) {
-            for (int i = from; i < from + KEYS_A_ROUND; i++) {
+            for (int i = from; i < from + KEYS_PER_WRITE; i++) {
                 client.set("key:" + i, "value:" + i);
             }
         }
@@ -34,12 +34,12 @@ class RestartOfAllNodesTest {
                 old.crash();
                 ClusterNode successor = cluster.await().masterOf("key:" + keys).isNot(old);
                 cluster.await().clusterOk();
-                write(cluster, keys + KEYS_A_ROUND);
+                write(cluster, keys + KEYS_PER_WRITE);
                 old.restart();
                 cluster.await().node(old).isReplicaOf(successor);
                 cluster.await().converged();
                 cluster.await().replicated();
-                keys += 2 * KEYS_A_ROUND;
+                keys += 2 * KEYS_PER_WRITE;
 
                 cluster.nodes().forEach(ClusterNode::stop);
                 cluster.nodes().forEach(ClusterNode::restart);

@@ -3,7 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.BesideRedis;
-import io.clusterjar.testing.Conversation;
+import io.clusterjar.testing.ClientScript;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis("--enable-debug-command yes")
 class SavingLikeRedisTest {
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    SavingLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    SavingLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     @ParameterizedTest
@@ -44,21 +44,21 @@ class SavingLikeRedisTest {
                 "a watch k; b set x 1; b save; b debug reload nosave; a multi; a exec; a watch x; b debug reload; "
                         + "a multi; a exec",
             })
-    void shouldAnswerAlikeWhenSavingAndReloading(String script) throws IOException {
+    void shouldReplyLikeRedisWhenSavingAndReloading(String script) throws IOException {
         try (RespClient client = new RespClient(new java.net.Socket("127.0.0.1", redis.port()))) {
-            awaitEnd(client); // A child process that the last flush killed takes a moment to exit.
+            awaitBgsave(client); // A child process that the last flush killed takes a moment to exit.
         }
-        assertThat(Conversation.of(ours.port(), script)).isEqualTo(Conversation.of(redis.port(), script));
+        assertThat(ClientScript.of(embedded.port(), script)).isEqualTo(ClientScript.of(redis.port(), script));
     }
 
     @Test
-    void shouldTellAlikeHowSavesEnded() throws IOException {
-        List<Object> here = lives(ours.port(), () -> {
-            Fault full = ours.nodes().get(0).disk().full();
+    void shouldReportFailedSavesLikeRedis() throws IOException {
+        List<Object> actual = runFailingSaves(embedded.port(), () -> {
+            Fault full = embedded.nodes().get(0).disk().full();
             return full::close;
         });
         Path taken = Path.of(directoryOf(redis.port()), "dump.rdb");
-        List<Object> there = lives(redis.port(), () -> {
+        List<Object> expected = runFailingSaves(redis.port(), () -> {
             Files.deleteIfExists(taken);
             Files.createDirectories(taken.resolve("in the way"));
             return () -> {
@@ -66,52 +66,52 @@ class SavingLikeRedisTest {
                 Files.delete(taken);
             };
         });
-        assertThat(here).isEqualTo(there);
+        assertThat(actual).isEqualTo(expected);
     }
 
-    private interface Breaking {
-        Healing act() throws IOException;
+    private interface DiskFault {
+        Repair apply() throws IOException;
     }
 
-    private interface Healing {
-        void act() throws IOException;
+    private interface Repair {
+        void apply() throws IOException;
     }
 
-    private static List<Object> lives(int port, Breaking breaking) throws IOException {
-        List<Object> seen = new ArrayList<>();
+    private static List<Object> runFailingSaves(int port, DiskFault fault) throws IOException {
+        List<Object> replies = new ArrayList<>();
         try (RespClient client = new RespClient(new java.net.Socket("127.0.0.1", port))) {
             client.call("CONFIG", "SET", "save", "100000 1");
             client.call("FLUSHALL");
             client.call("CONFIG", "RESETSTAT");
             long saves = Long.parseLong(info(client).get("rdb_saves"));
-            seen.add(fields(client, saves));
+            replies.add(fields(client, saves));
             client.call("SET", "a", "1");
-            seen.add(fields(client, saves));
-            Healing healing = breaking.act();
-            seen.add(client.call("SAVE"));
-            seen.add(fields(client, saves));
-            seen.add(client.call("SET", "a", "2"));
-            seen.add(client.call("BGSAVE"));
-            awaitEnd(client);
-            seen.add(fields(client, saves));
+            replies.add(fields(client, saves));
+            Repair repair = fault.apply();
+            replies.add(client.call("SAVE"));
+            replies.add(fields(client, saves));
+            replies.add(client.call("SET", "a", "2"));
+            replies.add(client.call("BGSAVE"));
+            awaitBgsave(client);
+            replies.add(fields(client, saves));
             for (String refused : List.of(
                     "PING", "SET a 3", "GET a", "DEL a", "FLUSHALL", "INFO nothing", "MULTI", "SET a 4", "EXEC")) {
-                seen.add(refused + client.call(refused.split(" ")).replace("Valkey", "Redis"));
+                replies.add(refused + client.call(refused.split(" ")).replace("Valkey", "Redis"));
             }
             client.call("CONFIG", "SET", "stop-writes-on-bgsave-error", "no");
-            seen.add(client.call("SET", "a", "5"));
+            replies.add(client.call("SET", "a", "5"));
             client.call("CONFIG", "SET", "stop-writes-on-bgsave-error", "yes");
-            healing.act();
-            seen.add(client.call("BGSAVE"));
-            awaitEnd(client);
-            seen.add(fields(client, saves));
-            seen.add(client.call("PING"));
+            repair.apply();
+            replies.add(client.call("BGSAVE"));
+            awaitBgsave(client);
+            replies.add(fields(client, saves));
+            replies.add(client.call("PING"));
             client.call("CONFIG", "SET", "save", "");
         }
-        return seen;
+        return replies;
     }
 
-    private static void awaitEnd(RespClient client) {
+    private static void awaitBgsave(RespClient client) {
         while (!"0".equals(info(client).get("rdb_bgsave_in_progress"))) {
             Thread.onSpinWait();
         }
@@ -152,20 +152,20 @@ class SavingLikeRedisTest {
                 + "z".repeat(70) + "; a hset h1 a 1; a hset h2 a " + "h".repeat(70)
                 + "; a hset h2 a 1; a set i 12; a set e abc; a set r "
                 + "r".repeat(50) + "; a append ap 12; a setrange sr 1 2; ";
-        StringBuilder asked = new StringBuilder();
+        StringBuilder queries = new StringBuilder();
         for (String key : "l1 l2 s1 s2 s3 z1 z2 h1 h2 i e r ap sr".split(" ")) {
-            asked.append("a object encoding ").append(key).append("; ");
+            queries.append("a object encoding ").append(key).append("; ");
         }
-        String whole = script + asked + "a debug reload; " + asked + "a config set list-max-listpack-size -2";
-        assertThat(Conversation.of(ours.port(), whole)).isEqualTo(Conversation.of(redis.port(), whole));
+        String fullScript = script + queries + "a debug reload; " + queries + "a config set list-max-listpack-size -2";
+        assertThat(ClientScript.of(embedded.port(), fullScript)).isEqualTo(ClientScript.of(redis.port(), fullScript));
     }
 
     @Test
     void shouldCountNoChangeWhenAKeyExpires() throws IOException {
         List<String> changes = new ArrayList<>();
-        for (int port : new int[] {ours.port(), redis.port()}) {
+        for (int port : new int[] {embedded.port(), redis.port()}) {
             try (RespClient client = new RespClient(new java.net.Socket("127.0.0.1", port))) {
-                awaitEnd(client);
+                awaitBgsave(client);
                 client.call("FLUSHALL");
                 client.call("SAVE");
                 client.call("SET", "nobody asks for it", "1", "PX", "1");
@@ -184,7 +184,7 @@ class SavingLikeRedisTest {
 
     @ParameterizedTest
     @CsvSource({"no,DOWN", "yes,RUNNING"})
-    void shouldEndAReplicaThatCannotSaveWhatItsMasterSays(String ignoresErrors, NodeState state) {
+    void shouldCrashAReplicaOnAWriteAfterAFailedSave(String ignoresErrors, NodeState state) {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .replicas(1)
                 .config("save", "100000 1")
@@ -207,7 +207,7 @@ class SavingLikeRedisTest {
     }
 
     @Test
-    void shouldEndWhenAReloadedFileHoldsAKeyThatIsThere() {
+    void shouldCrashWhenAReloadFindsADuplicateKey() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             ClusterNode node = redis.nodes().get(0);
             node.execute("SET", "k", "v");

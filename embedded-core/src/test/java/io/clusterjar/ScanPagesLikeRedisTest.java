@@ -36,10 +36,10 @@ class ScanPagesLikeRedisTest {
                 "'ZSCAN', 'c' | 'ZADD', 'c', i, i | 100"
             })
     void shouldNeedAsManyPagesAsRedisWhenCountIsGiven(
-            String scan, String write, String count, RealRedis redis, EmbeddedRedis ours) throws IOException {
+            String scan, String write, String count, RealRedis redis, EmbeddedRedis deployment) throws IOException {
         String[] request = {"EVAL", SCRIPT.formatted(scan, write), "0", count};
         try (RespClient real = redis.connect();
-                RespClient embedded = new RespClient(new Socket(InetAddress.getLoopbackAddress(), ours.port()))) {
+                RespClient embedded = new RespClient(new Socket(InetAddress.getLoopbackAddress(), deployment.port()))) {
             assertThat(integer(embedded.call(request))).isCloseTo(integer(real.call(request)), withinPercentage(15));
         }
     }

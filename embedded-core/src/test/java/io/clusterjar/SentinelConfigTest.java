@@ -17,7 +17,7 @@ class SentinelConfigTest {
         "loglevel, loud, 'loglevel=loud: argument(s) must be one of the following: debug, verbose, notice, warning, nothing'",
         "nosuch, 1, Unknown parameter nosuch"
     })
-    void shouldBeRefusedAtOnce(String name, String value, String message) {
+    void shouldRejectAnInvalidOptionImmediately(String name, String value, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EmbeddedSentinel.builder().sentinelConfig(name, value))
                 .withMessage(message);

@@ -3,7 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.testing.Conversation;
+import io.clusterjar.testing.ClientScript;
 import io.clusterjar.testing.RespClient;
 import java.io.EOFException;
 import java.io.IOException;
@@ -22,11 +22,11 @@ class ShutdownTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SHUTDOWN SAVE", "SHUTDOWN SAVE FORCE"})
-    void shouldEndTheNodeWithItsDataSaved(String request) throws IOException {
+    void shouldSaveAndExit(String request) throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 RespClient client = client(redis.node(0))) {
             client.call("SET", "k", "v");
-            client.send(words(request.split(" ")));
+            client.send(encode(request.split(" ")));
             redis.await().node(redis.node(0)).isDown();
             redis.node(0).restart();
             assertThat(redis.node(0).execute("GET", "k")).isEqualTo("v");
@@ -34,7 +34,7 @@ class ShutdownTest {
     }
 
     @Test
-    void shouldWaitForReplicasUnlessItIsCalledOff() throws IOException {
+    void shouldWaitForReplicasUnlessAborted() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start();
                 RespClient client = client(redis.node(0));
                 RespClient other = client(redis.node(0))) {
@@ -54,7 +54,7 @@ class ShutdownTest {
     }
 
     @Test
-    void shouldTellWhoWaitsForItsEndWhenItBeginsAnew() throws IOException {
+    void shouldFailAPendingShutdownWhenReset() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .replicas(1)
                         .config("shutdown-timeout", "600")
@@ -73,7 +73,7 @@ class ShutdownTest {
     }
 
     @Test
-    void shouldTellReplicasWhatChangedRightBeforeItEnds() throws IOException {
+    void shouldReplicateTheLastWriteBeforeExiting() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start();
                 Socket client = new Socket(
                         InetAddress.getLoopbackAddress(), redis.node(0).port())) {
@@ -85,14 +85,14 @@ class ShutdownTest {
     }
 
     @Test
-    void shouldEndNodesOfEveryLoopWhileTimeStandsStill() throws IOException {
+    void shouldExitOnEveryLoopWhileTheClockIsFrozen() throws IOException {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).eventLoops(2).start()) {
             cluster.clock().freeze();
             for (int index : new int[] {1, 0, 2}) {
                 ClusterNode node = cluster.node(index);
                 try (RespClient client = client(node)) {
-                    client.send(index == 1 ? words("SHUTDOWN", "NOSAVE") : words("DEBUG", "SEGFAULT"));
+                    client.send(index == 1 ? encode("SHUTDOWN", "NOSAVE") : encode("DEBUG", "SEGFAULT"));
                     // No other event wakes an event loop meanwhile.
                     assertThatThrownBy(client::read).hasRootCauseInstanceOf(EOFException.class);
                 }
@@ -101,7 +101,7 @@ class ShutdownTest {
     }
 
     @Test
-    void shouldEndWithoutSavingOnAFullDiskOnlyWhenItIsForced() {
+    void shouldExitWithAFullDiskOnlyWhenForced() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
                 LocalClient client = redis.client()) {
             client.execute("SET", "k", "v");
@@ -114,14 +114,14 @@ class ShutdownTest {
         }
     }
 
-    private static byte[][] words(String... words) {
-        return Stream.of(words).map(String::getBytes).toArray(byte[][]::new);
+    private static byte[][] encode(String... args) {
+        return Stream.of(args).map(String::getBytes).toArray(byte[][]::new);
     }
 
     @Test
-    void shouldRefuseWhatMakesNoSense() throws IOException {
+    void shouldRejectInvalidOptions() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            assertThat(Conversation.of(
+            assertThat(ClientScript.of(
                             redis.port(),
                             "a shutdown abort; a shutdown save nosave; a shutdown abort now; a shutdown x"))
                     .containsExactly(

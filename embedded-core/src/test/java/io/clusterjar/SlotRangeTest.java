@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SlotRangeTest {
     @Test
-    void shouldBeWhatItPrintsWhenItIsRead() {
+    void shouldParseItsStringForm() {
         SlotRange range = SlotRange.parse("5461-10922");
 
         assertThat(range).isEqualTo(new SlotRange(5461, 10922)).hasToString("5461-10922");
@@ -21,7 +21,7 @@ class SlotRangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-1", "5-", "9-5", "0-16384", "a-b", "1-2-3"})
-    void shouldNameWhatIsWrongWhenItIsNoRange(String text) {
+    void shouldRejectInvalidText(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SlotRange.parse(text))
                 .withMessageMatching("(text=|first=).*");

@@ -26,10 +26,10 @@ class SmallHeapTest {
     @TempDir
     Path directory;
 
-    /** Returns a user's class path plus {@link SmallHeap}. */
+    /** Returns a user's class path plus {@link SmallHeapApplication}. */
     private static String classPath() {
         return Stream.of(
-                        SmallHeap.class,
+                        SmallHeapApplication.class,
                         EmbeddedRedis.class,
                         MessagePassingQueue.class,
                         MpscUnboundedVarHandleArrayQueue.class,
@@ -42,16 +42,16 @@ class SmallHeapTest {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** Runs {@link SmallHeap}, which must exit normally, and returns its results. */
-    private static List<String> lives(String heap, String... words) throws IOException, InterruptedException {
+    /** Runs {@link SmallHeapApplication}, which must exit normally, and returns its results. */
+    private static List<String> run(String heap, String... args) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx" + heap,
                 "-cp",
                 classPath(),
-                SmallHeap.class.getName()));
-        command.addAll(List.of(words));
+                SmallHeapApplication.class.getName()));
+        command.addAll(List.of(args));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output;
         try (InputStream printed = process.getInputStream()) {
@@ -62,8 +62,8 @@ class SmallHeapTest {
     }
 
     @Test
-    void shouldNeedMemoryForAPieceOnlyWhenFilesAreInADirectory() throws IOException, InterruptedException {
-        assertThat(lives("128m", "40", directory.toString()))
+    void shouldStreamSnapshotsWhenThereIsADirectory() throws IOException, InterruptedException {
+        assertThat(run("128m", "40", directory.toString()))
                 .containsExactly(
                         "saved=OK",
                         "begun=Background saving scheduled",
@@ -81,8 +81,8 @@ class SmallHeapTest {
     }
 
     @Test
-    void shouldRefuseASnapshotAndLiveOnWhenThereIsNoMemoryForIt() throws IOException, InterruptedException {
-        assertThat(lives("96m", "35"))
+    void shouldRejectASnapshotAndKeepRunningWhenItDoesNotFit() throws IOException, InterruptedException {
+        assertThat(run("96m", "35"))
                 .containsExactly(
                         "saved=ERR",
                         "begun=Background saving scheduled",

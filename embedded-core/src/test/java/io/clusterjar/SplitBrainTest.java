@@ -83,7 +83,7 @@ class SplitBrainTest {
     }
 
     @Test
-    void shouldLoseExactlyWhatTheMinorityTookWhenTheNetworkSplits() {
+    void shouldLoseExactlyTheMinorityWritesWhenTheNetworkSplits() {
         start(0);
         Instant cutAt = cluster.clock().now();
         Fault cut = cluster.network().isolate(b);
@@ -96,8 +96,10 @@ class SplitBrainTest {
 
         // B reports the cluster as down in the first tick after its pings to both other masters have timed out.
         Instant downAt = cutAt.plusMillis(window);
-        Instant waited = later(pingSent(b, a), pingSent(b, c)).plus(NODE_TIMEOUT);
-        assertThat(downAt).isAfter(waited).isBeforeOrEqualTo(waited.plus(TICK).plus(STEP));
+        Instant timedOutAt = later(pingSent(b, a), pingSent(b, c)).plus(NODE_TIMEOUT);
+        assertThat(downAt)
+                .isAfter(timedOutAt)
+                .isBeforeOrEqualTo(timedOutAt.plus(TICK).plus(STEP));
         assertThat(window).isBetween(15_000L, 22_800L); // The next ping is sent within half a node timeout.
         assertThatThrownBy(() -> z1.get(bKeys.get(0))).hasMessage("CLUSTERDOWN The cluster is down");
         assertThat(accepted).hasSizeGreaterThan(140);
@@ -106,7 +108,7 @@ class SplitBrainTest {
         // immediately.
         assertThat(cluster.clock().advanceUntil(b1::isMaster, Duration.ofSeconds(12)))
                 .isTrue();
-        assertThat(told("elected").minus(told("fail"))).isBetween(Duration.ofMillis(500), Duration.ofMillis(1_100));
+        assertThat(timeOf("elected").minus(timeOf("fail"))).isBetween(Duration.ofMillis(500), Duration.ofMillis(1_100));
         assertThat(b1.configEpoch()).isGreaterThan(b.configEpoch());
         cluster.await().node(a).isClusterOk();
         assertThat(b.isClusterOk()).isFalse();
@@ -203,7 +205,7 @@ class SplitBrainTest {
     }
 
     /** Returns the time of the first event of this kind in B1's timeline lane. */
-    private Duration told(String kind) {
+    private Duration timeOf(String kind) {
         Matcher line = Pattern.compile("\\{\"t\":(\\d+),\"kind\":\"" + kind + "\",\"lane\":\"" + b1.name() + "\"")
                 .matcher(cluster.timeline().jsonLines());
         assertThat(line.find()).as(kind).isTrue();

@@ -61,7 +61,7 @@ class StartAndCloseTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("badValues")
-    void shouldNameValueAndRangeWhenABuilderIsToldNonsense(String message, Consumer<EmbeddedClusterBuilder> use) {
+    void shouldNameValueAndRangeWhenASettingIsInvalid(String message, Consumer<EmbeddedClusterBuilder> use) {
         EmbeddedClusterBuilder builder = EmbeddedCluster.builder();
 
         assertThatIllegalArgumentException()
@@ -95,7 +95,7 @@ class StartAndCloseTest {
 
     /** The usual setting when the application runs in a container. */
     @Test
-    void shouldBeFoundAtTheLoopbackWhenNodesListenEverywhere() {
+    void shouldReportLoopbackForAWildcardAddress() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(1)
                 .replicas(1)
@@ -119,7 +119,7 @@ class StartAndCloseTest {
 
     @Test
     void shouldListenOnThePortsThatAreAskedFor() throws Exception {
-        int first = Ports.freeRow(8);
+        int first = Ports.freeRange(8);
         try (var cluster = EmbeddedCluster.builder()
                         .masters(3)
                         .replicas(1)
@@ -143,7 +143,7 @@ class StartAndCloseTest {
 
     @Test
     void shouldNameThePortAndStopAllWhenAnotherClusterHasIt() throws Exception {
-        int first = Ports.freeRow(5);
+        int first = Ports.freeRange(5);
         try (var cluster = EmbeddedCluster.builder().masters(2).port(first + 2).start()) {
             assertThatThrownBy(() -> EmbeddedCluster.builder()
                             .masters(3)
@@ -213,7 +213,7 @@ class StartAndCloseTest {
     }
 
     @Test
-    void shouldTellHowItStoodLastWhenClosed() {
+    void shouldReportItsFinalStateWhenClosed() {
         var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
         ClusterNode master = cluster.masterOf("a");
         ClientView view = cluster.clientView("z1");
@@ -242,7 +242,7 @@ class StartAndCloseTest {
     }
 
     @Test
-    void shouldNameTheNodesThatThereAreWhenAskedForAnother() {
+    void shouldRejectUnknownAndForeignNodes() {
         try (var cluster = EmbeddedCluster.builder().masters(1).start();
                 var other = EmbeddedCluster.builder().masters(1).start()) {
             assertThatIllegalArgumentException()

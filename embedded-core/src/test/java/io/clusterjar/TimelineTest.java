@@ -34,7 +34,7 @@ class TimelineTest {
     }
 
     @Test
-    void shouldTellTheWholeStoryWhenAMasterIsCutOff() {
+    void shouldRecordAllEventsWhenAMasterIsIsolated() {
         try (EmbeddedCluster cluster = stepped(7)) {
             splitAndHeal(cluster);
 
@@ -56,15 +56,15 @@ class TimelineTest {
     }
 
     @Test
-    void shouldWriteTimesAlikeWhereverItIsRead() {
+    void shouldFormatTimesIndependentlyOfTheLocale() {
         Locale before = Locale.getDefault();
         try (EmbeddedCluster cluster = stepped(7)) {
             Locale.setDefault(Locale.ROOT);
-            String told = cluster.timeline().ascii(120);
+            String output = cluster.timeline().ascii(120);
 
             Locale.setDefault(Locale.forLanguageTag("ar-EG")); // This locale has non-ASCII digits.
 
-            assertThat(cluster.timeline().ascii(120)).isEqualTo(told).contains("00:00.");
+            assertThat(cluster.timeline().ascii(120)).isEqualTo(output).contains("00:00.");
         } finally {
             Locale.setDefault(before);
         }
@@ -72,15 +72,15 @@ class TimelineTest {
 
     @Test
     void shouldBeTheSameTextWhenTheSeedIsTheSame() {
-        String[] told = new String[2];
-        for (int i = 0; i < told.length; i++) {
+        String[] output = new String[2];
+        for (int i = 0; i < output.length; i++) {
             try (EmbeddedCluster cluster = stepped(11)) {
                 splitAndHeal(cluster);
-                told[i] = cluster.timeline().jsonLines();
+                output[i] = cluster.timeline().jsonLines();
             }
         }
 
-        assertThat(told[0]).isEqualTo(told[1]);
+        assertThat(output[0]).isEqualTo(output[1]);
     }
 
     @Test
@@ -104,7 +104,7 @@ class TimelineTest {
     }
 
     @Test
-    void shouldTellInWordsWhatHappensAgainWithinASecond() {
+    void shouldListEventsThatRepeatWithinASecond() {
         try (EmbeddedCluster cluster = stepped(7)) {
             ClusterNode node = cluster.node(0);
             node.crash();
@@ -127,7 +127,7 @@ class TimelineTest {
     }
 
     @Test
-    void shouldNotTellOneNodesNumbersOfAnother() {
+    void shouldNotMergeEventsWithDifferentValues() {
         try (EmbeddedCluster cluster = stepped(7)) {
             cluster.node(0).clock().skew(Duration.ofHours(5));
             cluster.node(1).clock().skew(Duration.ofHours(-1));
@@ -150,7 +150,7 @@ class TimelineTest {
     }
 
     @Test
-    void shouldTellWhatClientsDidWhenAWorkloadRecordsIt() {
+    void shouldRecordClientOperations() {
         try (EmbeddedCluster cluster = stepped(1)) {
             TimelineClient client = cluster.timeline().client("z1");
             TimelineClient.Operation set = client.operation("SET a \"b\"");
@@ -172,7 +172,7 @@ class TimelineTest {
     }
 
     @Test
-    void shouldTellCommandsAndWhatStoppedThemWhenAClientIsSimulated() {
+    void shouldRecordCommandsAndDropsOfASimulatedClient() {
         try (EmbeddedCluster cluster = stepped(1)) {
             SimulatedClient client = SimulatedClient.of(cluster, "c1");
             client.set("a", "b");
@@ -190,7 +190,7 @@ class TimelineTest {
     }
 
     @Test
-    void shouldTellEveryVoteThatIsHeldWhenMessagesAreFiltered() {
+    void shouldRecordEveryHeldVote() {
         try (EmbeddedCluster cluster = stepped(3)) {
             HeldMessages votes =
                     cluster.network().messages(BusMessageType.FAILOVER_AUTH_ACK).hold();
@@ -209,25 +209,25 @@ class TimelineTest {
     }
 
     @Test
-    void shouldTellWhenAMessageLeftAndArrivedWhenLinksAreSlow() {
+    void shouldRecordSendAndArrivalTimes() {
         try (EmbeddedCluster cluster = stepped(3)) {
             Fault slow = cluster.network().allLinks().latency(Duration.ofMillis(40));
             cluster.node(0).crash();
             cluster.await().masterOfSlot(0).isNot(cluster.node(0));
             slow.close();
 
-            Matcher asked = Pattern.compile(
+            Matcher request = Pattern.compile(
                             "\"t\":(\\d+),\"kind\":\"message\",\"lane\":\"node-4\",\"other\":\"node-2\","
                                     + "\"sent\":(\\d+),\"epoch\":7,\"type\":\"auth-req\"")
                     .matcher(cluster.timeline().jsonLines());
-            assertThat(asked.find()).isTrue();
-            assertThat(Long.parseLong(asked.group(1)) - Long.parseLong(asked.group(2)))
+            assertThat(request.find()).isTrue();
+            assertThat(Long.parseLong(request.group(1)) - Long.parseLong(request.group(2)))
                     .isEqualTo(40_000_000);
         }
     }
 
     @Test
-    void shouldBeginAnewWhenTheDeploymentIsReset() {
+    void shouldBeClearedWhenTheDeploymentIsReset() {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(0).start()) {
             cluster.node(1).crash();
@@ -252,7 +252,7 @@ class TimelineTest {
     }
 
     @Test
-    void shouldTellReadersEveryKindAndItsFieldsInTheDocumentation() throws IOException {
+    void shouldDocumentEveryEventKind() throws IOException {
         List<String> documented = Files.readAllLines(Path.of("src/main/java/io/clusterjar/Timeline.java")).stream()
                 .map(line -> line.replaceFirst("^ *[*] *", "").strip().replaceAll(" +", " "))
                 .toList();

@@ -77,12 +77,12 @@ class TlsLikeRedisTest {
     };
 
     @BeforeAll
-    static void make() {
-        ring = KeyRing.make(List.of("localhost", "127.0.0.1"));
+    static void createCertificates() {
+        ring = KeyRing.generate(List.of("localhost", "127.0.0.1"));
     }
 
     @AfterAll
-    static void throwAway() {
+    static void deleteCertificates() {
         ring.delete();
     }
 
@@ -92,7 +92,7 @@ class TlsLikeRedisTest {
         }
     }
 
-    private static RespClient secured(int port) throws IOException {
+    private static RespClient connectWithTls(int port) throws IOException {
         return new RespClient(ring.clientContext().getSocketFactory().createSocket("127.0.0.1", port));
     }
 
@@ -101,13 +101,13 @@ class TlsLikeRedisTest {
     @Test
     void shouldTakeAndRefuseParametersAsRedis() throws IOException {
         try (RealRedis redis = RealRedis.start();
-                EmbeddedRedis ours = EmbeddedRedis.builder().start()) {
-            assertThat(play(ours.port())).isEqualTo(play(redis.port()));
+                EmbeddedRedis embedded = EmbeddedRedis.builder().start()) {
+            assertThat(run(embedded.port())).isEqualTo(run(redis.port()));
         }
     }
 
-    private static String play(int port) throws IOException {
-        StringBuilder shown = new StringBuilder();
+    private static String run(int port) throws IOException {
+        StringBuilder output = new StringBuilder();
         int free = freePort();
         try (ServerSocket taken = Ports.listen(0);
                 RespClient client = new RespClient(new Socket("127.0.0.1", port))) {
@@ -119,33 +119,33 @@ class TlsLikeRedisTest {
             names.put("KEY", "" + ring.serverKeyFile());
             names.put("CA", "" + ring.authorityFile());
             for (String step : STEPS) {
-                String answer;
+                String result;
                 if (step.equals("TRY")) {
-                    answer = "serves " + serves(free);
+                    result = "serves " + serves(free);
                 } else if (step.equals("INFO")) {
-                    answer = doors(client.call("INFO", "server"));
+                    result = listeners(client.call("INFO", "server"));
                 } else {
                     String line = step;
                     for (Map.Entry<String, String> name : names.entrySet()) {
                         line = line.replace(name.getKey(), name.getValue());
                     }
-                    byte[] reply = client.call(RespText.words(line));
-                    answer = line.contains("*") ? RespText.showSorted(reply) : RespText.show(reply);
+                    byte[] reply = client.call(RespText.splitArgs(line));
+                    result = line.contains("*") ? RespText.showSorted(reply) : RespText.show(reply);
                 }
                 for (Map.Entry<String, String> name : names.entrySet()) {
-                    answer = answer.replace(name.getValue(), name.getKey());
+                    result = result.replace(name.getValue(), name.getKey());
                 }
-                shown.append(step)
+                output.append(step)
                         .append(" -> ")
-                        .append(answer.replace("" + port, "PORT"))
+                        .append(result.replace("" + port, "PORT"))
                         .append('\n');
             }
         }
-        return shown.toString();
+        return output.toString();
     }
 
     private static boolean serves(int port) {
-        try (RespClient client = secured(port)) {
+        try (RespClient client = connectWithTls(port)) {
             return client.call("PING").equals("+PONG\r\n");
         } catch (IOException e) {
             return false;
@@ -153,7 +153,7 @@ class TlsLikeRedisTest {
     }
 
     /** Returns the listener lines. Omits closed listeners, which redis-server still lists without a port. */
-    private static String doors(String info) {
+    private static String listeners(String info) {
         return info.lines()
                 .filter(line -> line.startsWith("tcp_port") || line.contains(",port="))
                 .toList()
@@ -163,10 +163,10 @@ class TlsLikeRedisTest {
     // ---- Announced ports
 
     @Test
-    void shouldNameTheDoorsThatAClientCanUse() throws IOException {
+    void shouldAnnounceThePortThatMatchesTheConnection() throws IOException {
         int first = freePort();
         int second = freePort();
-        String shown;
+        String output;
         try (RealRedis a = RealRedis.start(options(first));
                 RealRedis b = RealRedis.start(options(second));
                 RespClient one = a.connect();
@@ -178,29 +178,29 @@ class TlsLikeRedisTest {
                     .matches("(?s).*cluster_state:ok.*cluster_state:ok.*")) {
                 Thread.onSpinWait();
             }
-            shown = views(List.of(a.port(), b.port()), List.of(first, second));
+            output = views(List.of(a.port(), b.port()), List.of(first, second));
         }
-        try (EmbeddedCluster ours = EmbeddedCluster.builder().masters(2).start()) {
-            ours.node(0).execute(opening(first));
-            ours.node(1).execute(opening(second));
-            ours.await().until("all know the new doors", () -> String.valueOf(
-                            ours.node(0).execute("CLUSTER", "SHARDS"))
+        try (EmbeddedCluster embedded = EmbeddedCluster.builder().masters(2).start()) {
+            embedded.node(0).execute(enableTlsCommand(first));
+            embedded.node(1).execute(enableTlsCommand(second));
+            embedded.await().until("all know the new doors", () -> String.valueOf(
+                            embedded.node(0).execute("CLUSTER", "SHARDS"))
                     .contains("" + second));
-            assertThat(views(List.of(ours.node(0).port(), ours.node(1).port()), List.of(first, second)))
-                    .isEqualTo(shown);
+            assertThat(views(List.of(embedded.node(0).port(), embedded.node(1).port()), List.of(first, second)))
+                    .isEqualTo(output);
         }
     }
 
     private static String[] options(int tlsPort) {
-        List<String> words = new ArrayList<>(List.of("--cluster-enabled", "yes"));
-        String[] opening = opening(tlsPort);
-        for (int i = 2; i < opening.length; i += 2) {
-            words.addAll(List.of("--" + opening[i], opening[i + 1]));
+        List<String> args = new ArrayList<>(List.of("--cluster-enabled", "yes"));
+        String[] command = enableTlsCommand(tlsPort);
+        for (int i = 2; i < command.length; i += 2) {
+            args.addAll(List.of("--" + command[i], command[i + 1]));
         }
-        return words.toArray(String[]::new);
+        return args.toArray(String[]::new);
     }
 
-    private static String[] opening(int tlsPort) {
+    private static String[] enableTlsCommand(int tlsPort) {
         return new String[] {
             "CONFIG", "SET",
             "tls-cert-file", "" + ring.serverFile(),
@@ -212,21 +212,21 @@ class TlsLikeRedisTest {
 
     /** Returns the topology that the first node reports on its plain port and on its TLS port. */
     private static String views(List<Integer> plain, List<Integer> tls) throws IOException {
-        StringBuilder shown = new StringBuilder();
-        for (boolean secured : new boolean[] {false, true}) {
+        StringBuilder output = new StringBuilder();
+        for (boolean useTls : new boolean[] {false, true}) {
             try (RespClient client =
-                    secured ? secured(tls.get(0)) : new RespClient(new Socket("127.0.0.1", plain.get(0)))) {
-                shown.append(client.call("GET", "foo"));
-                shown.append(client.call("CLUSTER", "SLOTS"));
-                shown.append((client.call("CLUSTER", "NODES").replaceAll(" \\d+ \\d+ \\d+ (dis)?connected", ""))
+                    useTls ? connectWithTls(tls.get(0)) : new RespClient(new Socket("127.0.0.1", plain.get(0)))) {
+                output.append(client.call("GET", "foo"));
+                output.append(client.call("CLUSTER", "SLOTS"));
+                output.append((client.call("CLUSTER", "NODES").replaceAll(" \\d+ \\d+ \\d+ (dis)?connected", ""))
                         .replaceAll("\\$\\d+", ""));
                 for (String shard : client.call("CLUSTER", "SHARDS").split("(?=\\$5\r\nslots)")) {
-                    shown.append(shard.contains("8192") ? "second " : "first ")
+                    output.append(shard.contains("8192") ? "second " : "first ")
                             .append(shard.replaceAll("offset\r\n:\\d+", "offset"));
                 }
             }
         }
-        String text = shown.toString().replaceAll("[0-9a-f]{40}", "ID");
+        String text = output.toString().replaceAll("[0-9a-f]{40}", "ID");
         for (int i = 0; i < 2; i++) {
             text = text.replace("@" + (plain.get(i) + 10_000), "@BUS" + i)
                     .replace("" + plain.get(i), "PLAIN" + i)
@@ -237,7 +237,7 @@ class TlsLikeRedisTest {
 
     // ---- Interoperability
 
-    private static EmbeddedRedis ours() {
+    private static EmbeddedRedis startEmbedded() {
         return EmbeddedRedis.builder()
                 .tls()
                 .config("tls-cert-file", "" + ring.serverFile())
@@ -246,10 +246,10 @@ class TlsLikeRedisTest {
                 .start();
     }
 
-    private static String[] secretive(int port) {
-        List<String> words = new ArrayList<>(List.of(options(port)).subList(2, options(port).length));
-        words.addAll(List.of("--tls-replication", "yes"));
-        return words.toArray(String[]::new);
+    private static String[] tlsReplicationOptions(int port) {
+        List<String> args = new ArrayList<>(List.of(options(port)).subList(2, options(port).length));
+        args.addAll(List.of("--tls-replication", "yes"));
+        return args.toArray(String[]::new);
     }
 
     /** Omits Redis 8.0, whose RDB format is too new for 7.2. */
@@ -257,17 +257,18 @@ class TlsLikeRedisTest {
     @EnumSource(
             value = RealServer.class,
             names = {"REDIS_7_2", "VALKEY_8_1"})
-    void shouldFollowARealMasterOverTls(RealServer server) throws IOException {
+    void shouldReplicateFromARealMasterOverTls(RealServer server) throws IOException {
         int port = freePort();
-        try (RealRedis real = RealRedis.start(server, secretive(port));
+        try (RealRedis real = RealRedis.start(server, tlsReplicationOptions(port));
                 RespClient master = real.connect();
-                EmbeddedRedis ours = ours()) {
+                EmbeddedRedis embedded = startEmbedded()) {
             master.call("SET", "before", "x".repeat(100_000));
-            ours.node(0).execute("REPLICAOF", "127.0.0.1", "" + port);
-            ours.await().until("it is in sync", () -> ours.node(0).execute("GET", "before") != null);
+            embedded.node(0).execute("REPLICAOF", "127.0.0.1", "" + port);
+            embedded.await().until("it is in sync", () -> embedded.node(0).execute("GET", "before") != null);
             master.call("SET", "after", "b");
-            ours.await().until("it follows", () -> "b".equals(ours.node(0).execute("GET", "after")));
-            assertThat(master.call("INFO", "replication")).contains(",port=" + ours.port() + ",state=online");
+            embedded.await()
+                    .until("it follows", () -> "b".equals(embedded.node(0).execute("GET", "after")));
+            assertThat(master.call("INFO", "replication")).contains(",port=" + embedded.port() + ",state=online");
         }
     }
 
@@ -276,14 +277,14 @@ class TlsLikeRedisTest {
     @EnumSource(
             value = RealServer.class,
             names = {"REDIS_7_2", "REDIS_8_0"})
-    void shouldLeadARealReplicaOverTls(RealServer server) throws IOException {
-        try (RealRedis real = RealRedis.start(server, secretive(freePort()));
+    void shouldReplicateToARealReplicaOverTls(RealServer server) throws IOException {
+        try (RealRedis real = RealRedis.start(server, tlsReplicationOptions(freePort()));
                 RespClient replica = real.connect();
-                EmbeddedRedis ours = ours();
-                RespClient master = secured(ours.port())) {
+                EmbeddedRedis embedded = startEmbedded();
+                RespClient master = connectWithTls(embedded.port())) {
             master.call("SET", "before", "x".repeat(100_000));
-            replica.call("REPLICAOF", "127.0.0.1", "" + ours.port());
-            ours.await().untilAsserted(() -> assertThat(replica.call("GET", "before"))
+            replica.call("REPLICAOF", "127.0.0.1", "" + embedded.port());
+            embedded.await().untilAsserted(() -> assertThat(replica.call("GET", "before"))
                     .startsWith("$100000"));
             master.call("SET", "after", "b");
             assertThat(master.call("WAIT", "1", "5000")).isEqualTo(":1\r\n");
@@ -295,13 +296,13 @@ class TlsLikeRedisTest {
     void shouldBeOneClusterWithARealServerOverTls() throws IOException {
         int port = freePort();
         int bus = freePort();
-        List<String> words = new ArrayList<>(List.of(secretive(port)));
-        words.addAll(List.of("--cluster-enabled", "yes", "--cluster-port", "" + bus, "--tls-cluster", "yes"));
-        words.addAll(List.of("--repl-diskless-sync-delay", "0"));
-        try (RealRedis real = RealRedis.start(words.toArray(String[]::new));
+        List<String> args = new ArrayList<>(List.of(tlsReplicationOptions(port)));
+        args.addAll(List.of("--cluster-enabled", "yes", "--cluster-port", "" + bus, "--tls-cluster", "yes"));
+        args.addAll(List.of("--repl-diskless-sync-delay", "0"));
+        try (RealRedis real = RealRedis.start(args.toArray(String[]::new));
                 RespClient operator = real.connect();
-                RespClient there = secured(port);
-                EmbeddedCluster ours = EmbeddedCluster.builder()
+                RespClient realClient = connectWithTls(port);
+                EmbeddedCluster embedded = EmbeddedCluster.builder()
                         .unformed(2)
                         .openBus()
                         .tls()
@@ -309,37 +310,37 @@ class TlsLikeRedisTest {
                         .config("tls-key-file", "" + ring.serverKeyFile())
                         .config("tls-ca-cert-file", "" + ring.authorityFile())
                         .start();
-                RespClient here = secured(ours.node(0).port())) {
-            for (ClusterNode node : ours.nodes()) {
+                RespClient embeddedClient = connectWithTls(embedded.node(0).port())) {
+            for (ClusterNode node : embedded.nodes()) {
                 node.execute("CLUSTER", "MEET", "127.0.0.1", "" + port, "" + bus);
             }
-            here.call("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
+            embeddedClient.call("CLUSTER", "ADDSLOTSRANGE", "0", "8191");
             operator.call("CLUSTER", "ADDSLOTSRANGE", "8192", "16383");
-            ours.await().untilAsserted(() -> {
+            embedded.await().untilAsserted(() -> {
                 assertThat(operator.call("CLUSTER", "INFO")).contains("cluster_state:ok", "cluster_known_nodes:3");
-                assertThat(here.call("GET", "foo")).isEqualTo("-MOVED 12182 127.0.0.1:" + port + "\r\n");
-                assertThat(there.call("GET", "bar"))
-                        .isEqualTo("-MOVED 5061 127.0.0.1:" + ours.node(0).port() + "\r\n");
+                assertThat(embeddedClient.call("GET", "foo")).isEqualTo("-MOVED 12182 127.0.0.1:" + port + "\r\n");
+                assertThat(realClient.call("GET", "bar"))
+                        .isEqualTo("-MOVED 5061 127.0.0.1:" + embedded.node(0).port() + "\r\n");
             });
-            there.call("SET", "foo", "followed");
+            realClient.call("SET", "foo", "followed");
             String id = operator.call("CLUSTER", "MYID").split("\r\n")[1];
-            ours.await().untilAsserted(() -> assertThat(ours.node(1).execute("CLUSTER", "REPLICATE", id))
+            embedded.await().untilAsserted(() -> assertThat(embedded.node(1).execute("CLUSTER", "REPLICATE", id))
                     .isEqualTo("OK"));
-            ours.await().until("the key has come", () -> ours.node(1).keyCount() == 1);
+            embedded.await().until("the key has come", () -> embedded.node(1).keyCount() == 1);
         }
     }
 
     @Test
     void shouldMigrateKeysToARealServerOverTls() throws IOException {
         int port = freePort();
-        try (RealRedis real = RealRedis.start(RealServer.VALKEY_8_1, secretive(port));
-                RespClient there = real.connect();
-                EmbeddedRedis ours = ours();
-                RespClient here = secured(ours.port())) {
-            here.call("SET", "key", "value");
-            assertThat(here.call("MIGRATE", "127.0.0.1", "" + port, "key", "0", "5000"))
+        try (RealRedis real = RealRedis.start(RealServer.VALKEY_8_1, tlsReplicationOptions(port));
+                RespClient realClient = real.connect();
+                EmbeddedRedis embedded = startEmbedded();
+                RespClient embeddedClient = connectWithTls(embedded.port())) {
+            embeddedClient.call("SET", "key", "value");
+            assertThat(embeddedClient.call("MIGRATE", "127.0.0.1", "" + port, "key", "0", "5000"))
                     .isEqualTo("+OK\r\n");
-            assertThat(there.call("GET", "key")).isEqualTo("$5\r\nvalue\r\n");
+            assertThat(realClient.call("GET", "key")).isEqualTo("$5\r\nvalue\r\n");
         }
     }
 }

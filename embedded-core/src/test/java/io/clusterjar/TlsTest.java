@@ -67,7 +67,7 @@ class TlsTest {
     // ---- Normal operation
 
     @Test
-    void shouldTakeAndGiveWhatFillsManyRecords() throws IOException {
+    void shouldTransferValuesThatSpanManyRecords() throws IOException {
         String large = "x".repeat(3_000_000);
         try (RespClient client = connect()) {
             assertThat(client.call("SET", "large", large)).isEqualTo("+OK\r\n");
@@ -77,8 +77,8 @@ class TlsTest {
 
     /** Models a shutdown hook that races with {@code close()}. The extra files make the deletion slow. */
     @Test
-    void shouldThrowItsCertificatesAwayForTwoWhoCloseAtOnce() throws IOException {
-        KeyRing ring = KeyRing.make(List.of("localhost"));
+    void shouldDeleteCertificatesWhenClosedConcurrently() throws IOException {
+        KeyRing ring = KeyRing.generate(List.of("localhost"));
         Path directory = ring.authorityFile().getParent();
         for (int i = 0; i < 1000; i++) {
             Files.createFile(directory.resolve("more-" + i));
@@ -105,7 +105,7 @@ class TlsTest {
     }
 
     @Test
-    void shouldBelieveTheNodeUnderEachOfItsNames() throws IOException {
+    void shouldPassHostNameVerification() throws IOException {
         SSLParameters checked = new SSLParameters();
         checked.setEndpointIdentificationAlgorithm("HTTPS");
         for (String host : List.of("localhost", "127.0.0.1")) {
@@ -119,7 +119,7 @@ class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void shouldSpeakTheProtocolThatItIsTold(String protocol) throws IOException {
+    void shouldUseTheConfiguredProtocol(String protocol) throws IOException {
         startWith("tls-protocols", protocol);
         try (SSLSocket socket = open(redis.tls().sslContext())) {
             socket.startHandshake();
@@ -129,17 +129,17 @@ class TlsTest {
     }
 
     @Test
-    void shouldEndInOrderWhenTheClientSaysThatNothingFollows() throws IOException {
+    void shouldCloseGracefullyAfterCloseNotify() throws IOException {
         try (SSLSocket socket = open(redis.tls().sslContext())) {
             assertThat(new RespClient(socket).call("PING")).isEqualTo(PONG);
             socket.shutdownOutput();
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
-        awaitNobody();
+        awaitNoClients();
     }
 
     @Test
-    void shouldAnswerWhatComesRightBeforeTheEnd() throws IOException {
+    void shouldReplyToRequestsJustBeforeCloseNotify() throws IOException {
         try (SSLSocket socket = open(redis.tls().sslContext())) {
             socket.getOutputStream().write("SET a 1\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII));
             socket.shutdownOutput();
@@ -147,17 +147,17 @@ class TlsTest {
                     .isEqualTo("+OK\r\n" + PONG);
         }
         assertThat(redis.initialMaster().execute("GET", "a")).isEqualTo("1");
-        awaitNobody();
+        awaitNoClients();
     }
 
-    private void awaitNobody() {
+    private void awaitNoClients() {
         redis.await().until("nobody is connected", () -> String.valueOf(
                         redis.initialMaster().execute("INFO", "clients"))
                 .contains("connected_clients:0\r\n"));
     }
 
     @Test
-    void shouldEndInOrderWhenTheClientQuits() throws IOException {
+    void shouldCloseGracefullyAfterQuit() throws IOException {
         try (SSLSocket socket = open(redis.tls().sslContext())) {
             assertThat(new RespClient(socket).call("QUIT")).isEqualTo("+OK\r\n");
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
@@ -166,7 +166,7 @@ class TlsTest {
 
     /** OpenSSL reports a missing {@code close_notify} as an error. Java does not, so the test reads the raw record. */
     @Test
-    void shouldTellAClientThatNothingFollowsWhenItIsKilled() throws IOException {
+    void shouldSendCloseNotifyToAKilledClient() throws IOException {
         startWith("tls-protocols", "TLSv1.2"); // TLS 1.2 does not encrypt the record type.
         try (Socket plain = new Socket("127.0.0.1", redis.port());
                 Socket socket = redis.tls()
@@ -185,31 +185,31 @@ class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PING\r\n", "*1\r\n$4\r\nPING\r\n", "\u0016\u0003\u0001\u0000\u0005hello", ""})
-    void shouldCloseOnWhoDoesNotSpeakTlsAndServeOthers(String words) throws IOException {
+    void shouldDisconnectPlainClientsAndServeOthers(String input) throws IOException {
         try (Socket plain = new Socket("127.0.0.1", redis.port())) {
             plain.setSoTimeout(10_000);
-            plain.getOutputStream().write(words.getBytes(StandardCharsets.ISO_8859_1));
+            plain.getOutputStream().write(input.getBytes(StandardCharsets.ISO_8859_1));
             assertServes();
-            if (!words.isEmpty()) {
+            if (!input.isEmpty()) {
                 byte[] rest = plain.getInputStream().readAllBytes();
                 assertThat(new String(rest, StandardCharsets.ISO_8859_1)).doesNotContain("PONG");
             }
         }
-        awaitNobody();
+        awaitNoClients();
     }
 
     @Test
-    void shouldGoOnServingWhenAClientDoesNotBelieveIt() throws Exception {
-        try (SSLSocket socket = open(strangers())) {
+    void shouldKeepServingWhenAClientRejectsItsCertificate() throws Exception {
+        try (SSLSocket socket = open(foreignContext())) {
             assertThatThrownBy(socket::startHandshake).isInstanceOf(SSLHandshakeException.class);
         }
         assertServes();
-        awaitNobody();
+        awaitNoClients();
     }
 
     /** Like Redis with OpenSSL. */
     @Test
-    void shouldRefuseToShakeHandsAgain() throws IOException {
+    void shouldRejectRenegotiation() throws IOException {
         startWith("tls-protocols", "TLSv1.2");
         try (SSLSocket socket = open(redis.tls().sslContext())) {
             RespClient client = new RespClient(socket);
@@ -224,16 +224,16 @@ class TlsTest {
     }
 
     /** Returns a client context from an unrelated CA, so that neither side trusts the other. */
-    private static SSLContext strangers() {
-        KeyRing ring = KeyRing.make(List.of());
+    private static SSLContext foreignContext() {
+        KeyRing ring = KeyRing.generate(List.of());
         ring.delete();
         return ring.clientContext();
     }
 
     /** Returns a client context that trusts every server and has no certificate. */
-    private static SSLContext anonymous() throws NoSuchAlgorithmException, KeyManagementException {
+    private static SSLContext anonymousContext() throws NoSuchAlgorithmException, KeyManagementException {
         SSLContext context = SSLContext.getInstance("TLS");
-        X509TrustManager everybody = new X509TrustManager() {
+        X509TrustManager trustAll = new X509TrustManager() {
             @Override
             public void checkClientTrusted(X509Certificate[] chain, String type) {}
 
@@ -245,17 +245,17 @@ class TlsTest {
                 return new X509Certificate[0];
             }
         };
-        context.init(null, new TrustManager[] {everybody}, null);
+        context.init(null, new TrustManager[] {trustAll}, null);
         return context;
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no", "optional"})
-    void shouldAskClientsForACertificateAsItIsTold(String wanted) throws Exception {
-        startWith("tls-auth-clients", wanted);
+    void shouldHonourTlsAuthClients(String mode) throws Exception {
+        startWith("tls-auth-clients", mode);
         assertServes();
-        try (RespClient client = new RespClient(open(anonymous()))) {
-            if (wanted.equals("yes")) {
+        try (RespClient client = new RespClient(open(anonymousContext()))) {
+            if (mode.equals("yes")) {
                 assertThatThrownBy(() -> client.call("PING")).isInstanceOf(UncheckedIOException.class);
             } else {
                 assertThat(client.call("PING")).isEqualTo(PONG);
@@ -264,10 +264,10 @@ class TlsTest {
     }
 
     @Test
-    void shouldShakeHandsLaterWhenItStandsStillMeanwhile() throws Exception {
+    void shouldCompleteTheHandshakeAfterAPause() throws Exception {
         ClusterNode node = redis.initialMaster();
         node.pause();
-        CompletableFuture<String> answer = CompletableFuture.supplyAsync(() -> {
+        CompletableFuture<String> reply = CompletableFuture.supplyAsync(() -> {
             try (RespClient client = connect()) {
                 return client.call("PING");
             } catch (IOException e) {
@@ -275,7 +275,7 @@ class TlsTest {
             }
         });
         node.resume();
-        assertThat(redis.await().resultOf(answer)).isEqualTo(PONG);
+        assertThat(redis.await().resultOf(reply)).isEqualTo(PONG);
     }
 
     @Test
@@ -296,7 +296,7 @@ class TlsTest {
     // ---- Lifecycle
 
     @Test
-    void shouldBeWhereItWasAfterARestartAndAReset() throws IOException {
+    void shouldKeepItsPortAfterARestartAndAReset() throws IOException {
         int port = redis.port();
         redis.initialMaster().crash();
         redis.node(0).restart();
@@ -308,12 +308,12 @@ class TlsTest {
     }
 
     @Test
-    void shouldTakeACertificateThatHasReplacedTheOldOneInItsFile() throws IOException {
+    void shouldReloadAReplacedCertificateOnConfigSet() throws IOException {
         startWith("tls-auth-clients", "no"); // The node would not trust the new CA's client certificate.
         ClusterNode node = redis.initialMaster();
         String file = String.valueOf(((List<?>) node.execute("CONFIG", "GET", "tls-cert-file")).get(1));
         String keyFile = String.valueOf(((List<?>) node.execute("CONFIG", "GET", "tls-key-file")).get(1));
-        KeyRing other = KeyRing.make(List.of("localhost"));
+        KeyRing other = KeyRing.generate(List.of("localhost"));
         Files.copy(other.serverFile(), Path.of(file), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(other.serverKeyFile(), Path.of(keyFile), StandardCopyOption.REPLACE_EXISTING);
         assertServes(); // The files are not reloaded before CONFIG SET.
@@ -321,7 +321,7 @@ class TlsTest {
         try (SSLSocket socket = open(other.clientContext())) {
             assertThatCode(socket::startHandshake).doesNotThrowAnyException();
         }
-        try (SSLSocket socket = open(strangers())) {
+        try (SSLSocket socket = open(foreignContext())) {
             assertThatThrownBy(socket::startHandshake).isInstanceOf(SSLHandshakeException.class);
         }
         other.delete();
@@ -329,7 +329,7 @@ class TlsTest {
 
     @Test
     void shouldKnowItsNodesByEitherOfTheirPorts() throws IOException {
-        KeyRing ring = KeyRing.make(List.of("localhost"));
+        KeyRing ring = KeyRing.generate(List.of("localhost"));
         try (EmbeddedRedis both = EmbeddedRedis.builder()
                 .replicas(1)
                 .config("tls-cert-file", "" + ring.serverFile())
@@ -353,7 +353,7 @@ class TlsTest {
     }
 
     @Test
-    void shouldComeBackFromItsDirectoryWithOtherCertificatesAndPorts(@TempDir Path directory) throws IOException {
+    void shouldReopenItsDirectoryWithOtherCertificatesAndPorts(@TempDir Path directory) throws IOException {
         EmbeddedClusterBuilder builder =
                 EmbeddedCluster.builder().replicas(1).tls().directory(directory);
         String id;
@@ -383,9 +383,9 @@ class TlsTest {
     }
 
     @Test
-    void shouldLeaveNoFileBehindWhenSomethingFailsToEnd() {
+    void shouldLeaveNoFileBehindWhenCloseFails() {
         IllegalStateException failure = new IllegalStateException("as if");
-        redis.launcher().world().atEnd(() -> {
+        redis.launcher().runtime().onClose(() -> {
             throw failure;
         });
         assertThatThrownBy(redis::close).hasRootCause(failure);

@@ -35,8 +35,8 @@ class TwoJvmsTest {
     }
 
     /** Starts three nodes, prints their addresses and runs until it is killed. */
-    static final class Other {
-        private Other() {}
+    static final class RemoteJvm {
+        private RemoteJvm() {}
 
         public static void main(String[] args) throws IOException {
             try (EmbeddedCluster nodes = nodes()) {
@@ -66,56 +66,61 @@ class TwoJvmsTest {
     @Test
     void shouldTakeOverWhenTheOtherJvmIsKilled() throws Exception {
         Process other = OtherJvm.start(
-                System.getProperty("java.home"), List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), Other.class);
-        try (EmbeddedCluster here = nodes();
+                System.getProperty("java.home"),
+                List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+                RemoteJvm.class);
+        try (EmbeddedCluster local = nodes();
                 BufferedReader out =
                         new BufferedReader(new InputStreamReader(other.getInputStream(), StandardCharsets.UTF_8))) {
-            int[] there = List.of(out.readLine().split(" ")).stream()
+            int[] remotePorts = List.of(out.readLine().split(" ")).stream()
                     .mapToInt(address -> Integer.parseInt(address.substring(address.indexOf(':') + 1)))
                     .toArray();
-            ClusterNode replica = here.node(2);
-            for (int port : there) {
-                assertThat(call(port, "CLUSTER MEET 127.0.0.1 " + here.node(0).port()))
+            ClusterNode replica = local.node(2);
+            for (int port : remotePorts) {
+                assertThat(call(port, "CLUSTER MEET 127.0.0.1 " + local.node(0).port()))
                         .isEqualTo("+OK\r\n");
             }
-            here.node(1)
-                    .execute("CLUSTER", "MEET", "127.0.0.1", "" + here.node(0).port());
-            replica.execute("CLUSTER", "MEET", "127.0.0.1", "" + here.node(0).port());
-            here.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "5000");
-            here.node(1).execute("CLUSTER", "ADDSLOTSRANGE", "5001", "10000");
-            call(there[0], "CLUSTER ADDSLOTSRANGE 10001 16383");
-            here.await().clusterOk();
-            String master =
-                    call(there[0], "CLUSTER MYID").lines().skip(1).findFirst().orElseThrow();
-            here.await().until("all know each other", () -> here.nodes().stream()
+            local.node(1)
+                    .execute("CLUSTER", "MEET", "127.0.0.1", "" + local.node(0).port());
+            replica.execute("CLUSTER", "MEET", "127.0.0.1", "" + local.node(0).port());
+            local.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "5000");
+            local.node(1).execute("CLUSTER", "ADDSLOTSRANGE", "5001", "10000");
+            call(remotePorts[0], "CLUSTER ADDSLOTSRANGE 10001 16383");
+            local.await().clusterOk();
+            String master = call(remotePorts[0], "CLUSTER MYID")
+                    .lines()
+                    .skip(1)
+                    .findFirst()
+                    .orElseThrow();
+            local.await().until("all know each other", () -> local.nodes().stream()
                     .allMatch(node -> Backstage.knows(node, master)
                             && node.execute("CLUSTER", "INFO").toString().contains("cluster_known_nodes:6")));
             replica.execute("CLUSTER", "REPLICATE", master);
-            call(there[1], "CLUSTER REPLICATE " + here.node(0).id());
-            here.await().until("the other JVM serves", () -> call(there[0], "CLUSTER INFO")
+            call(remotePorts[1], "CLUSTER REPLICATE " + local.node(0).id());
+            local.await().until("the other JVM serves", () -> call(remotePorts[0], "CLUSTER INFO")
                     .contains("state:ok"));
             // Until then a candidate could send a stale config epoch and get no votes, as in Redis.
-            here.await().until("all agree about the epochs of masters", () -> {
-                Set<String> epochs = epochs(call(there[0], "CLUSTER NODES"));
+            local.await().until("all agree about the epochs of masters", () -> {
+                Set<String> epochs = epochs(call(remotePorts[0], "CLUSTER NODES"));
                 return epochs.stream()
                                         .map(node -> node.split(" ")[1])
                                         .distinct()
                                         .count()
                                 == MASTERS
-                        && here.nodes().stream()
+                        && local.nodes().stream()
                                 .allMatch(node -> epochs.equals(
                                         epochs(node.execute("CLUSTER", "NODES").toString())));
             });
             // slot 12706
-            here.await().until("the other JVM takes it", () -> call(there[0], "SET {k1}a kept")
+            local.await().until("the other JVM takes it", () -> call(remotePorts[0], "SET {k1}a kept")
                     .equals("+OK\r\n"));
-            here.await().until("the write has crossed", () -> replica.keyCount() == 1);
+            local.await().until("the write has crossed", () -> replica.keyCount() == 1);
 
             replica.execute("CONFIG", "SET", "cluster-replica-no-failover", "no");
             other.destroyForcibly();
 
-            here.await().masterOfSlot(12706).is(replica);
-            here.await().clusterOk();
+            local.await().masterOfSlot(12706).is(replica);
+            local.await().clusterOk();
             assertThat(replica.client().get("{k1}a")).isEqualTo("kept");
         } finally {
             other.destroyForcibly();

@@ -28,7 +28,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows refuses connections to a full backlog")
 class UnreachableNodesTest {
-    private static final int PATIENCE_MS = 150;
+    private static final int TIMEOUT_MS = 150;
 
     private final EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start();
 
@@ -40,7 +40,7 @@ class UnreachableNodesTest {
     private static Socket connect(int port) throws IOException {
         Socket socket = new Socket();
         try {
-            socket.connect(new InetSocketAddress("127.0.0.1", port), PATIENCE_MS);
+            socket.connect(new InetSocketAddress("127.0.0.1", port), TIMEOUT_MS);
             return socket;
         } catch (IOException e) {
             socket.close();
@@ -48,7 +48,7 @@ class UnreachableNodesTest {
         }
     }
 
-    private static void assertOutOfReach(int port) {
+    private static void assertUnreachable(int port) {
         assertThatThrownBy(() -> connect(port).close()).isInstanceOf(SocketTimeoutException.class);
     }
 
@@ -59,13 +59,13 @@ class UnreachableNodesTest {
     }
 
     @Test
-    void shouldTakeNoConnectionWhileIsolatedAndAnswerAtOnceWhenHealed() throws IOException {
+    void shouldAcceptNoConnectionUntilHealed() throws IOException {
         int port = redis.port();
         for (int round = 0; round < 3; round++) {
             try (RespClient before = new RespClient(connect(port));
                     Socket unserved = connect(port)) {
                 Fault cut = redis.network().isolate(redis.initialMaster());
-                assertOutOfReach(port);
+                assertUnreachable(port);
                 assertAnswers(redis.node(1).port());
                 cut.close();
                 assertAnswers(port);
@@ -76,14 +76,14 @@ class UnreachableNodesTest {
     }
 
     @Test
-    void shouldLetWhoIsStillConnectingInWhenHealed() throws Exception {
+    void shouldAcceptAPendingConnectionWhenHealed() throws Exception {
         Fault cut = redis.network().isolate(redis.initialMaster());
         CompletableFuture<String> late = CompletableFuture.supplyAsync(() -> {
             try (Jedis jedis = new Jedis("127.0.0.1", redis.port(), 60_000)) {
                 return jedis.ping();
             }
         });
-        assertOutOfReach(redis.port()); // Also gives the other client time to start connecting.
+        assertUnreachable(redis.port()); // Also gives the other client time to start connecting.
         assertThat(late).isNotDone();
         cut.close();
         // Succeeds with the SYN retransmission, one second after the first attempt.
@@ -91,26 +91,26 @@ class UnreachableNodesTest {
     }
 
     @Test
-    void shouldTakeNoConnectionWhenTheMachineHasLostItsPower() throws IOException {
+    void shouldAcceptNoConnectionAfterPowerLoss() throws IOException {
         ClusterNode replica = redis.node(1);
         replica.crash(CrashMode.POWER_LOSS);
-        assertOutOfReach(replica.port());
+        assertUnreachable(replica.port());
         replica.restart();
         assertAnswers(replica.port());
     }
 
     @Test
-    void shouldEndByTheConnectTimeoutWhenTheClientIsJedisOrLettuce() {
+    void shouldTriggerTheConnectTimeoutOfJedisAndLettuce() {
         RedisURI uri = RedisURI.create("127.0.0.1", redis.port());
         RedisClient lettuce = RedisClient.create(uri);
         lettuce.setOptions(ClientOptions.builder()
                 .socketOptions(SocketOptions.builder()
-                        .connectTimeout(Duration.ofMillis(PATIENCE_MS))
+                        .connectTimeout(Duration.ofMillis(TIMEOUT_MS))
                         .build())
                 .build());
         Fault cut = redis.network().isolate(redis.initialMaster());
         try {
-            assertThatThrownBy(() -> new Jedis("127.0.0.1", redis.port(), PATIENCE_MS, 60_000).close())
+            assertThatThrownBy(() -> new Jedis("127.0.0.1", redis.port(), TIMEOUT_MS, 60_000).close())
                     .isInstanceOf(JedisConnectionException.class)
                     .satisfies(failure ->
                             assertThat(failure.getSuppressed()).hasOnlyElementsOfType(SocketTimeoutException.class));

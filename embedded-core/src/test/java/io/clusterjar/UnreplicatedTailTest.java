@@ -7,20 +7,20 @@ import org.junit.jupiter.api.Test;
 
 class UnreplicatedTailTest {
     @Test
-    void shouldLoseWhatReplicasHadNotGotWhenTheMastersMachineDiesAndTheNetworkHealsAtOnce() {
+    void shouldLoseUnsentWritesAfterPowerLoss() {
         assertThat(valueAfterFailover(CrashMode.POWER_LOSS, Duration.ofSeconds(2)))
                 .isEqualTo("replicated");
     }
 
     @Test
-    void shouldKeepWhatTheKernelHadToSendWhenOnlyTheMastersProcessDiesAndTheNetworkHealsAtOnce() {
+    void shouldDeliverUnsentWritesAfterAProcessCrash() {
         assertThat(valueAfterFailover(CrashMode.PROCESS, Duration.ofSeconds(2)))
                 .as("the kernel goes on sending what a killed process had written, for 102 s")
                 .isEqualTo("acknowledged, not replicated");
     }
 
     @Test
-    void shouldLoseWhatReplicasHadNotGotWhenTheNetworkHealsTooLateForTheKernel() {
+    void shouldLoseUnsentWritesWhenTheNetworkHealsTooLate() {
         assertThat(valueAfterFailover(CrashMode.PROCESS, Duration.ofSeconds(52)))
                 .isEqualTo("replicated");
     }

@@ -16,9 +16,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class UsedMemoryLikeRedisTest {
     @ParameterizedTest
     @EnumSource
-    void shouldGrowAsInRedisWhenDataIsWritten(MemoryWorkload workload, RealRedis redis, EmbeddedRedis ours) {
+    void shouldGrowAsInRedisWhenDataIsWritten(MemoryWorkload workload, RealRedis redis, EmbeddedRedis embedded) {
         try (RespClient real = redis.connect()) {
-            assertThat(workload.measure(ours.node(0)::execute))
+            assertThat(workload.measure(embedded.node(0)::execute))
                     .isCloseTo(workload.measure(real::call), withinPercentage(15));
         }
     }

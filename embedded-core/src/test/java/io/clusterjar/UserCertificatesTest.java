@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@link RedisDeployment#tls()} with certificates that the user has configured. */
 class UserCertificatesTest {
-    private final KeyRing own = KeyRing.make(List.of("127.0.0.1"));
-    private final KeyRing other = KeyRing.make(List.of("127.0.0.1"));
+    private final KeyRing own = KeyRing.generate(List.of("127.0.0.1"));
+    private final KeyRing other = KeyRing.generate(List.of("127.0.0.1"));
 
     @AfterEach
     void deleteCertificates() {

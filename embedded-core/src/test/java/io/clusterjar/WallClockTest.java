@@ -14,7 +14,7 @@ class WallClockTest {
     private static final long LATER_MS = 10_000;
 
     @Test
-    void shouldNotLetAKeyLiveLongerThanItsClientSaid() throws IOException {
+    void shouldNotLagBehindTheSystemClock() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redis.port()))) {
             client.call("SET", "foo", "bar");

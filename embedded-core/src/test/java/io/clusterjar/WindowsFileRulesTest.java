@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.persistence.Disk;
 import io.clusterjar.persistence.MemoryDisk;
 import io.clusterjar.persistence.WindowsDisk;
-import io.clusterjar.runtime.Disks;
+import io.clusterjar.runtime.DiskFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ class WindowsFileRulesTest {
     }
 
     private EmbeddedRedis start(boolean valueStore) {
-        Disks windows = (name, memory) -> disks.computeIfAbsent(name, unused -> {
+        DiskFactory windows = (name, memory) -> disks.computeIfAbsent(name, unused -> {
             WindowsDisk disk = new WindowsDisk(new MemoryDisk("/" + name, memory), violations);
             return valueStore ? disk.withValueStore(1000) : disk;
         });

@@ -11,7 +11,7 @@ public final class Bytes {
     public static final byte[] EMPTY = new byte[0];
 
     /** Produced by the decoder for invalid UTF-8. */
-    private static final char NO_CHARACTER = '\uFFFD';
+    private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
     private static final char[] HEX = "0123456789abcdef".toCharArray();
     private static final VarHandle SHORT_LE =
@@ -48,7 +48,7 @@ public final class Bytes {
     /** Decodes as UTF-8, or as ISO 8859-1 if the bytes are not valid UTF-8. */
     public static String readable(byte[] bytes) {
         String text = fromUtf8(bytes);
-        return text.indexOf(NO_CHARACTER) < 0 ? text : text(bytes);
+        return text.indexOf(REPLACEMENT_CHARACTER) < 0 ? text : text(bytes);
     }
 
     public static byte[] decimal(long value) {
@@ -82,12 +82,12 @@ public final class Bytes {
     }
 
     /** Returns true if the range equals the lower-case string, ignoring ASCII case. */
-    public static boolean is(byte[] bytes, int offset, int length, String lowerCaseWord) {
-        if (length != lowerCaseWord.length()) {
+    public static boolean equalsIgnoreCase(byte[] bytes, int offset, int length, String lowerCase) {
+        if (length != lowerCase.length()) {
             return false;
         }
         for (int i = 0; i < length; i++) {
-            if (lower(bytes[offset + i]) != lowerCaseWord.charAt(i)) {
+            if (lower(bytes[offset + i]) != lowerCase.charAt(i)) {
                 return false;
             }
         }
@@ -113,18 +113,18 @@ public final class Bytes {
     /**
      * Decodes hexadecimal of either case.
      *
-     * @throws NotANumber if a digit is invalid or the length is odd
+     * @throws InvalidNumberException if a digit is invalid or the length is odd
      */
     public static byte[] fromHex(String hex) {
         if ((hex.length() & 1) != 0) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         byte[] out = new byte[hex.length() / 2];
         for (int i = 0; i < out.length; i++) {
             int high = Character.digit(hex.charAt(2 * i), 16);
             int low = Character.digit(hex.charAt(2 * i + 1), 16);
             if (high < 0 || low < 0) {
-                throw NotANumber.INSTANCE;
+                throw InvalidNumberException.INSTANCE;
             }
             out[i] = (byte) (high << 4 | low);
         }
@@ -132,43 +132,43 @@ public final class Bytes {
     }
 
     /** Reads an unsigned little-endian 16-bit integer. */
-    public static int shortLe(byte[] bytes, int at) {
-        return (short) SHORT_LE.get(bytes, at) & 0xffff;
+    public static int shortLe(byte[] bytes, int offset) {
+        return (short) SHORT_LE.get(bytes, offset) & 0xffff;
     }
 
-    public static int intLe(byte[] bytes, int at) {
-        return (int) INT_LE.get(bytes, at);
+    public static int intLe(byte[] bytes, int offset) {
+        return (int) INT_LE.get(bytes, offset);
     }
 
-    public static long longLe(byte[] bytes, int at) {
-        return (long) LONG_LE.get(bytes, at);
+    public static long longLe(byte[] bytes, int offset) {
+        return (long) LONG_LE.get(bytes, offset);
     }
 
-    public static int intBe(byte[] bytes, int at) {
-        return (int) INT_BE.get(bytes, at);
+    public static int intBe(byte[] bytes, int offset) {
+        return (int) INT_BE.get(bytes, offset);
     }
 
-    public static long longBe(byte[] bytes, int at) {
-        return (long) LONG_BE.get(bytes, at);
+    public static long longBe(byte[] bytes, int offset) {
+        return (long) LONG_BE.get(bytes, offset);
     }
 
-    public static void putShortLe(byte[] bytes, int at, int value) {
-        SHORT_LE.set(bytes, at, (short) value);
+    public static void putShortLe(byte[] bytes, int offset, int value) {
+        SHORT_LE.set(bytes, offset, (short) value);
     }
 
-    public static void putIntLe(byte[] bytes, int at, int value) {
-        INT_LE.set(bytes, at, value);
+    public static void putIntLe(byte[] bytes, int offset, int value) {
+        INT_LE.set(bytes, offset, value);
     }
 
-    public static void putLongLe(byte[] bytes, int at, long value) {
-        LONG_LE.set(bytes, at, value);
+    public static void putLongLe(byte[] bytes, int offset, long value) {
+        LONG_LE.set(bytes, offset, value);
     }
 
-    public static void putIntBe(byte[] bytes, int at, int value) {
-        INT_BE.set(bytes, at, value);
+    public static void putIntBe(byte[] bytes, int offset, int value) {
+        INT_BE.set(bytes, offset, value);
     }
 
-    public static void putLongBe(byte[] bytes, int at, long value) {
-        LONG_BE.set(bytes, at, value);
+    public static void putLongBe(byte[] bytes, int offset, long value) {
+        LONG_BE.set(bytes, offset, value);
     }
 }

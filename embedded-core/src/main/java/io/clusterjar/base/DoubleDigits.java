@@ -52,8 +52,8 @@ record DoubleDigits(long digits, int scale) {
         // Any number between the midpoints to the adjacent doubles round-trips. Normalise the value and both bounds.
         int shift = Long.numberOfLeadingZeros(fraction);
         int top = exponent - shift;
-        long above = (fraction << 1) + 1 << shift - 1;
-        long below = fraction == HIDDEN_BIT ? (fraction << 2) - 1 << shift - 2 : (fraction << 1) - 1 << shift - 1;
+        long upper = (fraction << 1) + 1 << shift - 1;
+        long lower = fraction == HIDDEN_BIT ? (fraction << 2) - 1 << shift - 2 : (fraction << 1) - 1 << shift - 1;
 
         int index = (int) (-(top + POWERS.length) * LOG_10_OF_2) - FIRST_POWER;
         index /= POWER_STEP;
@@ -66,9 +66,9 @@ record DoubleDigits(long digits, int scale) {
         long power = POWERS[index];
         int point = -(top + exponentOf(index) + Long.SIZE);
         return generate(
-                product(fraction << shift, power),
-                product(above, power) - 1,
-                product(below, power) + 1,
+                multiplyHigh(fraction << shift, power),
+                multiplyHigh(upper, power) - 1,
+                multiplyHigh(lower, power) + 1,
                 point,
                 -(FIRST_POWER + index * POWER_STEP));
     }
@@ -79,7 +79,7 @@ record DoubleDigits(long digits, int scale) {
     }
 
     /** Returns the rounded upper 64 bits of the product. */
-    private static long product(long a, long b) {
+    private static long multiplyHigh(long a, long b) {
         long mask = 0xffffffffL;
         long middle = (a >>> 32) * (b & mask);
         long other = (a & mask) * (b >>> 32);
@@ -88,42 +88,42 @@ record DoubleDigits(long digits, int scale) {
     }
 
     /** Generates digits of the upper bound until the remainder is within the interval between the bounds. */
-    private static DoubleDigits generate(long value, long above, long below, int point, int scale) {
-        long distance = above - value;
-        long room = above - below;
+    private static DoubleDigits generate(long value, long upper, long lower, int point, int scale) {
+        long distance = upper - value;
+        long delta = upper - lower;
         long one = 1L << point;
-        long whole = above >>> point;
-        long rest = above & one - 1;
+        long integral = upper >>> point;
+        long rest = upper & one - 1;
         long digits = 0;
         int left = 10;
         for (long unit = 1_000_000_000; left > 0; unit /= 10) {
-            digits = digits * 10 + whole / unit;
-            whole %= unit;
+            digits = digits * 10 + integral / unit;
+            integral %= unit;
             left--;
-            long remainder = (whole << point) + rest;
-            if (Long.compareUnsigned(remainder, room) <= 0) {
-                return new DoubleDigits(nearest(digits, room, remainder, unit << point, distance), scale + left);
+            long remainder = (integral << point) + rest;
+            if (Long.compareUnsigned(remainder, delta) <= 0) {
+                return new DoubleDigits(roundDigit(digits, delta, remainder, unit << point, distance), scale + left);
             }
         }
         while (true) {
             rest *= 10;
-            room *= 10;
+            delta *= 10;
             distance *= 10;
             left--;
             digits = digits * 10 + (rest >>> point);
             rest &= one - 1;
-            if (Long.compareUnsigned(rest, room) < 0) {
-                return new DoubleDigits(nearest(digits, room, rest, one, distance), scale + left);
+            if (Long.compareUnsigned(rest, delta) < 0) {
+                return new DoubleDigits(roundDigit(digits, delta, rest, one, distance), scale + left);
             }
         }
     }
 
     /** Decrements the last digit while that brings the result closer to the exact value. */
-    private static long nearest(long digits, long room, long remainder, long unit, long distance) {
+    private static long roundDigit(long digits, long delta, long remainder, long unit, long distance) {
         long nearest = digits;
         long at = remainder;
         while (Long.compareUnsigned(at, distance) < 0
-                && Long.compareUnsigned(room - at, unit) >= 0
+                && Long.compareUnsigned(delta - at, unit) >= 0
                 && (Long.compareUnsigned(at + unit, distance) < 0
                         || Long.compareUnsigned(distance - at, at + unit - distance) > 0)) {
             nearest--;

@@ -13,7 +13,7 @@ final class DoubleText {
 
     static double parse(byte[] bytes, int offset, int length) {
         if (length == 0 || length > MAX_LENGTH) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         String text = Bytes.text(bytes, offset, length);
         int at = text.charAt(0) == '-' || text.charAt(0) == '+' ? 1 : 0;
@@ -22,12 +22,12 @@ final class DoubleText {
         if (body.equalsIgnoreCase("inf") || body.equalsIgnoreCase("infinity")) {
             value = Double.POSITIVE_INFINITY;
         } else {
-            value = finite(body);
+            value = parseFinite(body);
         }
         return text.charAt(0) == '-' ? -value : value;
     }
 
-    private static double finite(String body) {
+    private static double parseFinite(String body) {
         double value;
         boolean nonZero;
         if (body.startsWith("0x") || body.startsWith("0X")) {
@@ -38,7 +38,7 @@ final class DoubleText {
             value = Double.parseDouble(body);
         }
         if (Double.isInfinite(value) || (value == 0 && nonZero)) {
-            throw NotANumber.INSTANCE; // ERANGE in strtod
+            throw InvalidNumberException.INSTANCE; // ERANGE in strtod
         }
         return value;
     }
@@ -69,7 +69,7 @@ final class DoubleText {
             }
         }
         if (digits == 0) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         if (at < body.length()) {
             checkExponent(body, at, exponentMark);
@@ -80,23 +80,23 @@ final class DoubleText {
     private static void checkExponent(String body, int markAt, char exponentMark) {
         int at = markAt + 1;
         if ((body.charAt(markAt) | 0x20) != exponentMark || at == body.length()) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         if (body.charAt(at) == '-' || body.charAt(at) == '+') {
             at++;
         }
         if (at == body.length()) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         for (; at < body.length(); at++) {
             if (body.charAt(at) < '0' || body.charAt(at) > '9') {
-                throw NotANumber.INSTANCE;
+                throw InvalidNumberException.INSTANCE;
             }
         }
     }
 
     /** Formats like {@code %.17g} in C. */
-    static String general(double value) {
+    static String formatGeneral(double value) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             return format(value);
         } else if (value == 0) {
@@ -120,12 +120,12 @@ final class DoubleText {
             return value > 0 ? "inf" : "-inf";
         }
         DoubleDigits digits = DoubleDigits.of(Math.abs(value));
-        String text = layOut(Long.toString(digits.digits()), digits.scale());
+        String text = formatDigits(Long.toString(digits.digits()), digits.scale());
         return value < 0 ? "-" + text : text;
     }
 
     /** Formats {@code digits * 10^scale} in plain or exponent notation, by the rules of Redis' fpconv. */
-    private static String layOut(String digits, int scale) {
+    private static String formatDigits(String digits, int scale) {
         int exponent = scale + digits.length() - 1;
         if (scale >= 0 && Math.abs(exponent) < digits.length() + 7) {
             return digits + "0".repeat(scale);

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public class Fifo<T> {
     /** Capacities are powers of two, so that indexes can be masked. */
-    private static final int FIRST_ROOM = 16;
+    private static final int INITIAL_CAPACITY = 16;
 
-    private @Nullable Object[] items = new Object[FIRST_ROOM];
+    private @Nullable Object[] items = new Object[INITIAL_CAPACITY];
     private int first;
     private int size;
 
@@ -30,16 +30,16 @@ public class Fifo<T> {
         if (size == items.length) {
             grow();
         }
-        items[place(size)] = item;
+        items[arrayIndex(size)] = item;
         size++;
     }
 
-    private int place(int index) {
+    private int arrayIndex(int index) {
         return (first + index) & (items.length - 1);
     }
 
     private void grow() {
-        @Nullable Object[] larger = room(items.length * 2);
+        @Nullable Object[] larger = allocate(items.length * 2);
         int head = items.length - first;
         System.arraycopy(items, first, larger, 0, head);
         System.arraycopy(items, 0, larger, head, first);
@@ -48,7 +48,7 @@ public class Fifo<T> {
     }
 
     /** Allocates the backing array. Tests override this to simulate memory exhaustion. */
-    protected @Nullable Object[] room(int count) {
+    protected @Nullable Object[] allocate(int count) {
         return new Object[count];
     }
 
@@ -58,7 +58,7 @@ public class Fifo<T> {
         if (index < 0 || index >= size) {
             throw new NoSuchElementException("index=" + index + " is out of range for size=" + size);
         }
-        return (T) items[place(index)];
+        return (T) items[arrayIndex(index)];
     }
 
     /** Returns the head without removing it, or null if the queue is empty. */
@@ -74,7 +74,7 @@ public class Fifo<T> {
     public final T remove() {
         T item = get(0);
         items[first] = null;
-        first = place(1);
+        first = arrayIndex(1);
         size--;
         return item;
     }
@@ -82,7 +82,7 @@ public class Fifo<T> {
     public final T removeLast() {
         T item = get(size - 1);
         size--;
-        items[place(size)] = null;
+        items[arrayIndex(size)] = null;
         return item;
     }
 

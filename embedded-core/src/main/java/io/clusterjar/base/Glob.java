@@ -68,36 +68,36 @@ public final class Glob {
         }
         int p = patternAt;
         int t = textAt;
-        int behindStar = NONE;
-        int soughtAt = textAt;
+        int afterStar = NONE;
+        int retryAt = textAt;
         int stars = 0;
         while (t < textEnd) {
             if (p < patternEnd && pattern[p] == '*') {
-                p = behindStars(p);
+                p = skipStars(p);
                 if (p == patternEnd) {
                     return true;
                 }
                 if (++stars > MAX_STARS) {
                     return false;
                 }
-                behindStar = p;
-                soughtAt = t;
+                afterStar = p;
+                retryAt = t;
             }
             int next = p == patternEnd ? NONE : matchOne(p, text[t]);
             if (next != NONE) {
                 p = next;
                 t++;
-            } else if (behindStar == NONE) {
+            } else if (afterStar == NONE) {
                 return false;
             } else {
-                p = behindStar;
-                t = ++soughtAt;
+                p = afterStar;
+                t = ++retryAt;
             }
         }
-        return behindStars(p) == patternEnd;
+        return skipStars(p) == patternEnd;
     }
 
-    private int behindStars(int patternAt) {
+    private int skipStars(int patternAt) {
         int p = patternAt;
         while (p < patternEnd && pattern[p] == '*') {
             p++;
@@ -124,8 +124,8 @@ public final class Glob {
     /** Returns the last index of the character class if it matches {@code b}, or {@link #NONE}. */
     private int matchClass(int classAt, byte b) {
         int p = classAt;
-        boolean not = p < patternEnd && pattern[p] == '^';
-        if (not) {
+        boolean negated = p < patternEnd && pattern[p] == '^';
+        if (negated) {
             p++;
         }
         boolean found = false;
@@ -149,7 +149,7 @@ public final class Glob {
             }
             p++;
         }
-        return found != not ? p : NONE;
+        return found != negated ? p : NONE;
     }
 
     private int fold(byte b) {

@@ -39,11 +39,11 @@ public final class LongDouble {
     /**
      * Parses like {@code strtold}, but rejects leading white space and NaN.
      *
-     * @throws NotANumber if the input is invalid
+     * @throws InvalidNumberException if the input is invalid
      */
     public static LongDouble parse(byte[] bytes, int offset, int length) {
         if (length == 0 || length > MAX_LENGTH) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         String text = Bytes.text(bytes, offset, length);
         boolean negative = text.charAt(0) == '-';
@@ -63,14 +63,14 @@ public final class LongDouble {
         try {
             value = new BigDecimal(body);
         } catch (NumberFormatException e) { // the exponent exceeds 32 bits
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         if (Math.abs((long) value.precision() - value.scale()) > MAX_DECIMAL_EXPONENT) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         LongDouble rounded = round(negative ? value.negate() : value);
         if (rounded.overflows() || rounded.underflows()) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         return rounded;
     }
@@ -116,7 +116,7 @@ public final class LongDouble {
         if (exponent >= 0) {
             return mantissa.shiftLeft(exponent).toString();
         }
-        BigInteger units = nearest(mantissa.abs().multiply(FRACTION_UNITS), BigInteger.ONE.shiftLeft(-exponent));
+        BigInteger units = divideRounded(mantissa.abs().multiply(FRACTION_UNITS), BigInteger.ONE.shiftLeft(-exponent));
         return units.signum() == 0
                 ? "0"
                 : new BigDecimal(mantissa.signum() < 0 ? units.negate() : units, FRACTION_DIGITS)
@@ -153,8 +153,9 @@ public final class LongDouble {
             bits++;
         }
         int shift = bits - MANTISSA_BITS;
-        BigInteger mantissa =
-                shift >= 0 ? nearest(size, denominator.shiftLeft(shift)) : nearest(size.shiftLeft(-shift), denominator);
+        BigInteger mantissa = shift >= 0
+                ? divideRounded(size, denominator.shiftLeft(shift))
+                : divideRounded(size.shiftLeft(-shift), denominator);
         return new LongDouble(numerator.signum() < 0 ? mantissa.negate() : mantissa, exponent + shift, false);
     }
 
@@ -165,7 +166,7 @@ public final class LongDouble {
     }
 
     /** Divides positive numbers and rounds to the nearest integer, ties to even. */
-    private static BigInteger nearest(BigInteger numerator, BigInteger denominator) {
+    private static BigInteger divideRounded(BigInteger numerator, BigInteger denominator) {
         BigInteger[] parts = numerator.divideAndRemainder(denominator);
         int half = parts[1].shiftLeft(1).compareTo(denominator);
         return half > 0 || (half == 0 && parts[0].testBit(0)) ? parts[0].add(BigInteger.ONE) : parts[0];

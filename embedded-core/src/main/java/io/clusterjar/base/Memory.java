@@ -10,41 +10,41 @@ public interface Memory {
     int SMALL_BYTES = 64 * 1024;
 
     /** Permits every allocation. */
-    Memory PLENTY = new Memory() {
+    Memory UNLIMITED = new Memory() {
         @Override
-        public boolean lends(long bytes) {
+        public boolean canAllocate(long bytes) {
             return true;
         }
 
         @Override
-        public boolean keeps(long bytes) {
+        public boolean canStore(long bytes) {
             return true;
         }
     };
 
     /** Returns true if {@code bytes} may be allocated for transient data, such as requests and replies. */
-    boolean lends(long bytes);
+    boolean canAllocate(long bytes);
 
     /**
      * Returns true if {@code bytes} may be allocated for long-lived data: keys, values and in-memory files. This limit
      * is lower than the transient one, so that a full node can still serve reads.
      */
-    boolean keeps(long bytes);
+    boolean canStore(long bytes);
 
     /** Runs an allocation in the background, at most once. Failure is ignored; the node then allocates on demand. */
-    default void ahead(Runnable allocation) {}
+    default void preallocate(Runnable allocation) {}
 
     /**
      * Runs two memory-intensive tasks, in parallel if a thread is available for the second. Waits for both, then
      * rethrows any failure.
      */
-    default void fill(Runnable mine, Runnable other) {
-        mine.run();
-        other.run();
+    default void runInParallel(Runnable first, Runnable second) {
+        first.run();
+        second.run();
     }
 
     /** Signals that much memory was freed, so rejected allocations may now succeed. */
-    default void released() {}
+    default void onReleased() {}
 
     /**
      * Blocks for up to a second after an allocation failure until memory is available, so that clean-up does not fail

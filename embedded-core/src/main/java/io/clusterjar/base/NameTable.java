@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A case-insensitive, open-addressing hash table that looks up names by their bytes, without creating strings. */
 public final class NameTable<T> {
-    private static final int FEW_SLOTS = 32;
+    private static final int DEFAULT_SLOTS = 32;
 
     private byte[][] names;
     private @Nullable Object[] slots;
     private int size;
 
     public NameTable() {
-        this(FEW_SLOTS);
+        this(DEFAULT_SLOTS);
     }
 
     /** Creates a table with {@code slots} slots, a power of two. It grows when half full. */
@@ -27,9 +27,9 @@ public final class NameTable<T> {
     public @Nullable T find(byte[] buffer, int offset, int length) {
         int mask = slots.length - 1;
         for (int at = hash(buffer, offset, length) & mask; ; at = (at + 1) & mask) {
-            Object thing = slots[at];
-            if (thing == null || equal(names[at], buffer, offset, length)) {
-                return (T) thing;
+            Object value = slots[at];
+            if (value == null || equal(names[at], buffer, offset, length)) {
+                return (T) value;
             }
         }
     }
@@ -44,15 +44,15 @@ public final class NameTable<T> {
      *
      * @throws IllegalArgumentException if the name is already present
      */
-    public void put(String name, T thing) {
+    public void put(String name, T value) {
         if (size * 2 >= slots.length) {
             grow();
         }
-        insert(name.getBytes(StandardCharsets.ISO_8859_1), thing);
+        insert(name.getBytes(StandardCharsets.ISO_8859_1), value);
         size++;
     }
 
-    private void insert(byte[] name, Object thing) {
+    private void insert(byte[] name, Object value) {
         int mask = slots.length - 1;
         int at = hash(name, 0, name.length) & mask;
         while (slots[at] != null) {
@@ -61,7 +61,7 @@ public final class NameTable<T> {
             }
             at = (at + 1) & mask;
         }
-        slots[at] = thing;
+        slots[at] = value;
         names[at] = name;
     }
 
@@ -71,9 +71,9 @@ public final class NameTable<T> {
         names = new byte[oldSlots.length * 2][];
         slots = new Object[oldSlots.length * 2];
         for (int i = 0; i < oldSlots.length; i++) {
-            Object thing = oldSlots[i];
-            if (thing != null) {
-                insert(oldNames[i], thing);
+            Object value = oldSlots[i];
+            if (value != null) {
+                insert(oldNames[i], value);
             }
         }
     }

@@ -9,7 +9,7 @@ public final class Numbers {
         1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
     };
     /** Integral values up to this magnitude are printed in full, larger ones in their shortest form. */
-    private static final double MAX_WHOLE = 1L << 62;
+    private static final double MAX_INTEGRAL = 1L << 62;
 
     private static final byte[] MAX_DIGITS = Bytes.latin1("9223372036854775807");
     private static final byte[] MIN_DIGITS = Bytes.latin1("9223372036854775808");
@@ -19,39 +19,39 @@ public final class Numbers {
     /**
      * Parses a signed 64-bit integer in canonical form, like {@code string2ll}.
      *
-     * @throws NotANumber for any other input
+     * @throws InvalidNumberException for any other input
      */
     public static long parseLong(byte[] bytes, int offset, int length) {
         if (length == 0 || length > 20) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         int at = offset;
         int end = offset + length;
         boolean negative = bytes[at] == '-';
         if (negative && ++at == end) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         int first = bytes[at];
         if (first == '0' && length == 1) {
             return 0;
         }
         if (first < '1' || first > '9') {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         long value = 0; // accumulated as a negative number, which has the larger range
         for (; at < end; at++) {
             int digit = bytes[at] - '0';
             if (digit < 0 || digit > 9 || value < Long.MIN_VALUE / 10) {
-                throw NotANumber.INSTANCE;
+                throw InvalidNumberException.INSTANCE;
             }
             value *= 10;
             if (value < Long.MIN_VALUE + digit) {
-                throw NotANumber.INSTANCE;
+                throw InvalidNumberException.INSTANCE;
             }
             value -= digit;
         }
         if (!negative && value == Long.MIN_VALUE) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         return negative ? value : -value;
     }
@@ -85,7 +85,7 @@ public final class Numbers {
     /**
      * Parses like {@code strtod}, including hexadecimal and {@code inf} in any case.
      *
-     * @throws NotANumber for leading white space, trailing characters, NaN or a value out of range
+     * @throws InvalidNumberException for leading white space, trailing characters, NaN or a value out of range
      */
     public static double parseDouble(byte[] bytes, int offset, int length) {
         double plain = length > PLAIN_MAX_LENGTH ? Double.NaN : parsePlain(bytes, offset, length);
@@ -119,9 +119,9 @@ public final class Numbers {
         return first > offset ? -value : value;
     }
 
-    /** Formats like Redis 7.2: integral values in full, others like {@link #shortestDouble}. */
+    /** Formats like Redis 7.2: integral values in full, others like {@link #formatShortest}. */
     public static String formatDouble(double value) {
-        if (value >= -MAX_WHOLE && value <= MAX_WHOLE) {
+        if (value >= -MAX_INTEGRAL && value <= MAX_INTEGRAL) {
             long integer = (long) value;
             if (integer == value) {
                 return integer == 0 && 1 / value < 0 ? "-0" : Long.toString(integer);
@@ -131,12 +131,12 @@ public final class Numbers {
     }
 
     /** Formats like {@code %.17g} in C. */
-    public static String longDouble(double value) {
-        return DoubleText.general(value);
+    public static String formatDouble17(double value) {
+        return DoubleText.formatGeneral(value);
     }
 
     /** Formats with Redis' algorithm, which round-trips and almost always yields the fewest digits. */
-    public static String shortestDouble(double value) {
+    public static String formatShortest(double value) {
         return value == 0 ? formatDouble(value) : DoubleText.format(value);
     }
 }

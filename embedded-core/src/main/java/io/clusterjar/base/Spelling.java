@@ -7,11 +7,11 @@ public final class Spelling {
     private Spelling() {}
 
     /** Returns the name that is closest to the input, or null if none is close enough. */
-    public static @Nullable String nearest(String wrong, Iterable<String> names) {
+    public static @Nullable String nearest(String input, Iterable<String> names) {
         String best = null;
-        int bestDistance = (wrong.length() + 1) / 2; // more than half of the input must match
+        int bestDistance = (input.length() + 1) / 2; // more than half of the input must match
         for (String name : names) {
-            int distance = distance(wrong, name);
+            int distance = distance(input, name);
             if (distance < bestDistance) {
                 bestDistance = distance;
                 best = name;

@@ -19,8 +19,10 @@ public final class CounterChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return ByKey.worst(
-                ByKey.told(history), kind -> kind == Kind.INCREMENT || kind == Kind.COUNT, CounterChecker::checkKey);
+        return PerKeyChecks.checkEachKey(
+                PerKeyChecks.normalize(history),
+                kind -> kind == Kind.INCREMENT || kind == Kind.COUNT,
+                CounterChecker::checkKey);
     }
 
     private static long amount(Operation increment) {
@@ -29,30 +31,32 @@ public final class CounterChecker implements Checker {
     }
 
     /** Prefix sums of increments in time order. */
-    private record Sums(long[] times, long[] sums) {
-        static Sums of(List<Operation> operations, Predicate<Operation> which, boolean byReturn) {
-            List<Operation> chosen = operations.stream().filter(which).toList();
-            long[] at = new long[chosen.size()];
-            int[] order = new int[chosen.size()];
-            for (int i = 0; i < at.length; i++) {
-                at[i] = byReturn ? chosen.get(i).returnedNs() : chosen.get(i).invokedNs();
+    private record PrefixSums(long[] times, long[] sums) {
+        static PrefixSums of(List<Operation> operations, Predicate<Operation> filter, boolean byReturn) {
+            List<Operation> selected = operations.stream().filter(filter).toList();
+            long[] timesNs = new long[selected.size()];
+            int[] order = new int[selected.size()];
+            for (int i = 0; i < timesNs.length; i++) {
+                timesNs[i] = byReturn
+                        ? selected.get(i).returnedNs()
+                        : selected.get(i).invokedNs();
                 order[i] = i;
             }
-            IndexSort.sort(order, order.length, at);
-            long[] times = new long[at.length];
-            long[] sums = new long[at.length + 1];
-            for (int i = 0; i < at.length; i++) {
-                times[i] = at[order[i]];
-                sums[i + 1] = sums[i] + amount(chosen.get(order[i]));
+            IndexSort.sort(order, order.length, timesNs);
+            long[] times = new long[timesNs.length];
+            long[] sums = new long[timesNs.length + 1];
+            for (int i = 0; i < timesNs.length; i++) {
+                times[i] = timesNs[order[i]];
+                sums[i + 1] = sums[i] + amount(selected.get(order[i]));
             }
-            return new Sums(times, sums);
+            return new PrefixSums(times, sums);
         }
 
         /** Returns the sum of the increments before {@code time}, or up to and including it. */
         long until(long time, boolean inclusive) {
-            int place = Arrays.binarySearch(times, time);
-            int count = place < 0 ? -place - 1 : place;
-            if (place >= 0) {
+            int index = Arrays.binarySearch(times, time);
+            int count = index < 0 ? -index - 1 : index;
+            if (index >= 0) {
                 while (count > 0 && times[count - 1] == time) {
                     count--;
                 }
@@ -69,30 +73,30 @@ public final class CounterChecker implements Checker {
         Predicate<Operation> certain = increment.and(operation -> operation.outcome() == Outcome.OK);
         Predicate<Operation> possible = increment.and(operation -> operation.outcome() != Outcome.FAIL);
         Predicate<Operation> up = operation -> operation.kind() == Kind.INCREMENT && amount(operation) > 0;
-        Sums certainUp = Sums.of(operations, certain.and(up), true);
-        Sums certainDown = Sums.of(operations, certain.and(up.negate()), true);
-        Sums possibleUp = Sums.of(operations, possible.and(up), false);
-        Sums possibleDown = Sums.of(operations, possible.and(up.negate()), false);
+        PrefixSums certainUp = PrefixSums.of(operations, certain.and(up), true);
+        PrefixSums certainDown = PrefixSums.of(operations, certain.and(up.negate()), true);
+        PrefixSums possibleUp = PrefixSums.of(operations, possible.and(up), false);
+        PrefixSums possibleDown = PrefixSums.of(operations, possible.and(up.negate()), false);
         for (Operation read : operations) {
-            boolean told = read.outcome() == Outcome.OK && (read.kind() == Kind.COUNT || read.value() != null);
-            if (!told) {
+            boolean hasResult = read.outcome() == Outcome.OK && (read.kind() == Kind.COUNT || read.value() != null);
+            if (!hasResult) {
                 continue;
             }
             String text = read.value();
             long value = text == null ? 0 : Long.parseLong(text);
-            long least = certainUp.until(read.invokedNs(), false) + possibleDown.until(read.returnedNs(), true);
-            long most = possibleUp.until(read.returnedNs(), true) + certainDown.until(read.invokedNs(), false);
+            long min = certainUp.until(read.invokedNs(), false) + possibleDown.until(read.returnedNs(), true);
+            long max = possibleUp.until(read.returnedNs(), true) + certainDown.until(read.invokedNs(), false);
             if (read.kind() == Kind.INCREMENT) { // The result always includes the operation's own increment.
                 long own = amount(read);
-                least += Math.max(own, 0);
-                most += Math.min(own, 0);
+                min += Math.max(own, 0);
+                max += Math.min(own, 0);
             }
-            if (value < least || value > most) {
-                String wrong = value < least
-                        ? "lost " + (least - value) + " in acknowledged increments"
-                        : "counted " + (value - most) + " more than was requested";
+            if (value < min || value > max) {
+                String problem = value < min
+                        ? "lost " + (min - value) + " in acknowledged increments"
+                        : "counted " + (value - max) + " more than was requested";
                 return Verdict.violation(
-                        "counter " + read.key() + " " + wrong + ": " + value + " is not within " + least + " to " + most
+                        "counter " + read.key() + " " + problem + ": " + value + " is not within " + min + " to " + max
                                 + ":",
                         List.of(read));
             }

@@ -76,7 +76,7 @@ public final class History {
         return history;
     }
 
-    private long stamp() {
+    private long nextTimestamp() {
         long now = clockNs.getAsLong();
         lastNs = lastNs == Long.MIN_VALUE ? now : Math.max(now, lastNs + 1);
         return lastNs;
@@ -108,9 +108,9 @@ public final class History {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(kind, "kind");
         synchronized (lock) {
-            Operation begun = Operation.unknown(client, kind, key, argument, stamp());
-            operations.add(begun);
-            return new Pending(operations.size() - 1, begun);
+            Operation invocation = Operation.unknown(client, kind, key, argument, nextTimestamp());
+            operations.add(invocation);
+            return new Pending(operations.size() - 1, invocation);
         }
     }
 
@@ -136,9 +136,9 @@ public final class History {
      */
     public History only(Kind... kinds) {
         Objects.requireNonNull(kinds, "kinds");
-        List<Kind> wanted = List.of(kinds);
+        List<Kind> included = List.of(kinds);
         return of(operations().stream()
-                .filter(operation -> wanted.contains(operation.kind()))
+                .filter(operation -> included.contains(operation.kind()))
                 .toList());
     }
 
@@ -155,17 +155,17 @@ public final class History {
     /** An operation in progress. Completing it a second time throws {@link IllegalStateException}. */
     public final class Pending {
         private final int index;
-        private final Operation begun;
-        private boolean ended;
+        private final Operation invocation;
+        private boolean completed;
 
-        private Pending(int index, Operation begun) {
+        private Pending(int index, Operation invocation) {
             this.index = index;
-            this.begun = begun;
+            this.invocation = invocation;
         }
 
         /** Records success without a result. */
         public void ok() {
-            end(Outcome.OK, List.of(), null);
+            complete(Outcome.OK, List.of(), null);
         }
 
         /**
@@ -174,7 +174,7 @@ public final class History {
          * @param value the result, or null for a nil reply
          */
         public void ok(@Nullable String value) {
-            end(Outcome.OK, value == null ? List.of() : List.of(value), null);
+            complete(Outcome.OK, value == null ? List.of() : List.of(value), null);
         }
 
         /**
@@ -183,7 +183,7 @@ public final class History {
          * @param elements the returned elements
          */
         public void ok(List<String> elements) {
-            end(Outcome.OK, List.copyOf(elements), null);
+            complete(Outcome.OK, List.copyOf(elements), null);
         }
 
         /**
@@ -193,35 +193,35 @@ public final class History {
          * @param receipt the acknowledging node and its replication offset
          */
         public void ok(@Nullable String value, Receipt receipt) {
-            end(Outcome.OK, value == null ? List.of() : List.of(value), receipt);
+            complete(Outcome.OK, value == null ? List.of() : List.of(value), receipt);
         }
 
         /** Records that the operation was rejected and definitely had no effect. */
         public void fail() {
-            end(Outcome.FAIL, List.of(), null);
+            complete(Outcome.FAIL, List.of(), null);
         }
 
         /** Records that the operation may or may not have taken effect, as after a timeout. */
         public void unknown() {
-            end(Outcome.UNKNOWN, List.of(), null);
+            complete(Outcome.UNKNOWN, List.of(), null);
         }
 
-        private void end(Outcome outcome, List<String> result, @Nullable Receipt receipt) {
+        private void complete(Outcome outcome, List<String> result, @Nullable Receipt receipt) {
             synchronized (lock) {
-                if (ended) {
+                if (completed) {
                     throw new IllegalStateException("The operation is already complete: " + operations.get(index));
                 }
-                ended = true;
+                completed = true;
                 operations.set(
                         index,
                         new Operation(
-                                begun.client(),
-                                begun.kind(),
-                                begun.key(),
-                                begun.argument(),
+                                invocation.client(),
+                                invocation.kind(),
+                                invocation.key(),
+                                invocation.argument(),
                                 result,
-                                begun.invokedNs(),
-                                stamp(),
+                                invocation.invokedNs(),
+                                nextTimestamp(),
                                 outcome,
                                 receipt));
             }

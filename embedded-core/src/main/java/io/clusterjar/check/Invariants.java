@@ -50,17 +50,19 @@ public final class Invariants {
 
     /** {@return the invariant that a sentinel votes for one leader per master and epoch, even across restarts} */
     public static Invariant oneLeaderVotePerEpoch() {
-        return new Elections.Simple(Sentinels.OneVote.NAME, Sentinels.OneVote::new);
+        return new ElectionInvariants.NamedInvariant(SentinelInvariants.OneVote.NAME, SentinelInvariants.OneVote::new);
     }
 
     /** {@return the invariant that a failover has at most one leader per epoch} Forced failovers are exempt. */
     public static Invariant oneLeaderPerEpoch() {
-        return new Elections.Simple(Sentinels.OneLeader.NAME, Sentinels.OneLeader::new);
+        return new ElectionInvariants.NamedInvariant(
+                SentinelInvariants.OneLeader.NAME, SentinelInvariants.OneLeader::new);
     }
 
     /** {@return the invariant that sentinels promote at most one replica per epoch} Forced failovers are exempt. */
     public static Invariant onePromotionPerEpoch() {
-        return new Elections.Simple(Sentinels.OnePromotion.NAME, Sentinels.OnePromotion::new);
+        return new ElectionInvariants.NamedInvariant(
+                SentinelInvariants.OnePromotion.NAME, SentinelInvariants.OnePromotion::new);
     }
 
     /**
@@ -71,22 +73,25 @@ public final class Invariants {
      * master until the next failover.
      */
     public static Invariant noFailoverIsOvertaken() {
-        return new Elections.Simple(Sentinels.NoneOvertaken.NAME, Sentinels.NoneOvertaken::new);
+        return new ElectionInvariants.NamedInvariant(
+                SentinelInvariants.NoneSuperseded.NAME, SentinelInvariants.NoneSuperseded::new);
     }
 
     /** {@return the invariant that a sentinel's configuration epoch only increases, even across restarts} */
     public static Invariant configurationsNeverStepBack() {
-        return new Elections.Simple(Sentinels.ConfigsRise.NAME, Sentinels.ConfigsRise::new);
+        return new ElectionInvariants.NamedInvariant(
+                SentinelInvariants.MonotonicConfigEpochs.NAME, SentinelInvariants.MonotonicConfigEpochs::new);
     }
 
     /** {@return the invariant that all sentinels name the same master after healing, and that this node is a master} */
     public static Invariant sentinelsAgreeAtTheEnd() {
-        return new Elections.Simple(Sentinels.Agreement.NAME, Sentinels.Agreement::new);
+        return new ElectionInvariants.NamedInvariant(
+                SentinelInvariants.Agreement.NAME, SentinelInvariants.Agreement::new);
     }
 
     /** {@return the invariant that a master votes at most once per epoch, even across restarts} */
     public static Invariant oneVotePerEpoch() {
-        return new Elections.Simple(Elections.OneVote.NAME, Elections.OneVote::new);
+        return new ElectionInvariants.NamedInvariant(ElectionInvariants.OneVote.NAME, ElectionInvariants.OneVote::new);
     }
 
     /**
@@ -94,17 +99,19 @@ public final class Invariants {
      * may both win while a replaced master and its successor both vote.
      */
     public static Invariant oneWinnerPerEpoch() {
-        return new Elections.Simple(Elections.OneWinner.NAME, Elections.OneWinner::new);
+        return new ElectionInvariants.NamedInvariant(
+                ElectionInvariants.OneWinner.NAME, ElectionInvariants.OneWinner::new);
     }
 
     /** {@return the invariant that an elected replica has the votes of a majority of the masters that own slots} */
     public static Invariant majorityElects() {
-        return new Elections.Simple(Elections.Majority.NAME, Elections.Majority::new);
+        return new ElectionInvariants.NamedInvariant(
+                ElectionInvariants.Majority.NAME, ElectionInvariants.Majority::new);
     }
 
     /** {@return the invariant that a replica ranks itself behind the replicas that it knows to have a higher offset} */
     public static Invariant freshestStandsFirst() {
-        return new Elections.Simple(Elections.Rank.NAME, Elections.Rank::new);
+        return new ElectionInvariants.NamedInvariant(ElectionInvariants.Rank.NAME, ElectionInvariants.Rank::new);
     }
 
     /**
@@ -112,7 +119,8 @@ public final class Invariants {
      * without an election, as by {@code CLUSTER FAILOVER TAKEOVER}, are exempt.
      */
     public static Invariant oneOwnerPerEpoch() {
-        return new Elections.Simple(Ownership.OneOwner.NAME, Ownership.OneOwner::new);
+        return new ElectionInvariants.NamedInvariant(
+                OwnershipInvariants.OneOwner.NAME, OwnershipInvariants.OneOwner::new);
     }
 
     /**
@@ -120,14 +128,16 @@ public final class Invariants {
      * a master's {@code configEpoch} also across restarts.
      */
     public static Invariant epochsNeverStepBack() {
-        return new Elections.Simple(Ownership.EpochsRise.NAME, Ownership.EpochsRise::new);
+        return new ElectionInvariants.NamedInvariant(
+                OwnershipInvariants.MonotonicEpochs.NAME, OwnershipInvariants.MonotonicEpochs::new);
     }
 
     /**
      * {@return the invariant that a master reports {@code cluster_state:fail} if it cannot reach a majority of masters}
      */
     public static Invariant minorityDoesNotServe() {
-        return new Elections.Simple(Ownership.Minority.NAME, Ownership.Minority::new);
+        return new ElectionInvariants.NamedInvariant(
+                OwnershipInvariants.Minority.NAME, OwnershipInvariants.Minority::new);
     }
 
     /**
@@ -135,17 +145,20 @@ public final class Invariants {
      * Only nodes with the same replication ID are compared.
      */
     public static Invariant replicaIsAPrefix() {
-        return new Elections.Simple(Copies.Prefix.NAME, Copies.Prefix::new);
+        return new ElectionInvariants.NamedInvariant(
+                ReplicationInvariants.Prefix.NAME, ReplicationInvariants.Prefix::new);
     }
 
     /** {@return the invariant that a replica never expires a key itself} */
     public static Invariant replicaExpiresNothing() {
-        return new Elections.Simple(Copies.NoExpiry.NAME, Copies.NoExpiry::new);
+        return new ElectionInvariants.NamedInvariant(
+                ReplicationInvariants.NoExpiry.NAME, ReplicationInvariants.NoExpiry::new);
     }
 
     /** {@return the invariant that a write is sent to the replicas before it is acknowledged to the client} */
     public static Invariant replicasAreFedFirst() {
-        return new Elections.Simple(Copies.Fed.NAME, Copies.Fed::new);
+        return new ElectionInvariants.NamedInvariant(
+                ReplicationInvariants.ReplicatedBeforeReply.NAME, ReplicationInvariants.ReplicatedBeforeReply::new);
     }
 
     /**
@@ -153,7 +166,8 @@ public final class Invariants {
      * end}
      */
     public static Invariant allAgreeAtTheEnd() {
-        return new Elections.Simple(Ownership.Agreement.NAME, Ownership.Agreement::new);
+        return new ElectionInvariants.NamedInvariant(
+                OwnershipInvariants.Agreement.NAME, OwnershipInvariants.Agreement::new);
     }
 
     /**
@@ -169,6 +183,7 @@ public final class Invariants {
      */
     public static Invariant lostWritesAreExcused(LossContract contract) {
         Objects.requireNonNull(contract, "contract");
-        return new Elections.Simple(LostWrites.NAME, scene -> new LostWrites(scene, contract));
+        return new ElectionInvariants.NamedInvariant(
+                LostWritesWatch.NAME, scene -> new LostWritesWatch(scene, contract));
     }
 }

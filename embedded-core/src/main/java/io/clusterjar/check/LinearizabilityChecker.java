@@ -51,13 +51,15 @@ public final class LinearizabilityChecker<S> implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return ByKey.worst(
-                asAsked(history), model::knows, operations -> new LinearizationSearch<>(model, operations, stepLimit)
-                        .run());
+        return PerKeyChecks.checkEachKey(operationsOf(history), model::knows, operations -> new LinearizationSearch<>(
+                        model, operations, stepLimit)
+                .run());
     }
 
     /** Keeps each {@code GET} as a READ if the model supports both reads and increments. */
-    private List<Operation> asAsked(History history) {
-        return model.knows(Kind.READ) && model.knows(Kind.INCREMENT) ? history.operations() : ByKey.told(history);
+    private List<Operation> operationsOf(History history) {
+        return model.knows(Kind.READ) && model.knows(Kind.INCREMENT)
+                ? history.operations()
+                : PerKeyChecks.normalize(history);
     }
 }

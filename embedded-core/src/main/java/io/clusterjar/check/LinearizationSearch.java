@@ -23,11 +23,11 @@ final class LinearizationSearch<S> {
     private final int tail;
     private final int[] next;
     private final int[] previous;
-    private final long[] placed;
-    private final Set<Configuration<S>> seen = new HashSet<>();
+    private final long[] linearized;
+    private final Set<Configuration<S>> visited = new HashSet<>();
     private final ArrayDeque<Step<S>> steps = new ArrayDeque<>();
-    private int open;
-    private int placedCount;
+    private int remaining;
+    private int linearizedCount;
     private int bestCount = -1;
     private @Nullable Operation blocked;
     private @Nullable S blockedState;
@@ -61,7 +61,7 @@ final class LinearizationSearch<S> {
         tail = head + 1;
         next = new int[2 * count + 2];
         previous = new int[2 * count + 2];
-        placed = new long[count / WORD_BITS + 1];
+        linearized = new long[count / WORD_BITS + 1];
         link(count);
     }
 
@@ -78,7 +78,7 @@ final class LinearizationSearch<S> {
             if (operations.get(i).outcome() == Outcome.OK) {
                 order[entries++] = 2 * i + 1;
                 times[2 * i + 1] = operations.get(i).returnedNs();
-                open++;
+                remaining++;
             }
         }
         IndexSort.sort(order, entries, times);
@@ -96,7 +96,7 @@ final class LinearizationSearch<S> {
         S state = model.initial();
         int entry = next[head];
         long tried = 0;
-        while (open > 0) {
+        while (remaining > 0) {
             int index = entry / 2;
             if (entry != tail && entry % 2 == 0) {
                 if (++tried > stepLimit) {
@@ -104,7 +104,7 @@ final class LinearizationSearch<S> {
                             + operations.get(0).key() + " with " + operations.size() + " operations");
                 }
                 S after = model.step(state, operations.get(index));
-                if (after != null && place(index, after)) {
+                if (after != null && linearize(index, after)) {
                     steps.push(new Step<>(index, state));
                     state = after;
                     entry = next[head];
@@ -112,58 +112,58 @@ final class LinearizationSearch<S> {
                     entry = next[entry];
                 }
             } else {
-                remember(index, state);
+                recordFailure(index, state);
                 if (steps.isEmpty()) {
-                    return impossible();
+                    return violation();
                 }
                 Step<S> step = steps.pop();
                 state = step.before();
-                takeBack(step.index());
+                backtrack(step.index());
                 entry = next[2 * step.index()];
             }
         }
         return Verdict.pass();
     }
 
-    private boolean place(int index, S after) {
+    private boolean linearize(int index, S after) {
         flip(index);
-        if (!seen.add(configuration(after))) {
+        if (!visited.add(configuration(after))) {
             flip(index);
             return false;
         }
-        placedCount++;
+        linearizedCount++;
         unlink(2 * index);
         if (operations.get(index).outcome() == Outcome.OK) {
             unlink(2 * index + 1);
-            open--;
+            remaining--;
         }
         return true;
     }
 
-    private void takeBack(int index) {
+    private void backtrack(int index) {
         flip(index);
-        placedCount--;
+        linearizedCount--;
         if (operations.get(index).outcome() == Outcome.OK) {
             relink(2 * index + 1);
-            open++;
+            remaining++;
         }
         relink(2 * index);
     }
 
     private void flip(int index) {
-        placed[index / WORD_BITS] ^= 1L << index % WORD_BITS;
+        linearized[index / WORD_BITS] ^= 1L << index % WORD_BITS;
     }
 
     private Configuration<S> configuration(S state) {
         int first = 0;
-        while (first < placed.length && placed[first] == -1L) {
+        while (first < linearized.length && linearized[first] == -1L) {
             first++;
         }
-        int end = placed.length;
-        while (end > first && placed[end - 1] == 0) {
+        int end = linearized.length;
+        while (end > first && linearized[end - 1] == 0) {
             end--;
         }
-        return new Configuration<>(first, Arrays.copyOfRange(placed, first, end), state);
+        return new Configuration<>(first, Arrays.copyOfRange(linearized, first, end), state);
     }
 
     private void unlink(int entry) {
@@ -177,9 +177,9 @@ final class LinearizationSearch<S> {
     }
 
     /** Records where the longest order failed. */
-    private void remember(int index, S state) {
-        if (placedCount > bestCount) {
-            bestCount = placedCount;
+    private void recordFailure(int index, S state) {
+        if (linearizedCount > bestCount) {
+            bestCount = linearizedCount;
             blocked = operations.get(index);
             blockedState = state;
             Step<S> last = steps.peek();
@@ -187,7 +187,7 @@ final class LinearizationSearch<S> {
         }
     }
 
-    private Verdict impossible() {
+    private Verdict violation() {
         Operation stuck = blocked;
         if (stuck == null) {
             throw new IllegalStateException("The search failed without a blocking operation");

@@ -27,8 +27,10 @@ public final class ListChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        return ByKey.worst(
-                ByKey.told(history), kind -> kind == Kind.APPEND || kind == Kind.ELEMENTS, ListChecker::checkKey);
+        return PerKeyChecks.checkEachKey(
+                PerKeyChecks.normalize(history),
+                kind -> kind == Kind.APPEND || kind == Kind.ELEMENTS,
+                ListChecker::checkKey);
     }
 
     private static Verdict checkKey(List<Operation> operations) {
@@ -36,10 +38,10 @@ public final class ListChecker implements Checker {
         for (Operation operation : operations) {
             String element = operation.argument();
             if (operation.kind() == Kind.APPEND && element != null && operation.outcome() != Outcome.FAIL) {
-                Operation former = appends.put(element, operation);
-                if (former != null) {
+                Operation previous = appends.put(element, operation);
+                if (previous != null) {
                     return Verdict.unknown("an element was appended twice; ListChecker requires unique elements:\n  "
-                            + former + "\n  " + operation);
+                            + previous + "\n  " + operation);
                 }
             }
         }
@@ -68,10 +70,10 @@ public final class ListChecker implements Checker {
         for (String element : read.result()) {
             Operation append = appends.get(element);
             if (append == null || read.precedes(append)) {
-                return wrong(read, "has an element that had not been appended, \"" + element + "\"", append);
+                return violation(read, "has an element that had not been appended, \"" + element + "\"", append);
             }
             if (!elements.add(element)) {
-                return wrong(read, "has \"" + element + "\" twice", append);
+                return violation(read, "has \"" + element + "\" twice", append);
             }
             if (latest != null && append.precedes(latest)) {
                 return Verdict.violation(
@@ -84,17 +86,17 @@ public final class ListChecker implements Checker {
             }
         }
         for (Operation append : operations) {
-            boolean due = append.kind() == Kind.APPEND && append.outcome() == Outcome.OK && append.precedes(read);
-            if (due && !elements.contains(append.argument())) {
-                return wrong(read, "lost \"" + append.argument() + "\", which was acknowledged", append);
+            boolean required = append.kind() == Kind.APPEND && append.outcome() == Outcome.OK && append.precedes(read);
+            if (required && !elements.contains(append.argument())) {
+                return violation(read, "lost \"" + append.argument() + "\", which was acknowledged", append);
             }
         }
         return Verdict.pass();
     }
 
-    private static Verdict wrong(Operation read, String what, @Nullable Operation append) {
+    private static Verdict violation(Operation read, String problem, @Nullable Operation append) {
         return Verdict.violation(
-                "list " + read.key() + " " + what + ":", append == null ? List.of(read) : List.of(append, read));
+                "list " + read.key() + " " + problem + ":", append == null ? List.of(read) : List.of(append, read));
     }
 
     private static Verdict checkPrefix(Operation a, Operation b) {

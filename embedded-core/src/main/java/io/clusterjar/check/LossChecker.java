@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class LossChecker implements Checker {
     private final LossContract contract;
     private final List<Succession> successions;
-    private final BiPredicate<String, String> moved;
+    private final BiPredicate<String, String> migrated;
 
     /** Creates a checker that treats every lost write as a violation. */
     public LossChecker() {
@@ -58,10 +58,10 @@ public final class LossChecker implements Checker {
     /**
      * Creates a checker that also excuses losses during slot migration, whose state Redis does not replicate.
      *
-     * @param moved tests whether a node (first argument) imported or migrated the slot of a key (second argument)
+     * @param migrated tests whether a node (first argument) imported or migrated the slot of a key (second argument)
      */
-    LossChecker(LossContract contract, List<Succession> successions, BiPredicate<String, String> moved) {
-        this.moved = moved;
+    LossChecker(LossContract contract, List<Succession> successions, BiPredicate<String, String> migrated) {
+        this.migrated = migrated;
         this.contract = Objects.requireNonNull(contract, "contract");
         this.successions = Objects.requireNonNull(successions, "successions").stream()
                 .sorted(Comparator.comparingLong(Succession::atNs))
@@ -98,26 +98,27 @@ public final class LossChecker implements Checker {
             }
         }
         int acknowledged = 0;
-        List<Operation> gone = new ArrayList<>();
+        List<Operation> lostWrites = new ArrayList<>();
         for (Map.Entry<String, Operation> entry : last.entrySet()) {
-            List<Operation> ofKey = writes.getOrDefault(entry.getKey(), List.of());
-            for (Operation write : ofKey) {
+            List<Operation> keyWrites = writes.getOrDefault(entry.getKey(), List.of());
+            for (Operation write : keyWrites) {
                 if (write.outcome() == Outcome.OK && write.precedes(entry.getValue())) {
                     acknowledged++;
                 }
             }
-            missing(entry.getValue(), ofKey, deletes.getOrDefault(entry.getKey(), List.of()), gone);
+            collectLost(entry.getValue(), keyWrites, deletes.getOrDefault(entry.getKey(), List.of()), lostWrites);
         }
-        gone.sort(Comparator.comparingLong(Operation::returnedNs));
-        return new LossReport(acknowledged, judgeAll(gone));
+        lostWrites.sort(Comparator.comparingLong(Operation::returnedNs));
+        return new LossReport(acknowledged, classifyAll(lostWrites));
     }
 
-    private static void missing(Operation read, List<Operation> writes, List<Operation> deletes, List<Operation> gone) {
+    private static void collectLost(
+            Operation read, List<Operation> writes, List<Operation> deletes, List<Operation> lostWrites) {
         Set<String> present = new HashSet<>(read.result());
-        Operation standing = null;
+        Operation surviving = null;
         for (Operation write : writes) {
             if (write.kind() == Kind.WRITE && present.contains(write.argument())) {
-                standing = write;
+                surviving = write;
             }
         }
         for (Operation write : writes) {
@@ -125,10 +126,10 @@ public final class LossChecker implements Checker {
                 continue;
             }
             boolean lost = write.kind() == Kind.WRITE
-                    ? standing == null ? present.isEmpty() : standing.precedes(write)
+                    ? surviving == null ? present.isEmpty() : surviving.precedes(write)
                     : !present.contains(write.argument());
-            if (lost && (standing != null || !mayHaveBeenDeleted(write, read, deletes))) {
-                gone.add(write);
+            if (lost && (surviving != null || !mayHaveBeenDeleted(write, read, deletes))) {
+                lostWrites.add(write);
             }
         }
     }
@@ -139,15 +140,15 @@ public final class LossChecker implements Checker {
                         delete.outcome() != Outcome.FAIL && !delete.precedes(write) && !read.precedes(delete));
     }
 
-    private List<LossReport.Loss> judgeAll(List<Operation> gone) {
+    private List<LossReport.Loss> classifyAll(List<Operation> lostWrites) {
         List<LossReport.Loss> losses = new ArrayList<>();
         Map<Succession, Operation> first = new HashMap<>();
-        for (Operation write : gone) {
-            LossReport.Loss loss = judgeMoved(write, judge(write));
+        for (Operation write : lostWrites) {
+            LossReport.Loss loss = excuseIfMigrated(write, classify(write));
             Succession succession = loss.succession();
             if (loss.excused() && succession != null && !succession.isEmptyRestart()) {
                 Operation earliest = first.computeIfAbsent(succession, key -> write);
-                if (write.invokedNs() - earliest.returnedNs() > contract.longestNs()) {
+                if (write.invokedNs() - earliest.returnedNs() > contract.maxWindowNs()) {
                     loss = new LossReport.Loss(
                             write,
                             succession,
@@ -160,12 +161,12 @@ public final class LossChecker implements Checker {
         return losses;
     }
 
-    private LossReport.Loss judgeMoved(Operation write, LossReport.Loss loss) {
+    private LossReport.Loss excuseIfMigrated(Operation write, LossReport.Loss loss) {
         if (loss.excused()) {
             return loss;
         }
         for (Succession succession : successions) {
-            if (moved.test(succession.master(), write.key())
+            if (migrated.test(succession.master(), write.key())
                     && write.invokedNs() <= succession.atNs() + contract.latestAfterRestartNs()) {
                 return new LossReport.Loss(
                         write, null, true, "its slot was migrated, and " + succession.master() + " was replaced");
@@ -175,23 +176,23 @@ public final class LossChecker implements Checker {
     }
 
     /** Follows a write through successive masters until one lacks it. */
-    private LossReport.Loss judge(Operation write) {
+    private LossReport.Loss classify(Operation write) {
         Receipt receipt = write.receipt();
         if (receipt == null) {
             return new LossReport.Loss(write, null, false, "it has no receipt, so the acknowledging node is unknown");
         }
         String holder = receipt.node();
-        String history = receipt.history();
+        String replicationId = receipt.history();
         long sinceNs = write.invokedNs(); // it may have executed long before the reply arrived
         long atNs = write.returnedNs();
         for (Succession succession : successions) {
             if (!succession.master().equals(holder) || !isWithin(succession, sinceNs, atNs)) {
                 continue;
             }
-            if (!succession.has(receipt.offsetBytes(), history)) {
+            if (!succession.containsWrite(receipt.offsetBytes(), replicationId)) {
                 return excuse(write, receipt, succession);
             }
-            history = ""; // the successor's stream has the same prefix
+            replicationId = ""; // the successor's stream has the same prefix
             holder = succession.successor();
             sinceNs = Math.max(sinceNs, succession.atNs());
             atNs = Math.max(atNs, succession.atNs());
@@ -226,7 +227,7 @@ public final class LossChecker implements Checker {
     }
 
     /** Returns true if the successor restarted between the write and its promotion. */
-    private boolean startedAgainSince(Operation write, Succession promotion) {
+    private boolean restartedSince(Operation write, Succession promotion) {
         return successions.stream()
                 .filter(Succession::isEmptyRestart)
                 .filter(restart -> restart.master().equals(promotion.successor()))
@@ -234,21 +235,21 @@ public final class LossChecker implements Checker {
     }
 
     private LossReport.Loss excuse(Operation write, Receipt receipt, Succession succession) {
-        @Nullable String reproach = null;
+        @Nullable String violation = null;
         if (succession.isEmptyRestart()) {
             return new LossReport.Loss(write, succession, true, succession.master() + " was restarted");
         }
-        if (receipt.confirmedBy().contains(succession.successor()) && !startedAgainSince(write, succession)) {
-            reproach = "the promoted replica, " + succession.successor() + ", had confirmed it";
+        if (receipt.confirmedBy().contains(succession.successor()) && !restartedSince(write, succession)) {
+            violation = "the promoted replica, " + succession.successor() + ", had confirmed it";
         } else if (!succession.byHand()
-                && !succession.isOfAnotherHistory(receipt.history())
-                && write.returnedNs() < succession.atNs() - contract.earliestBeforeNs()) {
-            reproach = "it is too old to be missing from the promoted replica, " + succession.successor();
+                && !succession.hasOtherReplicationId(receipt.history())
+                && write.returnedNs() < succession.atNs() - contract.maxAgeNs()) {
+            violation = "it is too old to be missing from the promoted replica, " + succession.successor();
         }
-        String reason = reproach != null
-                ? reproach
+        String reason = violation != null
+                ? violation
                 : "above the offset " + succession.offsetBytes() + " of " + succession.successor()
                         + " at its promotion";
-        return new LossReport.Loss(write, succession, reproach == null, reason);
+        return new LossReport.Loss(write, succession, violation == null, reason);
     }
 }

@@ -100,7 +100,7 @@ public record LossContract(
     }
 
     /** Returns the maximum age of a write that a promotion may lose. */
-    long earliestBeforeNs() {
+    long maxAgeNs() {
         return validityFactor == 0
                 ? Operation.NEVER / 2
                 : nodeTimeout
@@ -111,7 +111,7 @@ public record LossContract(
     }
 
     /** Returns the maximum time between the first and the last write that one promotion loses. */
-    long longestNs() {
+    long maxWindowNs() {
         return maxLag.isZero() ? Operation.NEVER : maxLag.plus(slack).toNanos();
     }
 }

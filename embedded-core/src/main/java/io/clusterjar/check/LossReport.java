@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public record LossReport(int acknowledged, List<Loss> lost) {
-    private static final int SHOWN = 8;
+    private static final int MAX_WITNESSES = 8;
     private static final double NANOS_PER_SECOND = 1e9;
 
     /**
@@ -55,14 +55,14 @@ public record LossReport(int acknowledged, List<Loss> lost) {
 
     /** {@return a violation if any loss is not excused, otherwise a pass} */
     public Verdict verdict() {
-        List<Loss> wrong = inexcusable();
-        if (wrong.isEmpty()) {
+        List<Loss> violations = inexcusable();
+        if (violations.isEmpty()) {
             return Verdict.pass();
         }
         return Verdict.violation(
-                wrong.size() + " acknowledged writes were lost in violation of the loss contract (" + this
-                        + "); the first: " + wrong.get(0).reason() + ":",
-                wrong.stream().limit(SHOWN).map(Loss::write).toList());
+                violations.size() + " acknowledged writes were lost in violation of the loss contract (" + this
+                        + "); the first: " + violations.get(0).reason() + ":",
+                violations.stream().limit(MAX_WITNESSES).map(Loss::write).toList());
     }
 
     /**

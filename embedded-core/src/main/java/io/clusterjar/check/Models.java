@@ -18,22 +18,22 @@ public final class Models {
      * one value.
      */
     public static Model<List<String>> register() {
-        return new Register();
+        return new RegisterModel();
     }
 
     /** {@return a model of {@code INCRBY} and {@code GET}} */
     public static Model<Long> counter() {
-        return new Counter();
+        return new CounterModel();
     }
 
     /** {@return a model of {@code SADD}, {@code SMEMBERS} and {@code DEL}} */
     public static Model<Set<String>> set() {
-        return new Members();
+        return new SetModel();
     }
 
     /** {@return a model of {@code RPUSH}, {@code LRANGE 0 -1} and {@code DEL}} */
     public static Model<List<String>> list() {
-        return new Elements();
+        return new ListModel();
     }
 
     private static String argument(Operation operation) {
@@ -44,11 +44,11 @@ public final class Models {
         return argument;
     }
 
-    private static boolean known(Operation operation) {
+    private static boolean hasResult(Operation operation) {
         return operation.outcome() == Outcome.OK;
     }
 
-    private static final class Register implements Model<List<String>> {
+    private static final class RegisterModel implements Model<List<String>> {
         @Override
         public List<String> initial() {
             return List.of();
@@ -59,7 +59,7 @@ public final class Models {
             return switch (operation.kind()) {
                 case WRITE -> List.of(argument(operation));
                 case DELETE -> List.of();
-                default -> !known(operation) || state.equals(operation.result()) ? state : null;
+                default -> !hasResult(operation) || state.equals(operation.result()) ? state : null;
             };
         }
 
@@ -69,7 +69,7 @@ public final class Models {
         }
     }
 
-    private static final class Counter implements Model<Long> {
+    private static final class CounterModel implements Model<Long> {
         @Override
         public Long initial() {
             return 0L;
@@ -77,13 +77,13 @@ public final class Models {
 
         @Override
         public @Nullable Long step(Long state, Operation operation) {
-            String told = known(operation) ? operation.value() : null;
+            String result = hasResult(operation) ? operation.value() : null;
             if (operation.kind() == Kind.INCREMENT) {
                 long next = state + Long.parseLong(argument(operation));
-                return told == null || Long.parseLong(told) == next ? Long.valueOf(next) : null;
+                return result == null || Long.parseLong(result) == next ? Long.valueOf(next) : null;
             }
-            long read = told == null ? 0 : Long.parseLong(told);
-            return !known(operation) || read == state ? state : null;
+            long read = result == null ? 0 : Long.parseLong(result);
+            return !hasResult(operation) || read == state ? state : null;
         }
 
         @Override
@@ -92,29 +92,29 @@ public final class Models {
         }
     }
 
-    private static final class Members implements Model<Set<String>> {
+    private static final class SetModel implements Model<Set<String>> {
         @Override
         public Set<String> initial() {
-            return Grown.Members.NONE;
+            return PersistentCollections.PersistentSet.EMPTY;
         }
 
         @Override
         public @Nullable Set<String> step(Set<String> state, Operation operation) {
             if (operation.kind() == Kind.DELETE) {
-                return Grown.Members.NONE;
+                return PersistentCollections.PersistentSet.EMPTY;
             }
             if (operation.kind() == Kind.ADD) {
                 return members(state).with(argument(operation));
             }
-            return !known(operation) || state.equals(new HashSet<>(operation.result())) ? state : null;
+            return !hasResult(operation) || state.equals(new HashSet<>(operation.result())) ? state : null;
         }
 
         /** Converts a state that the caller may have created. */
-        private static Grown.Members members(Set<String> state) {
-            if (state instanceof Grown.Members members) {
+        private static PersistentCollections.PersistentSet members(Set<String> state) {
+            if (state instanceof PersistentCollections.PersistentSet members) {
                 return members;
             }
-            Grown.Members members = Grown.Members.NONE;
+            PersistentCollections.PersistentSet members = PersistentCollections.PersistentSet.EMPTY;
             for (String member : state) {
                 members = members.with(member);
             }
@@ -127,31 +127,31 @@ public final class Models {
         }
     }
 
-    private static final class Elements implements Model<List<String>> {
+    private static final class ListModel implements Model<List<String>> {
         @Override
         public List<String> initial() {
-            return Grown.Elements.NONE;
+            return PersistentCollections.PersistentList.EMPTY;
         }
 
         @Override
         public @Nullable List<String> step(List<String> state, Operation operation) {
             if (operation.kind() == Kind.DELETE) {
-                return Grown.Elements.NONE;
+                return PersistentCollections.PersistentList.EMPTY;
             }
             if (operation.kind() == Kind.APPEND) {
                 List<String> next = elements(state).with(argument(operation));
-                String length = known(operation) ? operation.value() : null;
+                String length = hasResult(operation) ? operation.value() : null;
                 return length == null || Integer.parseInt(length) == next.size() ? next : null;
             }
-            return !known(operation) || state.equals(operation.result()) ? state : null;
+            return !hasResult(operation) || state.equals(operation.result()) ? state : null;
         }
 
         /** Converts a state that the caller may have created. */
-        private static Grown.Elements elements(List<String> state) {
-            if (state instanceof Grown.Elements elements) {
+        private static PersistentCollections.PersistentList elements(List<String> state) {
+            if (state instanceof PersistentCollections.PersistentList elements) {
                 return elements;
             }
-            Grown.Elements elements = Grown.Elements.NONE;
+            PersistentCollections.PersistentList elements = PersistentCollections.PersistentList.EMPTY;
             for (String element : state) {
                 elements = elements.with(element);
             }

@@ -32,7 +32,7 @@ public record Operation(
     /** The return time of an operation with an unknown outcome. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    private static final int SHOWN_ELEMENTS = 16;
+    private static final int MAX_DISPLAYED_ELEMENTS = 16;
     private static final double NANOS_PER_SECOND = 1e9;
 
     /**
@@ -116,7 +116,7 @@ public record Operation(
     }
 
     /** Returns a copy with another kind. */
-    Operation as(Kind other) {
+    Operation withKind(Kind other) {
         return new Operation(client, other, key, argument, result, invokedNs, returnedNs, outcome, receipt);
     }
 
@@ -139,11 +139,11 @@ public record Operation(
     @Override
     public String toString() {
         StringBuilder line = new StringBuilder(80).append('[');
-        seconds(line, invokedNs).append(" .. ");
+        appendSeconds(line, invokedNs).append(" .. ");
         if (returnedNs == NEVER) {
             line.append('?');
         } else {
-            seconds(line, returnedNs);
+            appendSeconds(line, returnedNs);
         }
         line.append(" s] ")
                 .append(client)
@@ -155,7 +155,7 @@ public record Operation(
             line.append(" \"").append(argument).append('"');
         }
         switch (outcome) {
-            case OK -> answer(line);
+            case OK -> appendResult(line);
             case FAIL -> line.append(" refused");
             case UNKNOWN -> line.append(" unknown");
         }
@@ -165,14 +165,14 @@ public record Operation(
         return line.toString();
     }
 
-    private static StringBuilder seconds(StringBuilder line, long ns) {
+    private static StringBuilder appendSeconds(StringBuilder line, long ns) {
         return line.append(String.format(java.util.Locale.ROOT, "%.6f", ns / NANOS_PER_SECOND));
     }
 
-    private void answer(StringBuilder line) {
-        boolean many = kind == Kind.MEMBERS || kind == Kind.ELEMENTS;
-        if (many) {
-            List<String> shown = result.subList(0, Math.min(SHOWN_ELEMENTS, result.size()));
+    private void appendResult(StringBuilder line) {
+        boolean isCollection = kind == Kind.MEMBERS || kind == Kind.ELEMENTS;
+        if (isCollection) {
+            List<String> shown = result.subList(0, Math.min(MAX_DISPLAYED_ELEMENTS, result.size()));
             line.append(" -> ").append(shown);
             if (shown.size() < result.size()) {
                 line.append(" and ").append(result.size() - shown.size()).append(" more");

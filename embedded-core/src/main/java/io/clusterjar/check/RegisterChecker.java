@@ -29,8 +29,8 @@ public final class RegisterChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        List<Operation> operations = ByKey.told(history);
-        Set<String> mixed = ByKey.setAndIncremented(operations);
+        List<Operation> operations = PerKeyChecks.normalize(history);
+        Set<String> mixed = PerKeyChecks.setAndIncremented(operations);
         if (mixed.isEmpty()) {
             return new Search(operations).run();
         }
@@ -47,8 +47,8 @@ public final class RegisterChecker implements Checker {
     /** The clusters of a history in parallel arrays, one per key and value. */
     private static final class Search {
         private final List<Operation> operations;
-        private final Interner keys = new Interner();
-        private final Interner values = new Interner();
+        private final PairInterner keys = new PairInterner();
+        private final PairInterner values = new PairInterner();
         private final int[] valueOf;
         private int[] writeOf = new int[0];
         private int[] firstReturn = new int[0];
@@ -63,18 +63,18 @@ public final class RegisterChecker implements Checker {
         }
 
         Verdict run() {
-            Verdict unfit = collect();
-            if (unfit != null) {
-                return unfit;
+            Verdict unsupported = collect();
+            if (unsupported != null) {
+                return unsupported;
             }
-            Verdict wrong = writes();
-            if (wrong == null) {
-                wrong = reads();
+            Verdict violation = checkWrites();
+            if (violation == null) {
+                violation = checkReads();
             }
-            if (wrong == null) {
-                wrong = zones();
+            if (violation == null) {
+                violation = checkZones();
             }
-            return wrong == null ? Verdict.pass() : wrong;
+            return violation == null ? Verdict.pass() : violation;
         }
 
         /** Numbers keys and values. A key's values are in group {@code key}, and its absence in group {@code ~key}. */
@@ -90,14 +90,14 @@ public final class RegisterChecker implements Checker {
                 boolean reading = operation.kind() == Kind.READ && operation.outcome() == Outcome.OK;
                 if (write || reading) {
                     String value = write ? operation.argument() : operation.value();
-                    int key = keys.number(0, operation.key());
-                    valueOf[i] = value == null ? values.number(~key, "") : values.number(key, value);
+                    int key = keys.intern(0, operation.key());
+                    valueOf[i] = value == null ? values.intern(~key, "") : values.intern(key, value);
                 }
             }
             return null;
         }
 
-        private @Nullable Verdict writes() {
+        private @Nullable Verdict checkWrites() {
             int count = values.size();
             writeOf = filled(count);
             firstReturn = filled(count);
@@ -112,14 +112,14 @@ public final class RegisterChecker implements Checker {
             for (int i = 0; i < valueOf.length; i++) {
                 if (valueOf[i] != NONE && operations.get(i).kind() == Kind.WRITE) {
                     int cluster = valueOf[i];
-                    int former = writeOf[cluster];
-                    if (former == NONE || isRefused(former)) {
+                    int previous = writeOf[cluster];
+                    if (previous == NONE || isRejected(previous)) {
                         writeOf[cluster] = i;
-                    } else if (!isRefused(i)) {
+                    } else if (!isRejected(i)) {
                         return Verdict.unknown("a value was written twice; use LinearizabilityChecker:\n  "
-                                + operations.get(former) + "\n  " + operations.get(i));
+                                + operations.get(previous) + "\n  " + operations.get(i));
                     }
-                    if (!isRefused(i)) {
+                    if (!isRejected(i)) {
                         include(cluster, i);
                     }
                 }
@@ -128,7 +128,7 @@ public final class RegisterChecker implements Checker {
         }
 
         /** Returns true if the write definitely had no effect, so that a retry may repeat its value. */
-        private boolean isRefused(int write) {
+        private boolean isRejected(int write) {
             return operations.get(write).outcome() == Outcome.FAIL;
         }
 
@@ -159,7 +159,7 @@ public final class RegisterChecker implements Checker {
             }
         }
 
-        private @Nullable Verdict reads() {
+        private @Nullable Verdict checkReads() {
             for (int i = 0; i < valueOf.length; i++) {
                 Operation reading = operations.get(i);
                 if (valueOf[i] == NONE || reading.kind() != Kind.READ) {
@@ -172,7 +172,7 @@ public final class RegisterChecker implements Checker {
                         return Verdict.violation("a value was read that was never written:", List.of(reading));
                     }
                     Operation write = operations.get(writeOf[cluster]);
-                    if (isRefused(writeOf[cluster])) {
+                    if (isRejected(writeOf[cluster])) {
                         return Verdict.violation("a value was read whose write was refused:", List.of(write, reading));
                     }
                     if (reading.precedes(write)) {
@@ -185,18 +185,18 @@ public final class RegisterChecker implements Checker {
         }
 
         /** Returns true if the cluster's write succeeded or was read. */
-        private boolean counts(int cluster) {
+        private boolean isEffective(int cluster) {
             int write = writeOf[cluster];
             return read[cluster] || (write != NONE && operations.get(write).outcome() == Outcome.OK);
         }
 
-        private @Nullable Verdict zones() {
+        private @Nullable Verdict checkZones() {
             int count = values.size();
             int[] order = new int[count];
-            int taking = 0;
+            int effectiveCount = 0;
             for (int cluster = 0; cluster < count; cluster++) {
-                if (counts(cluster)) {
-                    order[taking++] = cluster;
+                if (isEffective(cluster)) {
+                    order[effectiveCount++] = cluster;
                 }
             }
             long[] low = new long[count];
@@ -205,21 +205,21 @@ public final class RegisterChecker implements Checker {
                 low[cluster] = Math.min(f[cluster], s[cluster]);
                 key[cluster] = keyOf(cluster);
             }
-            IndexSort.sort(order, taking, low);
-            IndexSort.sort(order, taking, key);
-            return sweep(order, taking);
+            IndexSort.sort(order, effectiveCount, low);
+            IndexSort.sort(order, effectiveCount, key);
+            return sweep(order, effectiveCount);
         }
 
         /** Scans each key's intervals by start time; {@code open} is the latest cluster with {@code f < s}. */
-        private @Nullable Verdict sweep(int[] order, int taking) {
+        private @Nullable Verdict sweep(int[] order, int effectiveCount) {
             int open = NONE;
-            for (int i = 0; i < taking; i++) {
+            for (int i = 0; i < effectiveCount; i++) {
                 int cluster = order[i];
                 if (open != NONE && keyOf(open) != keyOf(cluster)) {
                     open = NONE;
                 }
                 if (open != NONE && f[open] < s[cluster] && f[cluster] < s[open]) {
-                    return excludeEachOther(open, cluster);
+                    return conflict(open, cluster);
                 }
                 if (f[cluster] < s[cluster]) {
                     open = cluster;
@@ -228,7 +228,7 @@ public final class RegisterChecker implements Checker {
             return null;
         }
 
-        private Verdict excludeEachOther(int a, int b) {
+        private Verdict conflict(int a, int b) {
             List<Operation> witnesses = new ArrayList<>();
             for (int index :
                     new int[] {writeOf[a], writeOf[b], firstReturn[a], lastInvoke[b], firstReturn[b], lastInvoke[a]}) {

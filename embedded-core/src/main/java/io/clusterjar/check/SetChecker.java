@@ -14,14 +14,17 @@ import java.util.Set;
  * @since 0.1.0
  */
 public final class SetChecker implements Checker {
-    private static final int SHOWN = 8;
+    private static final int MAX_WITNESSES = 8;
 
     /** Creates a checker. */
     public SetChecker() {}
 
     @Override
     public Verdict check(History history) {
-        return ByKey.worst(ByKey.told(history), kind -> kind == Kind.ADD || kind == Kind.MEMBERS, SetChecker::checkKey);
+        return PerKeyChecks.checkEachKey(
+                PerKeyChecks.normalize(history),
+                kind -> kind == Kind.ADD || kind == Kind.MEMBERS,
+                SetChecker::checkKey);
     }
 
     private static Verdict checkKey(List<Operation> operations) {
@@ -64,7 +67,7 @@ public final class SetChecker implements Checker {
         if (lost.isEmpty()) {
             return Verdict.pass();
         }
-        List<Operation> witnesses = new ArrayList<>(lost.subList(0, Math.min(SHOWN, lost.size())));
+        List<Operation> witnesses = new ArrayList<>(lost.subList(0, Math.min(MAX_WITNESSES, lost.size())));
         witnesses.add(read);
         return Verdict.violation(
                 "set " + read.key() + " lost " + lost.size() + " acknowledged members of " + adds.size() + ":",

@@ -104,13 +104,13 @@ public record Succession(
     /**
      * Returns true if the replication IDs differ. Redis can elect a replica that still has a previous master's data.
      */
-    boolean isOfAnotherHistory(String id) {
+    boolean hasOtherReplicationId(String id) {
         return !id.isEmpty() && !history.isEmpty() && !id.equals(history);
     }
 
     /** Returns true if the successor appears to have the write at {@code offset} of replication ID {@code id}. */
-    boolean has(long offset, String id) {
-        return !isEmptyRestart() && !isOfAnotherHistory(id) && offset <= offsetBytes;
+    boolean containsWrite(long offset, String id) {
+        return !isEmptyRestart() && !hasOtherReplicationId(id) && offset <= offsetBytes;
     }
 
     /** {@return true if the master restarted without its data} */

@@ -32,11 +32,11 @@ import java.util.Optional;
  */
 public final class WriteLedger {
     private final Scene scene;
-    private final LostWrites losses;
+    private final LostWritesWatch losses;
 
     private WriteLedger(Scene scene, LossContract contract) {
         this.scene = scene;
-        this.losses = new LostWrites(scene, contract);
+        this.losses = new LostWritesWatch(scene, contract);
     }
 
     /**
@@ -50,7 +50,7 @@ public final class WriteLedger {
     public static WriteLedger of(RedisDeployment deployment, LossContract contract) {
         Objects.requireNonNull(contract, "contract");
         Objects.requireNonNull(deployment, "deployment");
-        return of(new LiveScene(deployment), contract);
+        return of(new DeploymentScene(deployment), contract);
     }
 
     /**
@@ -116,7 +116,7 @@ public final class WriteLedger {
         return Backstage.of(scene.deployment(), Launcher.class).query(() -> {
             losses.onChange();
             for (ClusterNode node : scene.deployment().nodes()) {
-                if (node.isRunning() && node.isMaster() && holds(node, kind, key, argument)) {
+                if (node.isRunning() && node.isMaster() && containsWrite(node, kind, key, argument)) {
                     return Optional.of(Receipt.of(node));
                 }
             }
@@ -124,14 +124,14 @@ public final class WriteLedger {
         });
     }
 
-    private static boolean holds(ClusterNode node, Kind kind, String key, String argument) {
+    private static boolean containsWrite(ClusterNode node, Kind kind, String key, String argument) {
         try {
             return switch (kind) {
                 case ADD -> Long.valueOf(1).equals(Backstage.administer(node, "SISMEMBER", key, argument));
                 case APPEND -> Backstage.administer(node, "LPOS", key, argument) != null;
                 default -> argument.equals(Backstage.administer(node, "GET", key));
             };
-        } catch (RedisErrorException other) {
+        } catch (RedisErrorException e) {
             return false; // the node does not serve the key, or the key has another type
         }
     }

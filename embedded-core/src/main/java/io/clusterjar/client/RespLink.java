@@ -4,7 +4,7 @@ import io.clusterjar.base.Fifo;
 import io.clusterjar.net.CloseCause;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.protocol.RespProtocolException;
 import io.clusterjar.protocol.RespReader;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.protocol.RespWriter;
@@ -29,9 +29,9 @@ public final class RespLink implements StreamHandler {
         /**
          * Called for each reply.
          *
-         * @param missing the number of replies still expected
+         * @param remaining the number of replies still expected
          */
-        void onReply(RespValue reply, int missing);
+        void onReply(RespValue reply, int remaining);
 
         /** Called if the connection closes before the request is sent. */
         default void onNotSent(CloseCause cause) {}
@@ -54,16 +54,16 @@ public final class RespLink implements StreamHandler {
         void onEnd(CloseCause cause);
 
         /** Called after a malformed or unsolicited reply has aborted the connection. */
-        void onNonsense(ProtocolError error);
+        void onProtocolError(RespProtocolException error);
     }
 
     private static final class InFlight {
         final Request request;
-        int missing;
+        int remaining;
 
         InFlight(Request request) {
             this.request = request;
-            this.missing = request.replies();
+            this.remaining = request.replies();
         }
     }
 
@@ -71,7 +71,7 @@ public final class RespLink implements StreamHandler {
     private final Stream stream;
     private final RespReader replies = new RespReader();
     private final RespWriter out = new RespWriter();
-    private final Fifo<Request> waiting = new Fifo<>();
+    private final Fifo<Request> queued = new Fifo<>();
     private final Fifo<InFlight> inFlight = new Fifo<>();
     private Timers.@Nullable Timer connectTimer;
     private boolean open;
@@ -86,7 +86,7 @@ public final class RespLink implements StreamHandler {
     /** Aborts with {@link CloseCause#TIMED_OUT} if the connection is not established within {@code timeoutMs}. */
     public RespLink connectWithin(Timers timers, long timeoutMs) {
         if (!open && !ended) {
-            connectTimer = timers.after(timeoutMs, () -> end(CloseCause.TIMED_OUT));
+            connectTimer = timers.after(timeoutMs, () -> abort(CloseCause.TIMED_OUT));
         }
         return this;
     }
@@ -112,7 +112,7 @@ public final class RespLink implements StreamHandler {
         if (open) {
             send(request);
         } else {
-            waiting.add(request);
+            queued.add(request);
         }
     }
 
@@ -121,16 +121,16 @@ public final class RespLink implements StreamHandler {
         stream.write(out.buffer(), 0, out.length());
         out.truncate(0);
         InFlight sent = new InFlight(request);
-        if (sent.missing > 0) {
+        if (sent.remaining > 0) {
             inFlight.add(sent);
         }
     }
 
     /** Resets the connection and fails all pending requests. */
-    public void end(CloseCause cause) {
+    public void abort(CloseCause cause) {
         if (!ended) {
             stream.reset();
-            ended(cause);
+            onDisconnected(cause);
         }
     }
 
@@ -138,7 +138,7 @@ public final class RespLink implements StreamHandler {
     public void close() {
         if (!ended) {
             ended = true;
-            stopTimer();
+            cancelTimer();
             stream.close();
         }
     }
@@ -148,10 +148,10 @@ public final class RespLink implements StreamHandler {
      *
      * @return the bytes received after the last reply
      */
-    public byte[] handOver() {
+    public byte[] detach() {
         ended = true;
-        stopTimer();
-        return replies.takeRest();
+        cancelTimer();
+        return replies.takeUnread();
     }
 
     /** Returns the number of bytes received but not yet parsed. */
@@ -159,22 +159,22 @@ public final class RespLink implements StreamHandler {
         return replies.buffered();
     }
 
-    private void ended(CloseCause cause) {
+    private void onDisconnected(CloseCause cause) {
         if (ended) {
             return;
         }
         ended = true;
-        stopTimer();
+        cancelTimer();
         owner.onEnd(cause);
         for (InFlight sent = inFlight.poll(); sent != null; sent = inFlight.poll()) {
             sent.request.onLost(cause);
         }
-        for (Request unsent = waiting.poll(); unsent != null; unsent = waiting.poll()) {
+        for (Request unsent = queued.poll(); unsent != null; unsent = queued.poll()) {
             unsent.onNotSent(cause);
         }
     }
 
-    private void stopTimer() {
+    private void cancelTimer() {
         if (connectTimer != null) {
             connectTimer.cancel();
             connectTimer = null;
@@ -184,8 +184,8 @@ public final class RespLink implements StreamHandler {
     @Override
     public void onOpen(Stream opened) {
         open = true;
-        stopTimer();
-        for (Request request = waiting.poll(); request != null; request = waiting.poll()) {
+        cancelTimer();
+        for (Request request = queued.poll(); request != null; request = queued.poll()) {
             send(request);
         }
         owner.onOpen();
@@ -198,16 +198,16 @@ public final class RespLink implements StreamHandler {
             for (RespValue reply = next(); reply != null; reply = next()) {
                 InFlight first = inFlight.peek();
                 if (first == null) {
-                    throw new ProtocolError("reply without a pending request: " + reply);
+                    throw new RespProtocolException("reply without a pending request: " + reply);
                 }
-                if (--first.missing == 0) {
+                if (--first.remaining == 0) {
                     inFlight.remove();
                 }
-                first.request.onReply(reply, first.missing);
+                first.request.onReply(reply, first.remaining);
             }
-        } catch (ProtocolError e) {
-            end(CloseCause.RESET);
-            owner.onNonsense(e);
+        } catch (RespProtocolException e) {
+            abort(CloseCause.RESET);
+            owner.onProtocolError(e);
         }
     }
 
@@ -217,6 +217,6 @@ public final class RespLink implements StreamHandler {
 
     @Override
     public void onClose(Stream closed, CloseCause cause) {
-        ended(cause);
+        onDisconnected(cause);
     }
 }

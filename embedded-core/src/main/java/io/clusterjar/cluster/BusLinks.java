@@ -23,7 +23,7 @@ public final class BusLinks {
 
     private final ClusterAgent agent;
     private final Clock clock;
-    private final Set<StreamLink> links = new LinkedHashSet<>();
+    private final Set<StreamBusLink> links = new LinkedHashSet<>();
     /** Bus events that arrived while a script blocked the node. */
     private final Queue<Runnable> deferred = new ArrayDeque<>();
 
@@ -36,20 +36,20 @@ public final class BusLinks {
     }
 
     /** Creates an outbound link to {@code node}, or an inbound link if it is null. */
-    StreamLink open(@Nullable KnownNode node) {
-        StreamLink link = new StreamLink(agent, clock, node);
+    StreamBusLink open(@Nullable KnownNode node) {
+        StreamBusLink link = new StreamBusLink(agent, clock, node);
         links.add(link);
         return link;
     }
 
-    void forget(StreamLink link) {
+    void remove(StreamBusLink link) {
         links.remove(link);
     }
 
     /** Resets all links without notifying the state machine. */
-    void drop() {
-        for (StreamLink link : List.copyOf(links)) {
-            link.drop();
+    void resetAll() {
+        for (StreamBusLink link : List.copyOf(links)) {
+            link.reset();
         }
         links.clear();
         deferred.clear();
@@ -102,7 +102,7 @@ public final class BusLinks {
         droppedType = type;
     }
 
-    boolean drops(byte[] packet, int offset) {
+    boolean shouldDrop(byte[] packet, int offset) {
         return droppedType >= 0 && BusCodec.typeOf(packet, offset) == droppedType;
     }
 
@@ -119,11 +119,11 @@ public final class BusLinks {
         if (!List.of("to", "from", "all").contains(direction)) {
             throw new CommandError("ERR Unknown direction " + direction);
         }
-        for (StreamLink link : List.copyOf(links)) {
+        for (StreamBusLink link : List.copyOf(links)) {
             if (link.node() == node && (direction.equals("all") || link.inbound() == direction.equals("from"))) {
-                link.drop();
-                agent.brain().onClosed(link, clock.nowMs());
-                forget(link);
+                link.reset();
+                agent.stateMachine().onClosed(link, clock.nowMs());
+                remove(link);
             }
         }
     }

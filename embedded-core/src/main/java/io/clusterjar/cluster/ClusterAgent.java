@@ -1,6 +1,6 @@
 package io.clusterjar.cluster;
 
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
@@ -8,14 +8,14 @@ import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.pubsub.ClusterPublisher;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.gossip.ClusterState;
-import io.clusterjar.gossip.Ids;
+import io.clusterjar.gossip.ClusterTodo;
 import io.clusterjar.gossip.KnownNode;
 import io.clusterjar.gossip.Membership;
+import io.clusterjar.gossip.NodeIds;
 import io.clusterjar.gossip.NodesFile;
 import io.clusterjar.gossip.NodesFileException;
-import io.clusterjar.gossip.Todo;
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * The cluster subsystem of a node. It listens on the bus, drives the state machine with events and a cron, and installs
  * redirects in the engine. {@link ClusterHost} executes the state machine's actions.
  *
- * <p>The lifecycle is construction, {@link #adopt} for a new cluster, {@link #start} and {@link #close}. Confined to
- * the node's thread.
+ * <p>The lifecycle is construction, {@link #applyPlan} for a new cluster, {@link #start} and {@link #close}. Confined
+ * to the node's thread.
  */
 public final class ClusterAgent {
     private final Ports ports;
@@ -49,30 +49,30 @@ public final class ClusterAgent {
     };
 
     private final ServerConfig config;
-    private final ConfigSettings settings;
+    private final ConfiguredClusterSettings settings;
     private final ClusterTrace trace;
     private final BusLinks links;
-    private final Migrations migrations;
+    private final KeyMigrator migrations;
     private final Engine engine;
     private final Replication replication;
     private final ClusterHost host;
-    private final List<Net.Listener> doors = new ArrayList<>();
+    private final List<Net.Binding> listeners = new ArrayList<>();
     private Address busAddress;
-    private ClusterBrain brain;
-    private final Runnable beat = this::beat;
+    private ClusterStateMachine stateMachine;
+    private final Runnable cronTick = this::cronTick;
     private Timers.@Nullable Timer cron;
-    private Beginning beginning = Beginning.ALONE;
-    private boolean takesPart;
+    private StartMode startMode = StartMode.NORMAL;
+    private boolean started;
     private boolean closed;
 
     /** The assumptions that a node can make about its peers at start-up. */
-    enum Beginning {
+    enum StartMode {
         /** As in Redis: the node pings its known peers, and a master waits to learn whether it was failed over. */
-        ALONE,
+        NORMAL,
         /** All nodes start together and this one was not failed over: it pings its peers and serves immediately. */
-        EXPECTED,
+        IMMEDIATE,
         /** All nodes start together with the same view, so no initial pings are needed. */
-        ACQUAINTED
+        CONVERGED
     }
 
     /**
@@ -105,36 +105,36 @@ public final class ClusterAgent {
         this.replication = replication;
         this.trace = trace;
         config = engine.config();
-        settings = new ConfigSettings(config, busAddress.port());
+        settings = new ConfiguredClusterSettings(config, busAddress.port());
         links = new BusLinks(this, ports.clock());
-        migrations = new Migrations(ports.net(), ports.timers(), ports.clock());
+        migrations = new KeyMigrator(ports.net(), ports.timers(), ports.clock());
         host = new ClusterHost(ports, engine, replication, subscribers, links, migrations, trace);
         byte[] saved = ports.disk().read(host.nodesFile());
         long nowMs = ports.clock().nowMs();
         RandomSource random = ports.random();
-        ClusterBrain restored = saved == null || saved.length == 0
+        ClusterStateMachine restored = saved == null || saved.length == 0
                 ? null
-                : ClusterBrain.restored(
+                : ClusterStateMachine.restore(
                         saved, ports.disk().path() + "/" + host.nodesFile(), settings, host, trace, random, nowMs);
         this.busAddress = busAddress;
         listen(hosts);
         settings.busPort(this.busAddress.port());
-        brain = restored != null ? restored : ClusterBrain.fresh(settings, host, trace, random, nowMs);
-        engine.add(new ClusterCommands(this));
-        engine.add(new MigrateCommands(migrations, engine));
-        engine.setRedirects(new SlotGate(this, engine, config));
+        stateMachine = restored != null ? restored : ClusterStateMachine.create(settings, host, trace, random, nowMs);
+        engine.addCommands(new ClusterCommands(this));
+        engine.addCommands(new MigrateCommands(migrations, engine));
+        engine.setRedirects(new SlotRouter(this, engine, config));
         for (ConfigKey key : ANNOUNCED) {
-            config.onChange(key, () -> brain.membership().announceAnew());
+            config.onChange(key, () -> stateMachine.membership().refreshAnnouncement());
         }
-        subscribers.cluster(new ClusterPublisher() {
+        subscribers.setClusterPublisher(new ClusterPublisher() {
             @Override
             public void broadcast(byte[] channel, byte[] message) {
-                brain.membership().publish(channel, message, false);
+                stateMachine.membership().publish(channel, message, false);
             }
 
             @Override
             public void broadcastToShard(byte[] channel, byte[] message) {
-                brain.membership().publish(channel, message, true);
+                stateMachine.membership().publish(channel, message, true);
             }
         });
     }
@@ -148,22 +148,22 @@ public final class ClusterAgent {
         boolean tls = config.flag(ConfigKey.TLS_CLUSTER);
         try {
             for (String host : hosts) {
-                Door door = Door.ofBus(new Address(host, busAddress.port()), tls);
-                doors.add(ports.net().listen(door, this::accept));
-                busAddress = busAddress.withPort(doors.get(0).address().port());
+                Listener endpoint = Listener.ofBus(new Address(host, busAddress.port()), tls);
+                listeners.add(ports.net().listen(endpoint, this::accept));
+                busAddress = busAddress.withPort(listeners.get(0).address().port());
             }
         } catch (UncheckedIOException e) {
-            doors.forEach(Net.Listener::close);
+            listeners.forEach(Net.Binding::close);
             throw e;
         }
     }
 
     private StreamHandler accept(Stream stream) {
-        StreamLink link = links.open(null);
+        StreamBusLink link = links.open(null);
         link.stream(stream);
-        if (!takesPart) { // still loading: appear to be down, and the peer will reconnect
-            link.drop();
-            links.forget(link);
+        if (!started) { // still loading: appear to be down, and the peer will reconnect
+            link.reset();
+            links.remove(link);
             return link;
         }
         stream.keepAlive((int) Math.min(nodeTimeoutMs() / 1000 * 2, Integer.MAX_VALUE));
@@ -171,20 +171,20 @@ public final class ClusterAgent {
     }
 
     /** Becomes member {@code index} of a new cluster. Call this after creating all nodes and before starting any. */
-    public void adopt(ClusterPlan plan, int index) {
+    public void applyPlan(ClusterPlan plan, int index) {
         ClusterPlan.Member own = plan.members().get(index);
         if (!own.id().equals(id())) {
             throw new IllegalArgumentException("index=" + index + " belongs to node " + own.id() + ", not to " + id());
         }
-        remember(plan.nodesFile(index));
-        plan.share(brain.state());
-        brain.save(true);
+        loadState(plan.nodesFile(index));
+        plan.intern(stateMachine.state());
+        stateMachine.save(true);
     }
 
     /** Replaces the cluster state with the converged state in {@code nodesFile}. Call this before {@link #start}. */
-    void remember(byte[] nodesFile) {
-        beginning = Beginning.ACQUAINTED;
-        brain = ClusterBrain.restored(
+    void loadState(byte[] nodesFile) {
+        startMode = StartMode.CONVERGED;
+        stateMachine = ClusterStateMachine.restore(
                 nodesFile,
                 host.nodesFile(),
                 settings,
@@ -192,26 +192,26 @@ public final class ClusterAgent {
                 trace,
                 ports.random(),
                 ports.clock().nowMs());
-        for (KnownNode node : brain.state().nodes()) {
+        for (KnownNode node : stateMachine.state().nodes()) {
             if (node.isReplica()) {
                 node.offset(1); // a replica at offset 0 is hidden from clients until its first packet
                 if (!node.isMyself()) { // this node keeps epoch 0, so that a takeover bumps it
-                    node.takeEpochOfMaster(); // avoids rewriting nodes.conf after each replica's first packet
+                    node.copyMasterEpoch(); // avoids rewriting nodes.conf after each replica's first packet
                 }
             }
         }
     }
 
     /** Adds the node described by a {@code nodes.conf} line, without a handshake. */
-    void welcome(String line) {
+    void addNode(String line) {
         long nowMs = ports.clock().nowMs();
         KnownNode node = NodesFile.add(state(), line, nowMs);
         if (node.isReplica()) {
-            node.takeEpochOfMaster();
+            node.copyMasterEpoch();
         }
-        brain.membership().acquaint(node, nowMs);
-        state().todo(Todo.SAVE | Todo.STATE);
-        brain.endOfTurn(nowMs);
+        stateMachine.membership().markConverged(node, nowMs);
+        state().defer(ClusterTodo.SAVE | ClusterTodo.STATE);
+        stateMachine.runDeferred(nowMs);
     }
 
     /** Removes and blacklists a node, like {@code CLUSTER FORGET}. */
@@ -219,70 +219,70 @@ public final class ClusterAgent {
         KnownNode node = state().lookup(id);
         if (node != null && !node.isMyself()) {
             long nowMs = ports.clock().nowMs();
-            brain.membership().forget(node, nowMs);
-            brain.endOfTurn(nowMs);
+            stateMachine.membership().forget(node, nowMs);
+            stateMachine.runDeferred(nowMs);
         }
     }
 
     /** Discards all peers, slots and epochs but keeps the node ID, like a Redis node with an empty directory. */
-    public void beAlone() {
-        beginning = Beginning.ALONE;
+    public void resetToSingleNode() {
+        startMode = StartMode.NORMAL;
         if (state().nodes().size() > 1
                 || state().currentEpoch() != 0
                 || !state().myself().slots().isEmpty()) {
-            brain = brain.anew(trace, ports.clock().nowMs());
+            stateMachine = stateMachine.recreate(trace, ports.clock().nowMs());
         }
     }
 
     /** Prepares to restart with the saved state, together with all other nodes. Call this before {@link #start}. */
-    void goOn(Beginning how) {
-        beginning = how;
+    void prepareRestart(StartMode mode) {
+        startMode = mode;
         if (state().myself().isMaster()) {
-            replication.assumePing();
+            replication.simulatePing();
         }
-        brain.save(true);
+        stateMachine.save(true);
     }
 
     /** Opens the bus links, starts replication on a replica, and starts the cron. */
     public void start() {
-        takesPart = true;
+        started = true;
         host.dropLostChannels(state());
-        claimSlotsOfKeys();
+        reconcileSlotsWithData();
         long nowMs = ports.clock().nowMs();
         KnownNode master = state().myself().master();
         if (master != null && !master.ip().isEmpty()) {
             host.replicate(master.ip(), master.port(settings.tlsReplication()));
         }
-        if (beginning == Beginning.ACQUAINTED) {
-            brain.membership().startAcquainted(nowMs);
+        if (startMode == StartMode.CONVERGED) {
+            stateMachine.membership().startConverged(nowMs);
         } else {
-            if (beginning == Beginning.EXPECTED) {
-                brain.membership().serveAtOnce();
+            if (startMode == StartMode.IMMEDIATE) {
+                stateMachine.membership().skipStartDelay();
             }
-            brain.membership().connectAll(nowMs);
-            brain.membership().updateHealth(nowMs);
+            stateMachine.membership().connectAll(nowMs);
+            stateMachine.membership().updateHealth(nowMs);
         }
-        brain.endOfTurn(nowMs);
+        stateMachine.runDeferred(nowMs);
         scheduleCron();
     }
 
     /** Returns true after {@link #start}. Until then the node is loading and its cluster is down for clients. */
-    boolean takesPart() {
-        return takesPart;
+    boolean isStarted() {
+        return started;
     }
 
     /**
      * Leaves the cluster without notifying peers. Links and the cron stop, but the bus keeps listening so that
-     * {@link #adopt} can follow.
+     * {@link #applyPlan} can follow.
      */
     public void leave() {
-        state().newIdentity(id(), Ids.random(ports.random())); // the shard ID may be that of the former master
+        state().resetIds(id(), NodeIds.random(ports.random())); // the shard ID may be that of the former master
         if (cron != null) {
             cron.cancel();
         }
-        links.drop();
+        links.resetAll();
         links.dropPackets(BusLinks.NO_TYPE);
-        migrations.leave();
+        migrations.reset();
     }
 
     /** Closes the bus and all links; the runtime closes the node's other streams. */
@@ -291,20 +291,20 @@ public final class ClusterAgent {
         if (cron != null) {
             cron.cancel();
         }
-        doors.forEach(Net.Listener::close);
-        links.drop();
+        listeners.forEach(Net.Binding::close);
+        links.resetAll();
         migrations.close();
     }
 
     private void scheduleCron() {
-        cron = ports.timers().after(Membership.CRON_PERIOD_MS, beat);
+        cron = ports.timers().after(Membership.CRON_PERIOD_MS, cronTick);
     }
 
     /** Runs one cron tick. Work that fails for lack of memory is retried on the next tick, like a delayed packet. */
-    private void beat() {
+    private void cronTick() {
         if (!closed) {
             scheduleCron();
-            if (!engine.cronPaused() && !links.defersCron()) {
+            if (!engine.isCronPaused() && !links.defersCron()) {
                 runCron();
             }
         }
@@ -312,10 +312,10 @@ public final class ClusterAgent {
 
     void runCron() {
         try {
-            brain.onCron(ports.clock().nowMs());
+            stateMachine.onCron(ports.clock().nowMs());
         } catch (OutOfMemoryError e) {
             engine.memory().await();
-            Warnings.log(engine.log(), "Out of memory in the cluster cron; retrying", e);
+            SafeLog.log(engine.log(), "Out of memory in the cluster cron; retrying", e);
         }
     }
 
@@ -323,7 +323,7 @@ public final class ClusterAgent {
      * Claims or imports the slots for which this master has keys but is not the owner
      * ({@code verifyClusterConfigWithData}).
      */
-    private void claimSlotsOfKeys() {
+    private void reconcileSlotsWithData() {
         for (int i = 1; i < engine.databases().count(); i++) {
             if (engine.database(i).size() > 0) {
                 throw new IllegalStateException(
@@ -342,13 +342,13 @@ public final class ClusterAgent {
             }
             if (current == null) {
                 trace.log("I have keys for unassigned slot " + slot + ". Taking responsibility for it.");
-                state.bind(slot, myself);
+                state.assignSlot(slot, myself);
             } else {
                 trace.log("I have keys for slot " + slot + ", but the slot is assigned to another node. "
                         + "Setting it to importing state.");
                 state.importingFrom(slot, current);
             }
-            state.todo(Todo.SAVE);
+            state.defer(ClusterTodo.SAVE);
         }
     }
 
@@ -368,49 +368,50 @@ public final class ClusterAgent {
     }
 
     public ClusterState state() {
-        return brain.state();
+        return stateMachine.state();
     }
 
     public BusLinks links() {
         return links;
     }
 
-    public ClusterBrain brain() {
-        return brain;
+    public ClusterStateMachine stateMachine() {
+        return stateMachine;
     }
 
     /** Starts a handshake with another node, like {@code CLUSTER MEET}. */
     public void meet(Address other, int busPort) {
-        brain.membership()
+        stateMachine
+                .membership()
                 .meet(other.host(), other.port(), busPort, ports.clock().nowMs());
     }
 
     /** Returns true while a {@code MIGRATE} is in progress. */
-    public boolean handsOver() {
-        return migrations.areUnderWay();
+    public boolean isMigratingKeys() {
+        return migrations.isRunning();
     }
 
     /** Starts or ends a batch of commands. Saving {@code nodes.conf} and broadcasting are deferred to its end. */
-    public void together(boolean isOneTurn) {
-        brain.together(isOneTurn);
-        brain.endOfTurn(ports.clock().nowMs());
+    public void setBatching(boolean enabled) {
+        stateMachine.setBatching(enabled);
+        stateMachine.runDeferred(ports.clock().nowMs());
     }
 
     /** Broadcasts this node's configuration now instead of with the next pings. */
-    public void announce() {
-        brain.membership().announce(ports.clock().nowMs());
+    public void broadcastPong() {
+        stateMachine.membership().broadcastPong(ports.clock().nowMs());
     }
 
     /** Returns true if clients are shown every live replica. A replica with an unknown offset counts as loading. */
-    public boolean listsReplicas() {
+    public boolean listsAllReplicas() {
         return state().nodes().stream()
                 .allMatch(node -> !node.isReplica() || node.isMyself() || node.isFailed() || node.offset() > 0);
     }
 
     /** Lets a manual failover react to a new replication offset. Called at the end of each iteration. */
-    public void endOfTurn() {
-        if (brain.manualFailover().active()) {
-            brain.onOffset(ports.clock().nowMs());
+    public void endIteration() {
+        if (stateMachine.manualFailover().isActive()) {
+            stateMachine.onOffset(ports.clock().nowMs());
         }
     }
 

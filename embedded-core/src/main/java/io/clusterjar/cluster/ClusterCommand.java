@@ -8,12 +8,12 @@ import static io.clusterjar.command.CommandFlag.NO_ASYNC_LOADING;
 import static io.clusterjar.command.CommandFlag.STALE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
 
 /** Definitions of the cluster commands. */
-enum ClusterCommand implements CommandRow {
+enum ClusterCommand implements CommandDefinition {
     ASKING("asking", 1, FAST, AclCategory.CONNECTION),
     READONLY("readonly", 1, FAST | LOADING | STALE, AclCategory.CONNECTION),
     READWRITE("readwrite", 1, FAST | LOADING | STALE, AclCategory.CONNECTION),

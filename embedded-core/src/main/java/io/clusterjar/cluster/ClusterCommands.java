@@ -2,9 +2,9 @@ package io.clusterjar.cluster;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
 import io.clusterjar.command.Reply;
 import io.clusterjar.engine.EngineCall;
@@ -22,34 +22,34 @@ final class ClusterCommands implements CommandGroup {
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return ClusterCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
         ClusterAgent cluster = agent;
         if (cluster == null) {
             throw new CommandError(DISABLED);
         }
-        ClusterCommand command = (ClusterCommand) row;
+        ClusterCommand command = (ClusterCommand) definition;
         Reply reply = call.reply();
         return switch (command) {
             case ASKING -> {
-                EngineCall.of(call).session().asking(true);
+                EngineCall.of(call).session().setAsking(true);
                 yield reply.ok();
             }
             case READONLY -> {
-                EngineCall.of(call).session().readOnly(true);
+                EngineCall.of(call).session().setReadOnly(true);
                 yield reply.ok();
             }
             case READWRITE -> {
-                EngineCall.of(call).session().readOnly(false);
+                EngineCall.of(call).session().setReadOnly(false);
                 yield reply.ok();
             }
             case CLUSTER, HELP -> Help.reply(call, "CLUSTER");
             case SLOTS, SHARDS, NODES, LINKS, INFO, REPLICAS, SLAVES, MYID, MYSHARDID, COUNT_FAILURE_REPORTS ->
-                new ClusterViews(cluster, call).reply(command);
+                new ClusterInfoCommands(cluster, call).reply(command);
             case ADDSLOTS,
                     ADDSLOTSRANGE,
                     DELSLOTS,
@@ -58,9 +58,9 @@ final class ClusterCommands implements CommandGroup {
                     SETSLOT,
                     COUNTKEYSINSLOT,
                     GETKEYSINSLOT,
-                    KEYSLOT -> new SlotOrders(cluster, call).run(command);
+                    KEYSLOT -> new ClusterSlotCommands(cluster, call).run(command);
             case BUMPEPOCH, FAILOVER, FORGET, MEET, REPLICATE, RESET, SAVECONFIG, SET_CONFIG_EPOCH ->
-                new NodeOrders(cluster, call).run(command);
+                new ClusterNodeCommands(cluster, call).run(command);
         };
     }
 }

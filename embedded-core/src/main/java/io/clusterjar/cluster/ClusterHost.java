@@ -4,11 +4,11 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.Pauses;
 import io.clusterjar.engine.pubsub.PubSub;
+import io.clusterjar.gossip.BusLink;
 import io.clusterjar.gossip.ClusterState;
 import io.clusterjar.gossip.KnownNode;
-import io.clusterjar.gossip.Link;
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.replication.Replication;
 import io.clusterjar.slot.Slots;
 import java.util.function.LongConsumer;
@@ -20,7 +20,7 @@ final class ClusterHost implements ClusterPorts {
     private final Replication replication;
     private final PubSub subscribers;
     private final BusLinks links;
-    private final Migrations migrations;
+    private final KeyMigrator migrations;
     private final ClusterTrace trace;
 
     ClusterHost(
@@ -29,7 +29,7 @@ final class ClusterHost implements ClusterPorts {
             Replication replication,
             PubSub subscribers,
             BusLinks links,
-            Migrations migrations,
+            KeyMigrator migrations,
             ClusterTrace trace) {
         this.ports = ports;
         this.engine = engine;
@@ -45,10 +45,11 @@ final class ClusterHost implements ClusterPorts {
     }
 
     @Override
-    public Link connect(KnownNode node, String ip, int busPort, long nowMs) {
-        StreamLink link = links.open(node);
-        Door door = Door.ofBus(new Address(ip, busPort), engine.config().flag(ConfigKey.TLS_CLUSTER));
-        link.stream(ports.net().connect(door, link));
+    public BusLink connect(KnownNode node, String ip, int busPort, long nowMs) {
+        StreamBusLink link = links.open(node);
+        Listener endpoint =
+                Listener.ofBus(new Address(ip, busPort), engine.config().flag(ConfigKey.TLS_CLUSTER));
+        link.stream(ports.net().connect(endpoint, link));
         return link;
     }
 
@@ -60,7 +61,7 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void replicate(String ip, int port) {
-        if (!replicating() && engine.innerCalls().holdsBack()) {
+        if (!isReplicating() && engine.nestedCalls().hasUnpropagatedWrites()) {
             return; // a script's pending changes are not yet in the offset that PSYNC would continue from
         }
         Address master = new Address(ip, port);
@@ -80,23 +81,23 @@ final class ClusterHost implements ClusterPorts {
     }
 
     @Override
-    public boolean replicating() {
+    public boolean isReplicating() {
         return replication.master() != null;
     }
 
     @Override
-    public boolean busy() {
-        return engine.isLoading() || engine.innerCalls().isSuspended();
+    public boolean isBusy() {
+        return engine.isLoading() || engine.nestedCalls().isSuspended();
     }
 
     /** Returns true while a script keeps the node from handling events, including those of the cluster bus. */
     boolean isBlocked() {
-        return engine.innerCalls().blocksEvents();
+        return engine.nestedCalls().blocksEvents();
     }
 
     /** Runs {@code task} in the event-loop iteration after the blocking script has ended or become busy. */
     void afterBlock(Runnable task) {
-        engine.innerCalls().atRetry(() -> {
+        engine.nestedCalls().runOnRetry(() -> {
             if (isBlocked()) {
                 afterBlock(task);
             } else {
@@ -107,11 +108,11 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public long replicationOffset() {
-        return replication.offsetOfData();
+        return replication.dataOffset();
     }
 
     @Override
-    public long masterSilenceMs() {
+    public long masterIdleMs() {
         return ports.clock().nowMs() - replication.lastMasterInteractionMs();
     }
 
@@ -122,13 +123,13 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void deleteKeysInSlot(int slot) {
-        engine.letGo(0, engine.database(0).keysInSlot(slot, Integer.MAX_VALUE));
+        engine.deleteMovedKeys(0, engine.database(0).keysInSlot(slot, Integer.MAX_VALUE));
     }
 
     @Override
     public void deleteAllData() {
         engine.clear();
-        engine.memory().released();
+        engine.memory().onReleased();
     }
 
     @Override
@@ -157,19 +158,19 @@ final class ClusterHost implements ClusterPorts {
     }
 
     @Override
-    public void whenKeysRest(LongConsumer action) {
-        engine.innerCalls()
-                .whenWhole(() -> migrations.whenNoneRuns(
-                        () -> action.accept(ports.clock().nowMs())));
+    public void whenQuiescent(LongConsumer action) {
+        engine.nestedCalls()
+                .runWhenIdle(() ->
+                        migrations.whenIdle(() -> action.accept(ports.clock().nowMs())));
     }
 
     @Override
-    public void pauseWriters(long untilMs) {
+    public void pauseWrites(long untilMs) {
         engine.pauses().begin(Pauses.Purpose.FAILOVER, untilMs - ports.clock().nowMs(), Pauses.Mode.WRITE);
     }
 
     @Override
-    public void resumeWriters() {
+    public void resumeWrites() {
         engine.pauses().end(Pauses.Purpose.FAILOVER);
     }
 }

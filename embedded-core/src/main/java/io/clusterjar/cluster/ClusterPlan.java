@@ -2,9 +2,9 @@ package io.clusterjar.cluster;
 
 import io.clusterjar.gossip.Announcement;
 import io.clusterjar.gossip.ClusterState;
-import io.clusterjar.gossip.Identity;
-import io.clusterjar.gossip.Ids;
 import io.clusterjar.gossip.KnownNode;
+import io.clusterjar.gossip.NodeIdentity;
+import io.clusterjar.gossip.NodeIds;
 import io.clusterjar.net.Address;
 import io.clusterjar.slot.SlotSpan;
 import io.clusterjar.slot.Slots;
@@ -31,15 +31,15 @@ public record ClusterPlan(List<Member> members, int masters) {
      * @param announced the other announced settings
      */
     public record Member(
-            Identity identity, String shardId, Address address, int tlsPort, int busPort, Announcement announced) {
+            NodeIdentity identity, String shardId, Address address, int tlsPort, int busPort, Announcement announced) {
         /** Creates a member without TLS. */
         public Member(String id, String shardId, Address address, int busPort) {
-            this(new Identity(id, address.host()), shardId, address, 0, busPort, Announcement.NONE);
+            this(new NodeIdentity(id, address.host()), shardId, address, 0, busPort, Announcement.NONE);
         }
 
         public Member {
             String id = identity.id();
-            if (!Ids.valid(id) || !Ids.valid(shardId)) {
+            if (!NodeIds.isValid(id) || !NodeIds.isValid(shardId)) {
                 throw new IllegalArgumentException(
                         "id=" + id + " shardId=" + shardId + " must be 40 characters [a-z0-9]");
             }
@@ -50,7 +50,7 @@ public record ClusterPlan(List<Member> members, int masters) {
         }
 
         /** Appends the {@code nodes.conf} line without slots. {@code master} is null for a master. */
-        void line(StringBuilder text, boolean myself, @Nullable Member master, long epoch) {
+        void appendLine(StringBuilder text, boolean myself, @Nullable Member master, long epoch) {
             text.append(id()).append(' ').append(address).append('@').append(busPort);
             text.append(',').append(announced.hostname()).append(",tls-port=").append(tlsPort);
             if (!announced.nodename().isEmpty()) {
@@ -82,19 +82,19 @@ public record ClusterPlan(List<Member> members, int masters) {
     }
 
     /** Makes the nodes in {@code state} share this plan's ID and address strings. */
-    void share(ClusterState state) {
+    void intern(ClusterState state) {
         for (int i = 0; i < members.size(); i++) {
             KnownNode node = state.lookup(members.get(i).id());
             if (node != null) {
                 Member shard = members.get(masterOf(i) < 0 ? i : masterOf(i));
-                node.share(members.get(i).identity, shard.shardId);
+                node.intern(members.get(i).identity, shard.shardId);
             }
         }
     }
 
     /** Returns the {@code nodes.conf} of the node at {@code index}. */
     public byte[] nodesFile(int index) {
-        List<SlotSpan> shares = Slots.shareOut(masters);
+        List<SlotSpan> ranges = Slots.distribute(masters);
         StringBuilder text = new StringBuilder(members.size() * 200);
         List<Integer> order = new ArrayList<>();
         order.add(index);
@@ -106,9 +106,10 @@ public record ClusterPlan(List<Member> members, int masters) {
         for (int i : order) {
             int master = masterOf(i);
             members.get(i)
-                    .line(text, i == index, master < 0 ? null : members.get(master), (master < 0 ? i : master) + 1);
+                    .appendLine(
+                            text, i == index, master < 0 ? null : members.get(master), (master < 0 ? i : master) + 1);
             if (master < 0) {
-                text.append(' ').append(shares.get(i));
+                text.append(' ').append(ranges.get(i));
             }
             text.append('\n');
         }

@@ -1,13 +1,13 @@
 package io.clusterjar.cluster;
 
+import io.clusterjar.gossip.BusLink;
 import io.clusterjar.gossip.KnownNode;
-import io.clusterjar.gossip.Link;
 import java.util.function.LongConsumer;
 
 /** The interface through which the cluster state machine reads and changes the rest of the node. */
 public interface ClusterPorts {
     /** Opens an outbound link. The outcome is reported to the state machine. */
-    Link connect(KnownNode node, String ip, int busPort, long nowMs);
+    BusLink connect(KnownNode node, String ip, int busPort, long nowMs);
 
     /** Replaces {@code nodes.conf}. With {@code fsync}, it is durable on return. */
     void saveNodes(byte[] content, boolean fsync);
@@ -17,16 +17,16 @@ public interface ClusterPorts {
 
     /**
      * Starts replicating from that address. Does nothing on a master while a script has unreplicated changes, so the
-     * caller must retry until {@link #replicating} is true.
+     * caller must retry until {@link #isReplicating} is true.
      */
     void replicate(String ip, int port);
 
     void stopReplicating();
 
-    boolean replicating();
+    boolean isReplicating();
 
     /** Returns true while the node is loading or in a script, when its data may be missing or stale. */
-    default boolean busy() {
+    default boolean isBusy() {
         return false;
     }
 
@@ -34,7 +34,7 @@ public interface ClusterPorts {
     long replicationOffset();
 
     /** Returns the time since this replica's last interaction with its master. */
-    long masterSilenceMs();
+    long masterIdleMs();
 
     int keysInSlot(int slot);
 
@@ -55,10 +55,10 @@ public interface ClusterPorts {
      * Calls {@code action} with the current time once no {@code MIGRATE} or script is in progress. Redis would not
      * process the triggering packet any earlier.
      */
-    void whenKeysRest(LongConsumer action);
+    void whenQuiescent(LongConsumer action);
 
     /** Pauses client writes, expiry and eviction. */
-    void pauseWriters(long untilMs);
+    void pauseWrites(long untilMs);
 
-    void resumeWriters();
+    void resumeWrites();
 }

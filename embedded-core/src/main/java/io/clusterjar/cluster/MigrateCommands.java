@@ -3,16 +3,16 @@ package io.clusterjar.cluster;
 import io.clusterjar.command.AclCategory;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFinder;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
-import io.clusterjar.command.Secrets;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
+import io.clusterjar.command.Redaction;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.net.Net;
@@ -21,23 +21,23 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** Parses {@code MIGRATE} and passes the request to {@link Migrations}. */
+/** Parses {@code MIGRATE} and passes the request to {@link KeyMigrator}. */
 final class MigrateCommands implements CommandGroup {
     private static final long DEFAULT_TIMEOUT_MS = 1000;
 
-    private final Migrations migrations;
+    private final KeyMigrator migrations;
 
-    MigrateCommands(Migrations migrations, Engine engine) {
+    MigrateCommands(KeyMigrator migrations, Engine engine) {
         this.migrations = migrations;
         engine.stats().migrateSockets = migrations::socketCount;
     }
 
     /** Creates the command for a node that is not in cluster mode. */
     static MigrateCommands standalone(Net net, Engine engine) {
-        return new MigrateCommands(new Migrations(net, engine.timers(), engine.clock()), engine);
+        return new MigrateCommands(new KeyMigrator(net, engine.timers(), engine.clock()), engine);
     }
 
-    enum Row implements CommandRow {
+    enum Row implements CommandDefinition {
         MIGRATE;
 
         private final CommandSpec spec = CommandSpec.of(
@@ -48,7 +48,7 @@ final class MigrateCommands implements CommandGroup {
                 new KeySpec.Custom(KeySpec.key(3, Flags.KEY), Row::findKeys),
                 new KeySpec.Custom(
                         new KeySpec.Keyword("KEYS", -2, -1, 1, 0, Flags.KEY | KeyFlag.INCOMPLETE),
-                        (finder, args, shown, used) -> {} /* the first spec finds all keys */));
+                        (finder, args, keySpec, used) -> {} /* the first spec finds all keys */));
 
         /** A holder class, because an enum cannot read its own static constants while its values are constructed. */
         private static final class Flags {
@@ -61,36 +61,36 @@ final class MigrateCommands implements CommandGroup {
         }
 
         /** Finds the key after the port, or the keys after {@code KEYS}. The handler rejects a request with both. */
-        private static void findKeys(KeyFinder finder, Args args, KeySpec shown, boolean used) {
-            for (int word = 6; word < args.count(); word++) {
-                if (args.is(word, "auth")) {
-                    word++;
-                } else if (args.is(word, "auth2")) {
-                    word += 2;
-                } else if (args.is(word, "keys")) {
-                    for (int key = word + 1; key < args.count() && args.length(3) == 0; key++) {
-                        finder.add(key, shown.flags());
+        private static void findKeys(KeyFinder finder, Args args, KeySpec keySpec, boolean used) {
+            for (int index = 6; index < args.count(); index++) {
+                if (args.is(index, "auth")) {
+                    index++;
+                } else if (args.is(index, "auth2")) {
+                    index += 2;
+                } else if (args.is(index, "keys")) {
+                    for (int key = index + 1; key < args.count() && args.length(3) == 0; key++) {
+                        finder.add(key, keySpec.flags());
                     }
                     return;
                 }
             }
-            finder.add(3, shown.flags());
+            finder.add(3, keySpec.flags());
         }
 
         @Override
-        public Secrets secrets() {
+        public Redaction redaction() {
             return Row::markPassword;
         }
 
-        private static void markPassword(Args args, BitSet words) {
-            for (int word = 6; word < args.count(); word++) {
-                int more = args.count() - 1 - word;
-                if (args.is(word, "auth") && more >= 1) {
-                    words.set(++word);
-                } else if (args.is(word, "auth2") && more >= 2) {
-                    words.set(++word);
-                    words.set(++word);
-                } else if (!args.is(word, "copy") && !args.is(word, "replace")) {
+        private static void markPassword(Args args, BitSet secretIndexes) {
+            for (int index = 6; index < args.count(); index++) {
+                int remaining = args.count() - 1 - index;
+                if (args.is(index, "auth") && remaining >= 1) {
+                    secretIndexes.set(++index);
+                } else if (args.is(index, "auth2") && remaining >= 2) {
+                    secretIndexes.set(++index);
+                    secretIndexes.set(++index);
+                } else if (!args.is(index, "copy") && !args.is(index, "replace")) {
                     return;
                 }
             }
@@ -98,15 +98,15 @@ final class MigrateCommands implements CommandGroup {
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return Row.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        Migration.Order order = read(call);
-        List<byte[]> present = new ArrayList<>(order.keys().size());
-        for (byte[] key : order.keys()) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        Migration.Options options = parse(call);
+        List<byte[]> present = new ArrayList<>(options.keys().size());
+        for (byte[] key : options.keys()) {
             if (call.readEntry(call.db(), key) != null) {
                 present.add(key);
             }
@@ -114,15 +114,15 @@ final class MigrateCommands implements CommandGroup {
         if (present.isEmpty()) {
             return call.reply().status("NOKEY");
         }
-        EngineCall made = EngineCall.of(call);
-        if (!made.mayWait()) {
+        EngineCall engineCall = EngineCall.of(call);
+        if (!engineCall.mayBlock()) {
             throw new CommandError("ERR MIGRATE is not supported in transactions and scripts");
         }
-        migrations.start(order.withKeys(present), made);
-        return made.park(0, null);
+        migrations.start(options.withKeys(present), engineCall);
+        return engineCall.park(0, null);
     }
 
-    private static Migration.Order read(Call call) {
+    private static Migration.Options parse(Call call) {
         Args args = call.args();
         boolean copy = false;
         boolean replace = false;
@@ -130,37 +130,37 @@ final class MigrateCommands implements CommandGroup {
         byte[] password = null;
         int firstKey = 3;
         int keyCount = 1;
-        for (int word = 6; word < args.count(); word++) {
-            int more = args.count() - 1 - word;
-            if (args.is(word, "copy")) {
+        for (int index = 6; index < args.count(); index++) {
+            int remaining = args.count() - 1 - index;
+            if (args.is(index, "copy")) {
                 copy = true;
-            } else if (args.is(word, "replace")) {
+            } else if (args.is(index, "replace")) {
                 replace = true;
-            } else if (args.is(word, "auth") && more >= 1) {
-                password = args.copy(++word);
-            } else if (args.is(word, "auth2") && more >= 2) {
-                user = args.copy(++word);
-                password = args.copy(++word);
-            } else if (args.is(word, "keys")) {
+            } else if (args.is(index, "auth") && remaining >= 1) {
+                password = args.copy(++index);
+            } else if (args.is(index, "auth2") && remaining >= 2) {
+                user = args.copy(++index);
+                password = args.copy(++index);
+            } else if (args.is(index, "keys")) {
                 if (args.length(3) != 0) {
                     throw new CommandError(
                             "ERR When using MIGRATE KEYS option, the key argument must be set to the empty "
                                     + "string");
                 }
-                firstKey = word + 1;
-                keyCount = more;
+                firstKey = index + 1;
+                keyCount = remaining;
                 break;
             } else {
                 throw CommandError.syntax();
             }
         }
-        long timeoutMs = Words.integer(args, 5);
-        long database = Words.integer(args, 4);
+        long timeoutMs = NumericArgs.parseLong(args, 5);
+        long database = NumericArgs.parseLong(args, 4);
         List<byte[]> keys = new ArrayList<>(keyCount);
         for (int i = 0; i < keyCount; i++) {
             keys.add(args.copy(firstKey + i));
         }
-        return new Migration.Order(
+        return new Migration.Options(
                 args.text(1),
                 args.text(2),
                 database,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Migration {
     /** The parsed arguments of {@code MIGRATE}. */
-    record Order(
+    record Options(
             String host,
             String port,
             long database,
@@ -32,8 +32,8 @@ final class Migration {
             byte @Nullable [] password,
             List<byte[]> keys,
             boolean administrative) {
-        Order withKeys(List<byte[]> present) {
-            return new Order(host, port, database, timeoutMs, copy, replace, user, password, present, administrative);
+        Options withKeys(List<byte[]> present) {
+            return new Options(host, port, database, timeoutMs, copy, replace, user, password, present, administrative);
         }
 
         /** Returns the key of the cached connection. Applications never share one with the deployment. */
@@ -53,7 +53,7 @@ final class Migration {
     /** The maximum array size, less a margin for the other arguments of a {@code RESTORE}. */
     private static final int MAX_REQUEST_BYTES = Disk.MAX_ARRAY_BYTES - 1024;
 
-    final Order order;
+    final Options options;
     final Connection client;
     private final Engine engine;
     private final int source;
@@ -62,14 +62,14 @@ final class Migration {
     private int preambleReplies;
     private int replies;
     /** True if {@code AUTH} or {@code SELECT} failed. Replies to {@code RESTORE} then do not count. */
-    private boolean shutOut;
+    private boolean preambleFailed;
 
     private @Nullable String error;
     /** True until the one permitted retry on a new connection has been used. */
-    boolean mayRetry = true;
+    boolean canRetry = true;
 
-    Migration(Order order, Connection client, Engine engine, int source) {
-        this.order = order;
+    Migration(Options options, Connection client, Engine engine, int source) {
+        this.options = options;
         this.client = client;
         this.engine = engine;
         this.source = source;
@@ -80,12 +80,12 @@ final class Migration {
      *
      * @throws java.io.UncheckedIOException if the requests exceed {@link #MAX_REQUEST_BYTES}
      */
-    void request(RespWriter out, DumpWriter payload, boolean select, boolean cluster, long nowMs) {
+    void writeRequests(RespWriter out, DumpWriter payload, boolean select, boolean cluster, long nowMs) {
         sent.clear();
         replies = 0;
         preambleReplies = 0;
-        byte[] password = order.password;
-        byte[] user = order.user;
+        byte[] password = options.password;
+        byte[] user = options.user;
         if (password != null) {
             out.array(user == null ? 2 : 3);
             out.bulk("AUTH");
@@ -98,11 +98,11 @@ final class Migration {
         if (select) {
             out.array(2);
             out.bulk("SELECT");
-            out.bulkInteger(order.database);
+            out.bulkInteger(options.database);
             preambleReplies++;
         }
         Database from = engine.database(source);
-        for (byte[] key : order.keys) {
+        for (byte[] key : options.keys) {
             KeyEntry entry = from.find(key);
             if (entry != null && !entry.isExpired(nowMs)) {
                 restore(out, payload, entry, cluster, nowMs);
@@ -117,43 +117,43 @@ final class Migration {
         if ((long) out.length() + entry.key().length + payload.length() > MAX_REQUEST_BYTES) {
             throw Disk.failure("the keys exceed the size limit of one MIGRATE request; migrate fewer keys at a time");
         }
-        out.array(order.replace ? 5 : 4);
+        out.array(options.replace ? 5 : 4);
         out.bulk(cluster ? RESTORE_ASKING : RESTORE);
         out.bulk(entry.key());
         out.bulkInteger(ttlMs);
         out.bulk(payload.buffer(), 0, payload.length());
-        if (order.replace) {
+        if (options.replace) {
             out.bulk(REPLACE);
         }
     }
 
     /** Handles a reply from the target. Returns true if it was the last. */
     boolean onReply(RespValue reply) {
-        boolean ofKey = replies >= preambleReplies;
-        if (reply instanceof RespValue.ErrorReply refusal) {
-            shutOut |= !ofKey;
+        boolean isRestoreReply = replies >= preambleReplies;
+        if (reply instanceof RespValue.ErrorReply errorReply) {
+            preambleFailed |= !isRestoreReply;
             if (error == null) {
-                String text = refusal.text();
+                String text = errorReply.text();
                 error = "ERR Target instance replied with error: "
                         + text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH));
             }
-        } else if (ofKey && !shutOut) {
+        } else if (isRestoreReply && !preambleFailed) {
             moved.add(sent.get(replies - preambleReplies));
         }
         replies++;
         return isComplete();
     }
 
-    int missing() {
+    int pendingReplies() {
         return preambleReplies + sent.size() - replies;
     }
 
     boolean isComplete() {
-        return missing() == 0;
+        return pendingReplies() == 0;
     }
 
     /** Returns true if neither an error nor a reply to {@code RESTORE} has arrived. */
-    boolean untouched() {
+    boolean isRetryable() {
         return replies <= preambleReplies && error == null;
     }
 
@@ -167,20 +167,20 @@ final class Migration {
      * and the client has already been unblocked.
      */
     void finish(@Nullable String failure) {
-        if (!order.copy && !moved.isEmpty() && engine.pauses().any(Pauses.Purpose.MIGRATE)) {
-            byte[][] words = new byte[moved.size() + 1][];
-            words[0] = DEL;
+        if (!options.copy && !moved.isEmpty() && engine.pauses().isActive(Pauses.Purpose.MIGRATE)) {
+            byte[][] args = new byte[moved.size() + 1][];
+            args[0] = DEL;
             for (int i = 0; i < moved.size(); i++) {
-                words[i + 1] = moved.get(i);
+                args[i + 1] = moved.get(i);
             }
-            engine.carryOutFor(client, source, Args.of(words));
+            engine.executeInternalFor(client, source, Args.of(args));
         }
-        String told = error != null ? error : failure;
-        engine.waiters().resume(client, reply -> {
-            if (told == null) {
+        String message = error != null ? error : failure;
+        engine.blockedClients().resume(client, reply -> {
+            if (message == null) {
                 reply.ok();
             } else {
-                reply.error(told);
+                reply.error(message);
             }
         });
     }

@@ -2,16 +2,16 @@ package io.clusterjar.cluster;
 
 import io.clusterjar.client.RespLink;
 import io.clusterjar.net.CloseCause;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Net;
 import io.clusterjar.persistence.DumpWriter;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.protocol.RespProtocolException;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.protocol.RespWriter;
 
 /** A cached connection to a {@code MIGRATE} target. */
 final class MigrationSocket implements RespLink.Owner {
-    private final Migrations owner;
+    private final KeyMigrator owner;
     private final RespLink link;
     private final boolean administrative;
     final String target;
@@ -19,11 +19,11 @@ final class MigrationSocket implements RespLink.Owner {
     long database = -1;
     long lastUsedMs;
 
-    MigrationSocket(Migrations owner, Migration.Order order, Net net, Door at) {
+    MigrationSocket(KeyMigrator owner, Migration.Options options, Net net, Listener endpoint) {
         this.owner = owner;
-        this.target = order.target();
-        this.administrative = order.administrative();
-        this.link = new RespLink(handler -> net.connect(at, handler), this);
+        this.target = options.target();
+        this.administrative = options.administrative();
+        this.link = new RespLink(handler -> net.connect(endpoint, handler), this);
     }
 
     /** Sends all requests of a migration. Each reply is passed to the owner. */
@@ -31,16 +31,16 @@ final class MigrationSocket implements RespLink.Owner {
         link.submit(new RespLink.Request() {
             @Override
             public void write(RespWriter out) {
-                migration.request(out, payload, select, cluster, nowMs);
+                migration.writeRequests(out, payload, select, cluster, nowMs);
             }
 
             @Override
             public int replies() {
-                return migration.missing();
+                return migration.pendingReplies();
             }
 
             @Override
-            public void onReply(RespValue reply, int missing) {
+            public void onReply(RespValue reply, int remaining) {
                 owner.onReply(MigrationSocket.this, reply);
             }
         });
@@ -55,7 +55,7 @@ final class MigrationSocket implements RespLink.Owner {
     }
 
     /** Resets the connection and discards unsent data. */
-    void cut() {
+    void abort() {
         link.stream().reset();
         link.close();
     }
@@ -77,5 +77,5 @@ final class MigrationSocket implements RespLink.Owner {
     }
 
     @Override
-    public void onNonsense(ProtocolError error) {} // the owner has already been notified of the close
+    public void onProtocolError(RespProtocolException error) {} // the owner has already been notified of the close
 }

@@ -1,8 +1,8 @@
 /**
  * Cluster mode of a node. {@link io.clusterjar.cluster.ClusterAgent} is the entry point. It connects
- * {@link io.clusterjar.cluster.ClusterBrain}, which combines gossip and elections, to the network, disk, engine and
- * replication. The package also implements redirects, {@code CLUSTER} and {@code MIGRATE}. It must not depend on node
- * assembly or a runtime.
+ * {@link io.clusterjar.cluster.ClusterStateMachine}, which combines gossip and elections, to the network, disk, engine
+ * and replication. The package also implements redirects, {@code CLUSTER} and {@code MIGRATE}. It must not depend on
+ * node assembly or a runtime.
  */
 @NullMarked
 package io.clusterjar.cluster;

@@ -54,13 +54,13 @@ public final class AclCategory {
     private AclCategory() {}
 
     /** Returns the bit of a category name (case-insensitive, without {@code @}), or 0 if it is unknown. */
-    public static int named(String name) {
+    public static int byName(String name) {
         int index = NAMES.indexOf(name.toLowerCase(Locale.ROOT));
         return index < 0 ? 0 : 1 << index;
     }
 
     /** Adds the categories that command flags imply, like {@code setImplicitACLCategories}. */
-    static int implied(int flags, int categories) {
+    static int withImplicit(int flags, int categories) {
         int all = categories;
         if ((flags & CommandFlag.WRITE) != 0) {
             all |= WRITE;

@@ -40,16 +40,16 @@ public interface Call {
      * Returns true if the command comes from the master or the AOF and must be applied regardless of this node's clock
      * and limits, like {@code mustObeyClient}.
      */
-    default boolean obeysMaster() {
+    default boolean mustObey() {
         return false;
     }
 
-    default boolean isOfScript() {
+    default boolean isFromScript() {
         return false;
     }
 
     /** Returns true if the caller's ACL rules allow reading every key. */
-    default boolean mayReadAnyKey() {
+    default boolean canReadAllKeys() {
         return true;
     }
 
@@ -58,10 +58,10 @@ public interface Call {
      *
      * @throws CommandError if there is not enough memory
      */
-    default void claim(long bytes) {}
+    default void reserveMemory(long bytes) {}
 
     /** Returns true if there is enough memory for a temporary allocation, such as a reply. */
-    default boolean lends(long bytes) {
+    default boolean hasMemoryFor(long bytes) {
         return true;
     }
 
@@ -69,16 +69,16 @@ public interface Call {
 
     /** Looks up a key for reading. Counts a hit or miss and updates the access time. */
     @Nullable
-    KeyEntry readEntry(int word);
+    KeyEntry readEntry(int argIndex);
 
     /** Same as {@link #readEntry(int)}, but without the key-miss notification. */
-    default @Nullable KeyEntry readEntryUntold(int word) {
-        return readEntry(word);
+    default @Nullable KeyEntry readEntryNoNotify(int argIndex) {
+        return readEntry(argIndex);
     }
 
     /** Looks up a key for writing. */
     @Nullable
-    KeyEntry writeEntry(int word);
+    KeyEntry writeEntry(int argIndex);
 
     @Nullable
     KeyEntry writeEntry(Database db, byte[] key);
@@ -88,26 +88,26 @@ public interface Call {
 
     /** Looks up a key without side effects: no statistics, access time update or deletion. */
     @Nullable
-    KeyEntry peekEntry(int word);
+    KeyEntry peekEntry(int argIndex);
 
     /** Returns the value for reading, or null if the key is missing. Throws {@code WRONGTYPE} for another type. */
-    default <T extends Value> @Nullable T read(int word, Class<T> type) {
-        return cast(readEntry(word), type);
+    default <T extends Value> @Nullable T read(int argIndex, Class<T> type) {
+        return cast(readEntry(argIndex), type);
     }
 
     /** Returns the value for writing, or null if the key is missing. Throws {@code WRONGTYPE} for another type. */
-    default <T extends Value> @Nullable T write(int word, Class<T> type) {
-        return castToEdit(writeEntry(word), type);
+    default <T extends Value> @Nullable T write(int argIndex, Class<T> type) {
+        return castForWrite(writeEntry(argIndex), type);
     }
 
     /**
      * Same as {@link #cast}, but prepares the value for modification. Entries of the same key yield the same object.
      */
-    static <T extends Value> @Nullable T castToEdit(@Nullable KeyEntry entry, Class<T> type) {
+    static <T extends Value> @Nullable T castForWrite(@Nullable KeyEntry entry, Class<T> type) {
         T value = cast(entry, type);
         if (value != null && entry != null) {
-            value.edit();
-            entry.willChange();
+            value.makeWritable();
+            entry.beforeModify();
         }
         return value;
     }
@@ -127,12 +127,12 @@ public interface Call {
     // ---- Modifications: change the store through these methods or the value itself, then signal the change
 
     /** Adds or replaces a key. Clears its TTL unless {@code keepTtl} is set. */
-    KeyEntry put(int word, Value value, boolean keepTtl);
+    KeyEntry put(int argIndex, Value value, boolean keepTtl);
 
     KeyEntry put(Database db, byte[] key, Value value, boolean keepTtl);
 
     /** Removes a key without signalling the change. Returns true if it existed. */
-    boolean remove(int word);
+    boolean remove(int argIndex);
 
     boolean remove(Database db, byte[] key);
 
@@ -143,7 +143,7 @@ public interface Call {
      * @param type a {@link KeyEvent} class
      * @param event the name in {@code __keyevent@0__:<event>}
      */
-    void changed(int word, int type, String event);
+    void changed(int argIndex, int type, String event);
 
     void changed(Database db, byte[] key, int type, String event);
 
@@ -151,25 +151,25 @@ public interface Call {
     void notify(Database db, byte[] key, int type, String event);
 
     /** Same as {@link #changed(int, int, String)}, but without a notification or a {@code dirty} increment. */
-    void touched(Database db, byte[] key);
+    void signalModified(Database db, byte[] key);
 
     /** Retries the clients that are blocked on a stream. Not needed for a newly added key. */
-    void awaken(int word);
+    void signalKeyReady(int argIndex);
 
     /** Signals an imminent flush to {@code WATCH} and, once, to tracking clients, even if there are no keys. */
-    void flushing(List<Database> going);
+    void beforeFlush(List<Database> databases);
 
     /** Signals that {@code FLUSHALL} has completed, which makes saved data obsolete. */
-    default void flushedAll() {}
+    default void afterFlushAll() {}
 
     /** Signals an imminent {@code SWAPDB} to {@code WATCH}. */
-    void swapping(Database first, Database second);
+    void beforeSwap(Database first, Database second);
 
     /** Serves the clients blocked on keys that entered {@code db} other than through {@link #put}. */
-    void databaseFilled(Database db);
+    void signalDatabaseReady(Database db);
 
     /** Counts values, or keys of flushed databases, that Redis would free in the background. */
-    void lazilyFreed(long objects);
+    void countLazyFreed(long objects);
 
     /** Adds to the change counter. A command without changes is not propagated. */
     void dirty(long changes);
@@ -177,13 +177,13 @@ public interface Call {
     // ---- Propagation: by default, the request itself is propagated if it made changes
 
     /** Propagates the given command instead of the request. */
-    void propagateAs(byte[]... words);
+    void propagateAs(byte[]... argv);
 
     /**
      * Propagates an additional command, like {@code alsoPropagate}. Combine with {@link #propagateNothing()} to omit
      * the request.
      */
-    void propagateAlso(byte[]... words);
+    void propagateAlso(byte[]... argv);
 
     /** Prevents propagation of the request itself. */
     void propagateNothing();
@@ -197,15 +197,16 @@ public interface Call {
      *
      * @param timeoutMs 0 blocks indefinitely
      */
-    CallOutcome waitForKeys(int firstKey, int lastKey, ValueType type, long timeoutMs);
+    CallOutcome blockForKeys(int firstKey, int lastKey, ValueType type, long timeoutMs);
 
     /**
-     * Same as {@link #waitForKeys(int, int, ValueType, long)}, but retries with different arguments.
+     * Same as {@link #blockForKeys(int, int, ValueType, long)}, but retries with different arguments.
      *
-     * @param again the command to retry, with its keys at the same positions
-     * @param whenGone true to retry also when a key is deleted or changes its type
+     * @param retryArgs the command to retry, with its keys at the same positions
+     * @param unblockOnDelete true to retry also when a key is deleted or changes its type
      */
-    CallOutcome waitForKeys(Args again, int firstKey, int lastKey, ValueType type, long timeoutMs, boolean whenGone);
+    CallOutcome blockForKeys(
+            Args retryArgs, int firstKey, int lastKey, ValueType type, long timeoutMs, boolean unblockOnDelete);
 
     /** Completes the command without a reply. */
     CallOutcome noReply();

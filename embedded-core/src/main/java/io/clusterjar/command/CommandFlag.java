@@ -6,10 +6,12 @@ public final class CommandFlag {
     public static final int READONLY = 1 << 1;
     /** Rejected when the node is out of memory. */
     public static final int DENYOOM = 1 << 2;
+
     public static final int ADMIN = 1 << 3;
     public static final int PUBSUB = 1 << 4;
     /** Not allowed in scripts. */
     public static final int NOSCRIPT = 1 << 5;
+
     public static final int BLOCKING = 1 << 6;
     /** Allowed while the data set is loading. */
     public static final int LOADING = 1 << 7;
@@ -25,6 +27,7 @@ public final class CommandFlag {
     public static final int NO_MULTI = 1 << 12;
     /** Allowed while a script is busy. */
     public static final int ALLOW_BUSY = 1 << 13;
+
     public static final int ASKING = 1 << 14;
     public static final int SKIP_MONITOR = 1 << 15;
     public static final int SKIP_SLOWLOG = 1 << 16;

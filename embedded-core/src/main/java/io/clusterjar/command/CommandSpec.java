@@ -9,7 +9,7 @@ public final class CommandSpec {
     private final int flags;
     private final int categories;
     private final List<KeySpec> keys;
-    private final int soleKey;
+    private final int singleKeyIndex;
 
     private CommandSpec(String name, int arity, int flags, int categories, List<KeySpec> keys) {
         this.name = name;
@@ -17,18 +17,18 @@ public final class CommandSpec {
         this.flags = flags;
         this.categories = categories;
         this.keys = keys;
-        soleKey = has(CommandFlag.MOVABLEKEYS) ? 0 : soleKeyOf(keys);
+        singleKeyIndex = has(CommandFlag.MOVABLEKEYS) ? 0 : findSingleKeyIndex(keys);
     }
 
     /** Creates a specification. As in Redis, the flags imply further ACL categories. */
     public static CommandSpec of(String name, int arity, int flags, int categories, KeySpec... keys) {
-        return new CommandSpec(name, arity, flags, AclCategory.implied(flags, categories), List.of(keys));
+        return new CommandSpec(name, arity, flags, AclCategory.withImplicit(flags, categories), List.of(keys));
     }
 
-    private static int soleKeyOf(List<KeySpec> keys) {
+    private static int findSingleKeyIndex(List<KeySpec> keys) {
         if (keys.size() == 1
                 && !(keys.get(0) instanceof KeySpec.Custom)
-                && keys.get(0).shown() instanceof KeySpec.Range range
+                && keys.get(0).reported() instanceof KeySpec.Range range
                 && range.last() == 0) {
             return range.index();
         }
@@ -60,16 +60,16 @@ public final class CommandSpec {
     }
 
     /** Returns the argument index of the key if there is exactly one, at a fixed position; otherwise 0. */
-    public int soleKey() {
-        return soleKey;
+    public int singleKeyIndex() {
+        return singleKeyIndex;
     }
 
     /** Returns true if the command can have keys and is therefore subject to cluster redirects. */
-    public boolean keyed() {
+    public boolean hasKeys() {
         return !keys.isEmpty() || has(CommandFlag.MOVABLEKEYS);
     }
 
-    public boolean takes(int count) {
+    public boolean acceptsArgCount(int count) {
         return arity >= 0 ? count == arity : count >= -arity;
     }
 

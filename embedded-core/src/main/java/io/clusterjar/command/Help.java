@@ -20,8 +20,8 @@ public final class Help {
         List<String> lines = lines(container);
         Reply reply = call.reply();
         reply.array(lines.size() + 3);
-        String called = call.args().text(0).toUpperCase(Locale.ROOT); // The container may have been renamed.
-        reply.status(called + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");
+        String name = call.args().text(0).toUpperCase(Locale.ROOT); // The container may have been renamed.
+        reply.status(name + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");
         lines.forEach(reply::status);
         reply.status("HELP");
         return reply.status("    Print this help.");
@@ -34,11 +34,11 @@ public final class Help {
                 throw new AssertionError("resource=" + RESOURCE + " is missing");
             }
             BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-            boolean within = false;
+            boolean inSection = false;
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (line.startsWith("[")) {
-                    within = line.equals("[" + container + "]");
-                } else if (within) {
+                    inSection = line.equals("[" + container + "]");
+                } else if (inSection) {
                     lines.add(line);
                 }
             }

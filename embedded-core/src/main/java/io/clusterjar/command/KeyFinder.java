@@ -1,6 +1,6 @@
 package io.clusterjar.command;
 
-import io.clusterjar.base.NotANumber;
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.Numbers;
 import io.clusterjar.protocol.Args;
 import java.util.Arrays;
@@ -11,14 +11,14 @@ import java.util.Locale;
  * checks and blocking. Instances are reused between requests. Single-key commands take a fast path.
  */
 public final class KeyFinder {
-    private int[] words = new int[8];
+    private int[] argIndexes = new int[8];
     private int[] flags = new int[8];
     private int count;
     private boolean invalid;
 
     public KeyFinder() {}
 
-    /** Finds the keys and returns their number. Returns 0 for malformed arguments; see {@link #invalid()}. */
+    /** Finds the keys and returns their number. Returns 0 for malformed arguments; see {@link #isInvalid()}. */
     public int find(CommandSpec command, Args args) {
         return find(command, args, false);
     }
@@ -27,17 +27,17 @@ public final class KeyFinder {
      * Same as {@link #find}, but omits overridden keys: in {@code GEORADIUS} only the last STORE or STOREDIST applies.
      * Redirects and tracking use this method; {@code COMMAND GETKEYS} reports all keys.
      */
-    public int findUsed(CommandSpec command, Args args) {
+    public int findEffective(CommandSpec command, Args args) {
         return find(command, args, true);
     }
 
-    private int find(CommandSpec command, Args args, boolean used) {
+    private int find(CommandSpec command, Args args, boolean effectiveOnly) {
         count = 0;
         invalid = false;
-        int sole = command.soleKey();
-        if (sole > 0) {
-            if (sole < args.count()) {
-                add(sole, command.keys().get(0).flags());
+        int single = command.singleKeyIndex();
+        if (single > 0) {
+            if (single < args.count()) {
+                add(single, command.keys().get(0).flags());
             } else {
                 invalid = true;
             }
@@ -46,14 +46,14 @@ public final class KeyFinder {
         for (int i = 0; i < command.keys().size(); i++) {
             KeySpec spec = command.keys().get(i);
             if (spec instanceof KeySpec.Custom custom) {
-                custom.rule().find(this, args, custom.shown(), used);
+                custom.rule().find(this, args, custom.reported(), effectiveOnly);
             } else {
-                findAs(spec.shown(), args);
+                findBySpec(spec.reported(), args);
             }
         }
         if (invalid) {
             count = 0;
-            findRoughly(command, args);
+            findLeniently(command, args);
         }
         return count;
     }
@@ -62,10 +62,10 @@ public final class KeyFinder {
      * Falls back to lenient parsing as Redis does, although the command will reject the arguments. The key count is
      * read from its leading digits, and the keys have no flags.
      */
-    private void findRoughly(CommandSpec command, Args args) {
+    private void findLeniently(CommandSpec command, Args args) {
         for (KeySpec spec : command.keys()) {
-            if (spec.shown() instanceof KeySpec.Counted counted) {
-                int keys = firstDigits(args, counted.index());
+            if (spec.reported() instanceof KeySpec.Counted counted) {
+                int keys = leadingInteger(args, counted.index());
                 int first = counted.index() + 1;
                 if (keys < 1 || keys > args.count() - first) {
                     return;
@@ -73,7 +73,7 @@ public final class KeyFinder {
                 for (int i = 0; i < keys; i++) {
                     add(first + i, 0);
                 }
-                if (command.keys().get(0).shown() instanceof KeySpec.Range target) {
+                if (command.keys().get(0).reported() instanceof KeySpec.Range target) {
                     add(target.index(), 0);
                 }
                 invalid = false;
@@ -82,11 +82,11 @@ public final class KeyFinder {
         }
     }
 
-    private static int firstDigits(Args args, int word) {
-        if (word >= args.count()) {
+    private static int leadingInteger(Args args, int argIndex) {
+        if (argIndex >= args.count()) {
             return 0;
         }
-        String text = args.text(word).stripLeading();
+        String text = args.text(argIndex).stripLeading();
         int at = text.startsWith("+") ? 1 : 0;
         int number = 0;
         while (at < text.length() && Character.isDigit(text.charAt(at)) && number <= args.count()) {
@@ -96,7 +96,7 @@ public final class KeyFinder {
     }
 
     /** Adds the keys of a range, counted or keyword specification. */
-    public void findAs(KeySpec spec, Args args) {
+    public void findBySpec(KeySpec spec, Args args) {
         if (spec instanceof KeySpec.Range range) {
             range(args, range.index(), range.last(), range.step(), range.limit(), range.flags());
         } else if (spec instanceof KeySpec.Counted counted) {
@@ -111,8 +111,8 @@ public final class KeyFinder {
     }
 
     /** Returns the argument index of key {@code i}. */
-    public int word(int i) {
-        return words[i];
+    public int argIndex(int i) {
+        return argIndexes[i];
     }
 
     /** Returns the widest {@link io.clusterjar.command.KeyFlag} bits that can apply to key {@code i}. */
@@ -125,7 +125,7 @@ public final class KeyFinder {
         if ((flags[i] & KeyFlag.VARIABLE_FLAGS) != 0) {
             for (KeySpec spec : command.keys()) {
                 if (spec instanceof KeySpec.Varying varying) {
-                    return varying.done().applyAsInt(args);
+                    return varying.flagsOf().applyAsInt(args);
                 }
             }
         }
@@ -133,7 +133,7 @@ public final class KeyFinder {
     }
 
     /** Returns true if the arguments of the last search did not match the specification. */
-    public boolean invalid() {
+    public boolean isInvalid() {
         return invalid;
     }
 
@@ -150,8 +150,8 @@ public final class KeyFinder {
             invalid = true;
             return;
         }
-        for (int word = first; word <= end; word += step) {
-            add(word, keyFlags);
+        for (int argIndex = first; argIndex <= end; argIndex += step) {
+            add(argIndex, keyFlags);
         }
     }
 
@@ -163,7 +163,7 @@ public final class KeyFinder {
         long keys;
         try {
             keys = Numbers.parseLong(args.buffer(), args.offset(index), args.length(index));
-        } catch (NotANumber e) {
+        } catch (InvalidNumberException e) {
             invalid = true;
             return;
         }
@@ -177,25 +177,25 @@ public final class KeyFinder {
     }
 
     private void keyword(Args args, KeySpec.Keyword keyword) {
-        String wanted = keyword.keyword().toLowerCase(Locale.ROOT);
+        String name = keyword.keyword().toLowerCase(Locale.ROOT);
         boolean forward = keyword.from() > 0;
         int from = forward ? keyword.from() : args.count() + keyword.from();
         int step = forward ? 1 : -1;
-        for (int word = from; word > 0 && word < args.count() - 1; word += step) {
-            if (args.is(word, wanted)) {
-                range(args, word + 1, keyword.last(), keyword.step(), keyword.limit(), keyword.flags());
+        for (int argIndex = from; argIndex > 0 && argIndex < args.count() - 1; argIndex += step) {
+            if (args.is(argIndex, name)) {
+                range(args, argIndex + 1, keyword.last(), keyword.step(), keyword.limit(), keyword.flags());
                 return;
             }
         }
     }
 
     /** Adds a key. Called by {@link KeyRule} implementations. */
-    public void add(int word, int keyFlags) {
-        if (count == words.length) {
-            words = Arrays.copyOf(words, count * 2);
+    public void add(int argIndex, int keyFlags) {
+        if (count == argIndexes.length) {
+            argIndexes = Arrays.copyOf(argIndexes, count * 2);
             flags = Arrays.copyOf(flags, count * 2);
         }
-        words[count] = word;
+        argIndexes[count] = argIndex;
         flags[count++] = keyFlags;
     }
 }

@@ -8,8 +8,8 @@ public interface KeyRule {
     /**
      * Adds the key positions to {@code finder}.
      *
-     * @param shown the specification that {@code COMMAND INFO} reports
-     * @param used true to omit keys that a later option overrides
+     * @param reported the specification that {@code COMMAND INFO} reports
+     * @param effectiveOnly true to omit keys that a later option overrides
      */
-    void find(KeyFinder finder, Args args, KeySpec shown, boolean used);
+    void find(KeyFinder finder, Args args, KeySpec reported, boolean effectiveOnly);
 }

@@ -9,7 +9,7 @@ public sealed interface KeySpec {
     int flags();
 
     /** Returns the standard specification that {@code COMMAND INFO} reports. */
-    default KeySpec shown() {
+    default KeySpec reported() {
         return this;
     }
 
@@ -33,18 +33,18 @@ public sealed interface KeySpec {
     record Unknown(int flags) implements KeySpec {}
 
     /** Keys found by a command-specific rule. */
-    record Custom(KeySpec shown, KeyRule rule) implements KeySpec {
+    record Custom(KeySpec reported, KeyRule rule) implements KeySpec {
         @Override
         public int flags() {
-            return shown.flags();
+            return reported.flags();
         }
     }
 
     /** A standard specification whose flags depend on the arguments. */
-    record Varying(KeySpec shown, ToIntFunction<Args> done) implements KeySpec {
+    record Varying(KeySpec reported, ToIntFunction<Args> flagsOf) implements KeySpec {
         @Override
         public int flags() {
-            return shown.flags();
+            return reported.flags();
         }
     }
 

@@ -19,14 +19,14 @@ public final class PartialSort {
         sort(list, 0, list.size(), order, from, to);
     }
 
-    private static <T> void sort(List<T> list, int begin, int behind, Comparator<T> order, int from, int to) {
+    private static <T> void sort(List<T> list, int begin, int end, Comparator<T> order, int from, int to) {
         int first = begin;
-        while (behind - first >= INSERTION_BELOW) {
-            Collections.swap(list, first, pivot(list, first, behind - first, order));
+        while (end - first >= INSERTION_BELOW) {
+            Collections.swap(list, first, pivot(list, first, end - first, order));
             T pivot = list.get(first);
             int equalLow = first + 1; // Elements equal to the pivot collect at both ends.
             int low = equalLow;
-            int high = behind - 1;
+            int high = end - 1;
             int equalHigh = high;
             while (true) {
                 for (; low <= high; low++) {
@@ -55,16 +55,16 @@ public final class PartialSort {
             int less = low - equalLow;
             int greater = equalHigh - high;
             swapRanges(list, first, low, Math.min(equalLow - first, less));
-            swapRanges(list, low, behind, Math.min(greater, behind - equalHigh - 1));
+            swapRanges(list, low, end, Math.min(greater, end - equalHigh - 1));
             if (less > 1 && first < to && first + less > from) {
                 sort(list, first, first + less, order, from, to);
             }
-            if (greater <= 1 || behind - greater >= to || behind <= from) {
+            if (greater <= 1 || end - greater >= to || end <= from) {
                 return;
             }
-            first = behind - greater;
+            first = end - greater;
         }
-        for (int i = first + 1; i < behind; i++) {
+        for (int i = first + 1; i < end; i++) {
             for (int j = i; j > first && order.compare(list.get(j - 1), list.get(j)) > 0; j--) {
                 Collections.swap(list, j, j - 1);
             }

@@ -17,7 +17,7 @@ public final class Reply {
     }
 
     /** Switches to the writer of another connection. */
-    public void to(RespWriter out) {
+    public void setWriter(RespWriter out) {
         if (this.out != out) {
             this.out = out;
         }
@@ -70,7 +70,7 @@ public final class Reply {
     public CallOutcome bulk(StringValue string, int from, int length) {
         if (out.beginBulk(length)) {
             string.forEachPart(from, from + length, (buffer, offset, count) -> {
-                out.part(buffer, offset, count);
+                out.bulkChunk(buffer, offset, count);
                 return true;
             });
             out.endBulk();

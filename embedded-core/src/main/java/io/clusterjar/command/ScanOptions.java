@@ -20,8 +20,8 @@ public final class ScanOptions {
     }
 
     /** Parses an unsigned 64-bit cursor like C's {@code strtoul}. */
-    public static long cursor(Args args, int word) {
-        String text = args.text(word);
+    public static long cursor(Args args, int argIndex) {
+        String text = args.text(argIndex);
         text = text.indexOf(0) < 0 ? text : text.substring(0, text.indexOf(0));
         boolean signed = text.startsWith("-") || text.startsWith("+");
         String digits = signed ? text.substring(1) : text;
@@ -40,24 +40,24 @@ public final class ScanOptions {
     }
 
     /** Parses the options. {@code TYPE} is accepted only if {@code withType} is set. */
-    public static ScanOptions of(Args args, int firstWord, boolean withType) {
+    public static ScanOptions parse(Args args, int firstArg, boolean withType) {
         long count = DEFAULT_COUNT;
         byte[] pattern = null;
         String type = null;
-        for (int word = firstWord; word < args.count(); word += 2) {
-            if (word + 1 == args.count()) {
+        for (int argIndex = firstArg; argIndex < args.count(); argIndex += 2) {
+            if (argIndex + 1 == args.count()) {
                 throw CommandError.syntax();
             }
-            if (args.is(word, "count")) {
-                count = Words.integer(args, word + 1);
+            if (args.is(argIndex, "count")) {
+                count = NumericArgs.parseLong(args, argIndex + 1);
                 if (count < 1) {
                     throw CommandError.syntax();
                 }
-            } else if (args.is(word, "match")) {
-                byte[] asked = args.copy(word + 1);
-                pattern = asked.length == 1 && asked[0] == '*' ? null : asked;
-            } else if (withType && args.is(word, "type")) {
-                type = args.text(word + 1).toLowerCase(java.util.Locale.ROOT);
+            } else if (args.is(argIndex, "match")) {
+                byte[] glob = args.copy(argIndex + 1);
+                pattern = glob.length == 1 && glob[0] == '*' ? null : glob;
+            } else if (withType && args.is(argIndex, "type")) {
+                type = args.text(argIndex + 1).toLowerCase(java.util.Locale.ROOT);
             } else {
                 throw CommandError.syntax();
             }

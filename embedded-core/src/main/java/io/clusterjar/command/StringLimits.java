@@ -17,17 +17,17 @@ public final class StringLimits {
      */
     public static long maxLengthBytes(Call call) {
         long limit = call.config().number(ConfigKey.PROTO_MAX_BULK_LEN);
-        return call.obeysMaster() ? ARRAY_MAX_BYTES : Math.min(limit, ARRAY_MAX_BYTES);
+        return call.mustObey() ? ARRAY_MAX_BYTES : Math.min(limit, ARRAY_MAX_BYTES);
     }
 
     /**
      * Reserves the memory to write {@code count} bytes into a string (null if missing) of final length
      * {@code lengthBytes}.
      */
-    public static void claim(Call call, @Nullable StringValue value, long lengthBytes, int count) {
-        long bytes = StringValue.roomToGrow(value, lengthBytes, count);
+    public static void reserveMemory(Call call, @Nullable StringValue value, long lengthBytes, int count) {
+        long bytes = StringValue.bytesNeededToGrow(value, lengthBytes, count);
         if (bytes > 0) {
-            call.claim(bytes);
+            call.reserveMemory(bytes);
         }
     }
 }

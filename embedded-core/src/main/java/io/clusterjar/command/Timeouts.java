@@ -1,7 +1,7 @@
 package io.clusterjar.command;
 
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.LongDouble;
-import io.clusterjar.base.NotANumber;
 import io.clusterjar.base.Numbers;
 import io.clusterjar.protocol.Args;
 
@@ -12,21 +12,22 @@ public final class Timeouts {
     private Timeouts() {}
 
     /** Parses fractional seconds and rounds up to milliseconds. */
-    public static long secondsAsMs(Call call, int word) {
-        double ms = seconds(call.args(), word) * 1000;
+    public static long secondsAsMs(Call call, int argIndex) {
+        double ms = seconds(call.args(), argIndex) * 1000;
         if (ms > MAX_MS) {
             throw new CommandError("ERR timeout is out of range");
         }
         long timeoutMs = (long) Math.ceil(ms);
-        return inRange(call, timeoutMs);
+        return checkRange(call, timeoutMs);
     }
 
     /** Parses integer milliseconds. */
-    public static long ms(Call call, int word) {
-        return inRange(call, Words.integer(call.args(), word, "ERR timeout is not an integer or out of range"));
+    public static long ms(Call call, int argIndex) {
+        return checkRange(
+                call, NumericArgs.parseLong(call.args(), argIndex, "ERR timeout is not an integer or out of range"));
     }
 
-    private static long inRange(Call call, long timeoutMs) {
+    private static long checkRange(Call call, long timeoutMs) {
         if (timeoutMs < 0) {
             throw new CommandError("ERR timeout is negative");
         }
@@ -37,14 +38,14 @@ public final class Timeouts {
     }
 
     /** Parses seconds. A value that fits only a {@code long double} is out of range rather than malformed. */
-    private static double seconds(Args args, int word) {
+    private static double seconds(Args args, int argIndex) {
         try {
-            return Numbers.parseDouble(args.buffer(), args.offset(word), args.length(word));
-        } catch (NotANumber noDouble) {
+            return Numbers.parseDouble(args.buffer(), args.offset(argIndex), args.length(argIndex));
+        } catch (InvalidNumberException notDouble) {
             try {
-                return LongDouble.parse(args.buffer(), args.offset(word), args.length(word))
+                return LongDouble.parse(args.buffer(), args.offset(argIndex), args.length(argIndex))
                         .toDouble();
-            } catch (NotANumber e) {
+            } catch (InvalidNumberException e) {
                 throw new CommandError("ERR timeout is not a float or out of range");
             }
         }

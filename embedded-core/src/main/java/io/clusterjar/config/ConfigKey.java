@@ -264,31 +264,36 @@ public enum ConfigKey {
     private final String configName;
     private final @Nullable String alias;
     private final ConfigKind kind;
-    private final int traits;
-    private final String preset;
+    private final int flags;
+    private final String defaultValue;
     private final long min;
     private final long max;
     private final String[] choices;
 
     ConfigKey(
-            String configName, @Nullable String alias, ConfigKind kind, int traits, String preset, String... choices) {
-        this(configName, alias, kind, traits, preset, 0, 0, choices);
+            String configName,
+            @Nullable String alias,
+            ConfigKind kind,
+            int flags,
+            String defaultValue,
+            String... choices) {
+        this(configName, alias, kind, flags, defaultValue, 0, 0, choices);
     }
 
     ConfigKey(
             String configName,
             @Nullable String alias,
             ConfigKind kind,
-            int traits,
-            String preset,
+            int flags,
+            String defaultValue,
             long min,
             long max,
             String... choices) {
         this.configName = configName;
         this.alias = alias;
         this.kind = kind;
-        this.traits = traits;
-        this.preset = preset;
+        this.flags = flags;
+        this.defaultValue = defaultValue;
         this.min = min;
         this.max = max;
         this.choices = choices;
@@ -309,8 +314,8 @@ public enum ConfigKey {
     }
 
     /** Returns the {@code redis-server} default. */
-    public String preset() {
-        return preset;
+    public String defaultValue() {
+        return defaultValue;
     }
 
     /** Returns the minimum. Both bounds apply to numeric parameters only. */
@@ -324,33 +329,33 @@ public enum ConfigKey {
 
     /** Returns true if the parameter cannot change after start-up. */
     public boolean immutable() {
-        return (traits & IMMUTABLE) != 0;
+        return (flags & IMMUTABLE) != 0;
     }
 
     public boolean sensitive() {
-        return (traits & SENSITIVE) != 0;
+        return (flags & SENSITIVE) != 0;
     }
 
     /** Returns true if {@code enable-protected-configs} controls whether clients can change the parameter. */
-    public boolean guarded() {
-        return (traits & PROTECTED) != 0;
+    public boolean isProtected() {
+        return (flags & PROTECTED) != 0;
     }
 
     /** Returns true if {@code CONFIG GET} patterns do not match the parameter. */
     public boolean hidden() {
-        return (traits & HIDDEN) != 0;
+        return (flags & HIDDEN) != 0;
     }
 
     /**
      * Returns true if the value names a file that is reloaded whenever the parameter is set, even to the same value.
      */
     public boolean namesFile() {
-        return (traits & NAMES_FILE) != 0;
+        return (flags & NAMES_FILE) != 0;
     }
 
     /** Returns true if the parameter takes multiple arguments. */
     public boolean multi() {
-        return (traits & MULTI) != 0;
+        return (flags & MULTI) != 0;
     }
 
     /** Returns the choices of an enum in Redis' order, or an empty array for other kinds. */

@@ -42,20 +42,20 @@ public final class ConfigNames {
     }
 
     /** Returns the error message for an unknown parameter, with a spelling suggestion if there is one. */
-    static String unknown(String wrong) {
-        String lower = wrong.toLowerCase(Locale.ROOT);
-        String other = otherDirective(lower);
-        if (other != null) {
-            return wrong + " is not supported: " + other;
+    static String unknownMessage(String input) {
+        String lower = input.toLowerCase(Locale.ROOT);
+        String reason = unsupportedReason(lower);
+        if (reason != null) {
+            return input + " is not supported: " + reason;
         }
         List<String> names =
                 Arrays.stream(ConfigKey.values()).map(ConfigKey::configName).toList();
-        String meant = Spelling.nearest(lower, names);
-        return "Unknown parameter " + wrong + (meant == null ? "" : "; did you mean " + meant + "?");
+        String suggestion = Spelling.nearest(lower, names);
+        return "Unknown parameter " + input + (suggestion == null ? "" : "; did you mean " + suggestion + "?");
     }
 
     /** Returns the reason why a {@code redis.conf} directive other than a parameter is unsupported, or null. */
-    private static @Nullable String otherDirective(String name) {
+    private static @Nullable String unsupportedReason(String name) {
         return switch (name) {
             case "loadmodule" -> "modules cannot be loaded";
             case "include" -> "set the parameters of the included file directly";

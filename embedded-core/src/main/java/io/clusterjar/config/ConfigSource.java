@@ -189,9 +189,9 @@ public final class ConfigSource {
         return ("\n" + text).replace("\n" + UTF_8_BOM, "\n").substring(1);
     }
 
-    private static int count(String text, char wanted) {
+    private static int count(String text, char target) {
         int count = 0;
-        for (int at = text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + 1)) {
+        for (int at = text.indexOf(target); at >= 0; at = text.indexOf(target, at + 1)) {
             count++;
         }
         return count;

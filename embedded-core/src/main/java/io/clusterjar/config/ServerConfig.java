@@ -30,7 +30,7 @@ public final class ServerConfig {
      * Parameters that are compared with client input or sent to peers byte for byte. They are stored as byte strings,
      * with one char per byte, like {@code user} directives. All other values are stored decoded.
      */
-    private static final Set<ConfigKey> SAID_BY_CLIENTS = Set.of(
+    private static final Set<ConfigKey> BINARY_VALUES = Set.of(
             ConfigKey.REQUIREPASS,
             ConfigKey.MASTERAUTH,
             ConfigKey.MASTERUSER,
@@ -38,39 +38,39 @@ public final class ServerConfig {
 
     private static final byte[] NO_GLOB = {};
     /** Smaller values of {@code repl-backlog-size} are raised to this. */
-    private static final long LEAST_BACKLOG_BYTES = 16 * 1024;
+    private static final long MIN_BACKLOG_BYTES = 16 * 1024;
 
     private final long[] numbers;
     private final @Nullable String[] texts;
     private final List<Listener> listeners = new ArrayList<>(8);
     private List<String> users = List.of();
-    private List<Renaming> renamed = List.of();
+    private List<CommandRename> commandRenames = List.of();
     private @Nullable String filePath;
     private @Nullable WorkingDirectory workingDirectory;
     /** The bytes of values that were not UTF-8, so that {@code CONFIG GET} and {@code CONFIG REWRITE} return them. */
     private Map<ConfigKey, String> latin1Values = Map.of();
 
-    private @Nullable Flaw flaw;
+    private @Nullable InjectedBug injectedBug;
     /** If true, unsupported parameters are accepted. */
-    private boolean tolerant;
+    private boolean lenient;
 
-    private int failing; // index of the parameter being changed, for the error reply
+    private int changeIndex; // index of the parameter being changed, for the error reply
 
     /** Creates a configuration with the embedded defaults. */
     public ServerConfig() {
-        this(Presets.EMBEDDED);
+        this(Defaults.EMBEDDED);
     }
 
     private ServerConfig(ServerConfig other) {
         numbers = other.numbers.clone();
         texts = other.texts.clone();
         users = other.users;
-        renamed = other.renamed;
+        commandRenames = other.commandRenames;
         filePath = other.filePath;
         workingDirectory = other.workingDirectory;
         latin1Values = other.latin1Values;
-        flaw = other.flaw;
-        tolerant = other.tolerant;
+        injectedBug = other.injectedBug;
+        lenient = other.lenient;
     }
 
     private ServerConfig(boolean embedded) {
@@ -78,9 +78,9 @@ public final class ServerConfig {
         texts = new String[KEYS.length];
         for (ConfigKey key : KEYS) {
             if (key.kind().numeric()) {
-                numbers[key.ordinal()] = ConfigText.number(key, key.preset());
+                numbers[key.ordinal()] = ConfigValueCodec.parseNumber(key, key.defaultValue());
             } else {
-                texts[key.ordinal()] = key.preset();
+                texts[key.ordinal()] = key.defaultValue();
             }
         }
         if (embedded) {
@@ -90,7 +90,7 @@ public final class ServerConfig {
 
     /** Returns a configuration with the unmodified {@code redis-server} defaults. */
     public static ServerConfig redisDefaults() {
-        return new ServerConfig(Presets.REDIS);
+        return new ServerConfig(Defaults.REDIS);
     }
 
     /** Returns a copy without listeners. */
@@ -99,41 +99,39 @@ public final class ServerConfig {
     }
 
     /** Returns true if all values equal those of {@code other}. */
-    public boolean hasValuesOf(ServerConfig other) {
+    public boolean hasSameValues(ServerConfig other) {
         return Arrays.equals(numbers, other.numbers)
                 && Arrays.equals(texts, other.texts)
                 && users.equals(other.users)
-                && renamed.equals(other.renamed)
+                && commandRenames.equals(other.commandRenames)
                 && Objects.equals(filePath, other.filePath)
-                && flaw == other.flaw;
+                && injectedBug == other.injectedBug;
     }
 
     /** Copies all values from {@code other} and notifies the listeners of those that changed. */
     public void restore(ServerConfig other) {
-        List<Runnable> concerned = new ArrayList<>();
+        List<Runnable> affected = new ArrayList<>();
         for (Listener listener : listeners) {
             int i = listener.key().ordinal();
             if (numbers[i] != other.numbers[i] || !Objects.equals(texts[i], other.texts[i])) {
-                concerned.add(listener.listener());
+                affected.add(listener.listener());
             }
         }
         System.arraycopy(other.numbers, 0, numbers, 0, numbers.length);
         System.arraycopy(other.texts, 0, texts, 0, texts.length);
         users = other.users;
-        concerned.forEach(Runnable::run);
+        affected.forEach(Runnable::run);
     }
 
-
     /** Injects a bug. For this project's tests only. */
-    public void plant(Flaw planted) {
-        flaw = planted;
+    public void inject(InjectedBug bug) {
+        injectedBug = bug;
     }
 
     /** Returns true if the given bug is injected. */
-    public boolean has(Flaw asked) {
-        return flaw == asked;
+    public boolean isInjected(InjectedBug bug) {
+        return injectedBug == bug;
     }
-
 
     /** Returns a numeric value in the representation of its {@link ConfigKind}. */
     public long number(ConfigKey key) {
@@ -152,7 +150,7 @@ public final class ServerConfig {
     /** Returns any value as {@code CONFIG GET} formats it. */
     public String text(ConfigKey key) {
         String text = texts[key.ordinal()];
-        return text != null ? text : ConfigText.print(key, numbers[key.ordinal()]);
+        return text != null ? text : ConfigValueCodec.format(key, numbers[key.ordinal()]);
     }
 
     /** Returns true if Redis would share small integers between keys. It cannot while it tracks each key's use. */
@@ -162,27 +160,27 @@ public final class ServerConfig {
     }
 
     /** Returns true if {@code maxmemory-policy} is an LFU policy. */
-    public boolean usesFrequency() {
+    public boolean isLfu() {
         return text(ConfigKey.MAXMEMORY_POLICY).endsWith("-lfu");
     }
 
     /** Returns the decoded {@code requirepass}, or an empty string. */
     public String password() {
-        return asWritten(ConfigKey.REQUIREPASS);
+        return decodedText(ConfigKey.REQUIREPASS);
     }
 
     /** Returns a value as decoded text, in configuration file syntax. */
-    public String asWritten(ConfigKey key) {
+    public String decodedText(ConfigKey key) {
         if (key == ConfigKey.NOTIFY_KEYSPACE_EVENTS) {
-            return ConfigText.allEvents(integer(key));
+            return ConfigValueCodec.formatAllEvents(integer(key));
         }
         String text = text(key);
-        return SAID_BY_CLIENTS.contains(key) ? asPeopleWrite(text) : text;
+        return BINARY_VALUES.contains(key) ? decode(text) : text;
     }
 
     /** Returns a value as a byte string for the configuration file. */
-    String inFile(ConfigKey key) {
-        return SAID_BY_CLIENTS.contains(key) ? text(key) : toBytes(key, asWritten(key));
+    String fileText(ConfigKey key) {
+        return BINARY_VALUES.contains(key) ? text(key) : toBytes(key, decodedText(key));
     }
 
     /** Returns a parameter that names a file, resolved against the working directory if the server has one. */
@@ -192,9 +190,9 @@ public final class ServerConfig {
     }
 
     /** Returns the decoded value of the named parameter, or an empty string if the name is unknown. */
-    public String asWritten(String name) {
+    public String decodedText(String name) {
         ConfigKey key = ConfigNames.find(name);
-        return key == null ? "" : asWritten(key);
+        return key == null ? "" : decodedText(key);
     }
 
     /** Returns the {@code user} directives, each a name and its rules, in order of definition. */
@@ -203,16 +201,16 @@ public final class ServerConfig {
     }
 
     /** Returns the {@code rename-command} directives in order of definition. */
-    public List<Renaming> renamed() {
-        return renamed;
+    public List<CommandRename> commandRenames() {
+        return commandRenames;
     }
 
     /** Returns {@code save} as alternating seconds and change counts. */
     public long[] savePoints() {
-        List<String> words = ConfigText.words(text(ConfigKey.SAVE));
-        long[] points = new long[words.size()];
+        List<String> args = ConfigValueCodec.splitArgs(text(ConfigKey.SAVE));
+        long[] points = new long[args.size()];
         for (int i = 0; i < points.length; i++) {
-            points[i] = Long.parseLong(words.get(i));
+            points[i] = Long.parseLong(args.get(i));
         }
         return points;
     }
@@ -222,14 +220,14 @@ public final class ServerConfig {
      * for normal, replica and Pub/Sub clients.
      */
     public long[] outputLimits() {
-        return ConfigText.limits(text(ConfigKey.CLIENT_OUTPUT_BUFFER_LIMIT));
+        return ConfigValueCodec.parseLimits(text(ConfigKey.CLIENT_OUTPUT_BUFFER_LIMIT));
     }
 
     public double[] percentiles() {
-        List<String> words = ConfigText.words(text(ConfigKey.LATENCY_TRACKING_INFO_PERCENTILES));
-        double[] percentiles = new double[words.size()];
+        List<String> args = ConfigValueCodec.splitArgs(text(ConfigKey.LATENCY_TRACKING_INFO_PERCENTILES));
+        double[] percentiles = new double[args.size()];
         for (int i = 0; i < percentiles.length; i++) {
-            percentiles[i] = Double.parseDouble(words.get(i));
+            percentiles[i] = Double.parseDouble(args.get(i));
         }
         return percentiles;
     }
@@ -237,45 +235,45 @@ public final class ServerConfig {
     /**
      * Implements {@code CONFIG GET}. Passes each matching name once to the consumer, with its value as a byte string.
      */
-    public void get(List<String> patterns, BiConsumer<String, String> show) {
-        List<String> shown = new ArrayList<>();
+    public void get(List<String> patterns, BiConsumer<String, String> consumer) {
+        List<String> emitted = new ArrayList<>();
         for (String pattern : patterns) {
             byte[] glob = isGlob(pattern) ? pattern.getBytes(StandardCharsets.ISO_8859_1) : NO_GLOB;
             if (glob == NO_GLOB) {
                 ConfigKey key = ConfigNames.find(pattern);
                 if (key != null) {
-                    show(key, pattern, shown, show);
+                    emit(key, pattern, emitted, consumer);
                 }
                 continue;
             }
             for (ConfigKey key : KEYS) {
                 if (!key.hidden()) {
-                    showIfMatching(key, key.configName(), glob, shown, show);
+                    emitIfMatching(key, key.configName(), glob, emitted, consumer);
                     String alias = key.alias();
                     if (alias != null) {
-                        showIfMatching(key, alias, glob, shown, show);
+                        emitIfMatching(key, alias, glob, emitted, consumer);
                     }
                 }
             }
         }
     }
 
-    private void showIfMatching(
-            ConfigKey key, String name, byte[] glob, List<String> shown, BiConsumer<String, String> show) {
+    private void emitIfMatching(
+            ConfigKey key, String name, byte[] glob, List<String> emitted, BiConsumer<String, String> consumer) {
         if (Glob.matches(glob, name.getBytes(StandardCharsets.ISO_8859_1), true)) {
-            show(key, name, shown, show);
+            emit(key, name, emitted, consumer);
         }
     }
 
-    private void show(ConfigKey key, String name, List<String> shown, BiConsumer<String, String> show) {
-        for (String earlier : shown) {
+    private void emit(ConfigKey key, String name, List<String> emitted, BiConsumer<String, String> consumer) {
+        for (String earlier : emitted) {
             if (earlier.equalsIgnoreCase(name)) {
                 return;
             }
         }
-        shown.add(name);
+        emitted.add(name);
         String text = text(key);
-        show.accept(name, SAID_BY_CLIENTS.contains(key) ? text : toBytes(key, text));
+        consumer.accept(name, BINARY_VALUES.contains(key) ? text : toBytes(key, text));
     }
 
     private static boolean isGlob(String pattern) {
@@ -288,7 +286,6 @@ public final class ServerConfig {
         return false;
     }
 
-
     /**
      * Sets a parameter from decoded text. The directives {@code user} and {@code rename-command} take one definition
      * per line and add to the existing ones.
@@ -296,61 +293,61 @@ public final class ServerConfig {
      * @throws IllegalArgumentException if the name is unknown or the value is invalid
      */
     public void set(String name, String value) {
-        setSent(name, asSent(value));
+        setByteString(name, toByteString(value));
     }
 
     /** Like {@link #set(String, String)}, but takes a byte string. */
-    public void setSent(String name, String value) {
+    public void setByteString(String name, String value) {
         if (name.equalsIgnoreCase(USER)) {
             value.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(this::addUser);
             return;
         }
         if (name.equalsIgnoreCase(RENAME)) {
-            List<Renaming> more = new ArrayList<>(renamed);
-            asPeopleWrite(value)
+            List<CommandRename> more = new ArrayList<>(commandRenames);
+            decode(value)
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
-                    .forEach(line -> more.add(Renaming.of(line)));
-            renamed = List.copyOf(more);
+                    .forEach(line -> more.add(CommandRename.of(line)));
+            commandRenames = List.copyOf(more);
             return;
         }
         ConfigKey key = ConfigNames.find(name);
         if (key == null) {
-            throw new IllegalArgumentException(ConfigNames.unknown(name));
+            throw new IllegalArgumentException(ConfigNames.unknownMessage(name));
         }
         set(key, fromBytes(key, value));
     }
 
     /** Converts a value with one char per byte to the form in which it is stored. */
-    private String fromBytes(ConfigKey key, String sent) {
-        if (SAID_BY_CLIENTS.contains(key)) {
-            return sent;
+    private String fromBytes(ConfigKey key, String byteString) {
+        if (BINARY_VALUES.contains(key)) {
+            return byteString;
         }
-        String text = asPeopleWrite(sent);
-        if (!asSent(text).equals(sent) || text.equals(latin1Values.get(key))) {
+        String text = decode(byteString);
+        if (!toByteString(text).equals(byteString) || text.equals(latin1Values.get(key))) {
             Map<ConfigKey, String> changed = new EnumMap<>(ConfigKey.class);
             changed.putAll(latin1Values);
-            changed.put(key, sent);
+            changed.put(key, byteString);
             latin1Values = changed;
         }
         return text;
     }
 
     private String toBytes(ConfigKey key, String text) {
-        return text.equals(latin1Values.get(key)) ? text : asSent(text);
+        return text.equals(latin1Values.get(key)) ? text : toByteString(text);
     }
 
-    private static String asSent(String text) {
+    private static String toByteString(String text) {
         return Bytes.text(Bytes.utf8(text));
     }
 
-    private static String asPeopleWrite(String sent) {
-        return Bytes.readable(Bytes.latin1(sent));
+    private static String decode(String byteString) {
+        return Bytes.readable(Bytes.latin1(byteString));
     }
 
     private void addUser(String line) {
-        String user = ConfigText.words(line).get(0);
+        String user = ConfigValueCodec.splitArgs(line).get(0);
         String prefix = user + " ";
         if (users.stream().anyMatch(known -> known.startsWith(prefix) || known.equals(user))) {
             throw new IllegalArgumentException("user=" + user + " is defined twice");
@@ -368,7 +365,7 @@ public final class ServerConfig {
     public void set(ConfigKey key, String value) {
         try {
             change(new ConfigKey[] {key}, new String[] {value});
-        } catch (ConfigRefused e) {
+        } catch (InvalidConfigException e) {
             throw new IllegalArgumentException(key.configName() + "=" + value + ": " + e.reason());
         }
     }
@@ -384,21 +381,21 @@ public final class ServerConfig {
     /**
      * Implements {@code CONFIG SET}, atomically. Names and values alternate and are byte strings.
      *
-     * @param mayGuarded true if {@code enable-protected-configs} lets this client set protected parameters
+     * @param allowProtected true if {@code enable-protected-configs} lets this client set protected parameters
      * @return null on success, otherwise the error reply without the leading {@code -}
      */
-    public @Nullable String setAll(List<String> namesAndValues, boolean mayGuarded) {
+    public @Nullable String setAll(List<String> namesAndValues, boolean allowProtected) {
         int count = namesAndValues.size() / 2;
         ConfigKey[] keys = new ConfigKey[count];
         String[] names = new String[count];
         String[] values = new String[count];
-        String refusal = null;
+        String error = null;
         for (int i = 0; i < count; i++) {
             String name = namesAndValues.get(2 * i);
             ConfigKey key = ConfigNames.find(name);
             if (key == null) {
-                refusal = refusal != null
-                        ? refusal
+                error = error != null
+                        ? error
                         : "ERR Unknown option or number of arguments for CONFIG SET - '" + name + "'";
                 continue;
             }
@@ -406,23 +403,23 @@ public final class ServerConfig {
             names[i] = name.equalsIgnoreCase(key.alias()) ? name.toLowerCase(Locale.ROOT) : key.configName();
             String value = namesAndValues.get(2 * i + 1);
             values[i] = fromBytes(key, value);
-            if (refusal == null) {
-                refusal = refusal(key, name, names, i, mayGuarded);
+            if (error == null) {
+                error = checkSettable(key, name, names, i, allowProtected);
             }
         }
-        if (refusal != null) {
-            return refusal;
+        if (error != null) {
+            return error;
         }
         try {
             change(keys, values);
             return null;
-        } catch (ConfigRefused e) {
-            return failed(names[failing], e.reason());
+        } catch (InvalidConfigException e) {
+            return setError(names[changeIndex], e.reason());
         }
     }
 
     /** Returns true if a parameter that cannot change during loading precedes any unknown or immutable one. */
-    public static boolean stayWhileLoading(List<String> namesAndValues) {
+    public static boolean isDeniedWhileLoading(List<String> namesAndValues) {
         for (int i = 0; i < namesAndValues.size(); i += 2) {
             ConfigKey key = ConfigNames.find(namesAndValues.get(i));
             if (key == null || key.immutable()) {
@@ -436,26 +433,27 @@ public final class ServerConfig {
     }
 
     /** Returns the error reply if {@code key} is immutable, protected or repeated, otherwise null. */
-    private static @Nullable String refusal(ConfigKey key, String said, String[] names, int last, boolean mayGuarded) {
+    private static @Nullable String checkSettable(
+            ConfigKey key, String givenName, String[] names, int last, boolean allowProtected) {
         if (key.immutable()) {
-            return failed(said, "can't set immutable config");
+            return setError(givenName, "can't set immutable config");
         }
-        if (key.guarded() && !mayGuarded) {
-            return failed(said, "can't set protected config");
+        if (key.isProtected() && !allowProtected) {
+            return setError(givenName, "can't set protected config");
         }
         for (int i = 0; i < last; i++) {
             if (names[i].equals(names[last])) {
-                return failed(said, "duplicate parameter");
+                return setError(givenName, "duplicate parameter");
             }
         }
         return null;
     }
 
     /** Parses a memory size such as {@code 64mb}. Returns -1 if it is invalid. */
-    public static long bytes(String text) {
+    public static long parseMemory(String text) {
         try {
-            return ConfigText.memory(text, "");
-        } catch (ConfigRefused e) {
+            return ConfigValueCodec.parseMemory(text, "");
+        } catch (InvalidConfigException e) {
             return -1;
         }
     }
@@ -466,34 +464,34 @@ public final class ServerConfig {
         return key != null && key.sensitive();
     }
 
-    private static String failed(String name, String reason) {
+    private static String setError(String name, String reason) {
         return "ERR CONFIG SET failed (possibly related to argument '" + name + "') - " + reason;
     }
 
     private void change(ConfigKey[] keys, String[] values) {
         long[] oldNumbers = numbers.clone();
         @Nullable String[] oldTexts = texts.clone();
-        int heard = 0;
+        int notified = 0;
         try {
-            for (failing = 0; failing < keys.length; failing++) {
-                store(keys[failing], values[failing]);
+            for (changeIndex = 0; changeIndex < keys.length; changeIndex++) {
+                store(keys[changeIndex], values[changeIndex]);
             }
-            for (failing = 0; failing < keys.length; failing++, heard++) {
-                ConfigKey key = keys[failing];
+            for (changeIndex = 0; changeIndex < keys.length; changeIndex++, notified++) {
+                ConfigKey key = keys[changeIndex];
                 if (key.namesFile()
                         || numbers[key.ordinal()] != oldNumbers[key.ordinal()]
                         || !Objects.equals(texts[key.ordinal()], oldTexts[key.ordinal()])) {
-                    tell(key);
+                    notifyListeners(key);
                 }
             }
-        } catch (ConfigRefused e) {
+        } catch (InvalidConfigException e) {
             System.arraycopy(oldNumbers, 0, numbers, 0, numbers.length);
             System.arraycopy(oldTexts, 0, texts, 0, texts.length);
-            int culprit = failing;
-            for (int i = 0; i < heard; i++) {
-                tell(keys[i]);
+            int failedIndex = changeIndex;
+            for (int i = 0; i < notified; i++) {
+                notifyListeners(keys[i]);
             }
-            failing = culprit;
+            changeIndex = failedIndex;
             throw e;
         }
     }
@@ -504,40 +502,40 @@ public final class ServerConfig {
             return;
         }
         if (!key.kind().numeric()) {
-            boolean anyPath = key == ConfigKey.ACLFILE && tolerant; // a redis-server process can use any local path
-            String text = anyPath ? value : ConfigText.text(key, value, text(key));
-            requireEffect(key, text.equals(key.preset()));
+            boolean anyPath = key == ConfigKey.ACLFILE && lenient; // a redis-server process can use any local path
+            String text = anyPath ? value : ConfigValueCodec.normalize(key, value, text(key));
+            requireSupported(key, text.equals(key.defaultValue()));
             texts[key.ordinal()] = text;
             return;
         }
-        long number = ConfigText.number(key, value);
-        requireEffect(key, number == ConfigText.number(key, key.preset()));
+        long number = ConfigValueCodec.parseNumber(key, value);
+        requireSupported(key, number == ConfigValueCodec.parseNumber(key, key.defaultValue()));
         if (key == ConfigKey.HZ) {
             number = Math.max(1, Math.min(500, number));
         } else if (key == ConfigKey.REPL_BACKLOG_SIZE) {
-            number = Math.max(LEAST_BACKLOG_BYTES, number);
+            number = Math.max(MIN_BACKLOG_BYTES, number);
         }
         numbers[key.ordinal()] = number;
     }
 
     /**
      * Sets whether unsupported parameters are accepted. The caller must then implement them or report
-     * {@link #unheeded()} to the user.
+     * {@link #ignoredParameters()} to the user.
      */
-    public void tolerate(boolean everything) {
-        tolerant = everything;
+    public void setLenient(boolean enabled) {
+        lenient = enabled;
     }
 
     /**
      * Returns the name and reason for each parameter that differs from its Redis default but has no effect, in
      * declaration order.
      */
-    public Map<String, String> unheeded() {
+    public Map<String, String> ignoredParameters() {
         Map<String, String> reasons = new LinkedHashMap<>();
         for (ConfigKey key : KEYS) {
-            String refusal = WithoutEffect.refusal(key);
-            String reason = refusal == null ? WithoutEffect.excuse(key) : refusal;
-            if (reason != null && !text(key).equals(Presets.REDIS.text(key))) {
+            String unsupported = UnsupportedParameters.rejectionReason(key);
+            String reason = unsupported == null ? UnsupportedParameters.ignoreReason(key) : unsupported;
+            if (reason != null && !text(key).equals(Defaults.REDIS.text(key))) {
                 reasons.put(key.configName(), reason);
             }
         }
@@ -545,10 +543,10 @@ public final class ServerConfig {
     }
 
     /** Rejects a non-default value of an unsupported parameter. */
-    private void requireEffect(ConfigKey key, boolean isPreset) {
-        String reason = isPreset || tolerant ? null : WithoutEffect.refusal(key);
+    private void requireSupported(ConfigKey key, boolean isDefault) {
+        String reason = isDefault || lenient ? null : UnsupportedParameters.rejectionReason(key);
         if (reason != null) {
-            throw new ConfigRefused(reason);
+            throw new InvalidConfigException(reason);
         }
     }
 
@@ -558,27 +556,25 @@ public final class ServerConfig {
      *
      * @param master host and port, or empty
      */
-    public void follows(String master) {
+    public void setReplicaOf(String master) {
         texts[ConfigKey.REPLICAOF.ordinal()] = master;
     }
 
-
     /**
-     * Runs {@code listener} after each change of {@code key}. If it throws {@link ConfigRefused}, all changes made by
-     * the same command are rolled back.
+     * Runs {@code listener} after each change of {@code key}. If it throws {@link InvalidConfigException}, all changes
+     * made by the same command are rolled back.
      */
     public void onChange(ConfigKey key, Runnable listener) {
         listeners.add(new Listener(key, listener));
     }
 
-    private void tell(ConfigKey key) {
+    private void notifyListeners(ConfigKey key) {
         for (int i = 0; i < listeners.size(); i++) {
             if (listeners.get(i).key == key) {
                 listeners.get(i).listener.run();
             }
         }
     }
-
 
     /** Returns the path of the configuration file, or null if the node was started without one. */
     public @Nullable String filePath() {
@@ -598,7 +594,7 @@ public final class ServerConfig {
     private record Listener(ConfigKey key, Runnable listener) {}
 
     /** Parsed once, so that creating a configuration only copies two arrays. */
-    private static final class Presets {
+    private static final class Defaults {
         static final ServerConfig REDIS = new ServerConfig(false);
         static final ServerConfig EMBEDDED = new ServerConfig(true);
     }

@@ -8,7 +8,7 @@ public interface WorkingDirectory {
     /**
      * Returns the absolute form of a new value of {@code dir}.
      *
-     * @throws ConfigRefused with the operating system's reason if the server cannot change to that directory
+     * @throws InvalidConfigException with the operating system's reason if the server cannot change to that directory
      */
     String checkDirectory(String name);
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.election;
 
-import io.clusterjar.config.Flaw;
+import io.clusterjar.config.InjectedBug;
 import io.clusterjar.time.RandomSource;
 
 /**
@@ -15,25 +15,25 @@ public final class Candidate {
     private static final long NEVER = Long.MIN_VALUE / 4;
     private static final long MIN_AUTH_TIMEOUT_MS = 2000;
 
-    private final ElectionFacts facts;
+    private final ElectionContext context;
     private final ElectionActions actions;
     private final ManualFailover manual;
     private final ElectionTrace trace;
     private final RandomSource random;
     private long startMs = NEVER;
-    private boolean asked;
+    private boolean votesRequested;
     private long epoch;
     private int rank;
     private int votes;
-    private String barred = "";
+    private String blockedReason = "";
 
     public Candidate(
-            ElectionFacts facts,
+            ElectionContext context,
             ElectionActions actions,
             ManualFailover manual,
             ElectionTrace trace,
             RandomSource random) {
-        this.facts = facts;
+        this.context = context;
         this.actions = actions;
         this.manual = manual;
         this.trace = trace;
@@ -45,108 +45,108 @@ public final class Candidate {
         if (voterEpoch >= epoch) {
             votes++;
             trace.onVoteReceived(voter, epoch, votes);
-            actions.lookAgain();
+            actions.scheduleAdvance();
         }
     }
 
     /** Advances the election if possible. Called on every cron tick and after relevant events. */
     public void advance(long nowMs) {
-        boolean byHand = manual.ready();
-        if (!eligible(byHand)) {
-            barred = "";
+        boolean isManual = manual.isReady();
+        if (!isEligible(isManual)) {
+            blockedReason = "";
             return;
         }
-        long authTimeoutMs = Math.max(MIN_AUTH_TIMEOUT_MS, facts.nodeTimeoutMs() * 2);
+        long authTimeoutMs = Math.max(MIN_AUTH_TIMEOUT_MS, context.nodeTimeoutMs() * 2);
         long ageMs = nowMs - startMs;
-        if (!byHand && tooOld()) {
-            bar("data is too old");
+        if (!isManual && isDataTooOld()) {
+            reportBlocked("data is too old");
             return;
         }
         if (ageMs > authTimeoutMs * 2) {
             schedule(nowMs);
             return;
         }
-        if (!asked && !manual.active()) {
-            fallBack();
+        if (!votesRequested && !manual.isActive()) {
+            updateRank();
         }
         if (nowMs < startMs) {
             return;
         }
         if (ageMs > authTimeoutMs) {
-            bar("election expired");
+            reportBlocked("election expired");
             return;
         }
-        if (!asked) {
-            ask(byHand);
-        } else if (votes >= (facts.has(Flaw.NEEDS_NO_MAJORITY) ? 1 : facts.quorum())) {
+        if (!votesRequested) {
+            requestVotes(isManual);
+        } else if (votes >= (context.has(InjectedBug.NEEDS_NO_MAJORITY) ? 1 : context.quorum())) {
             trace.onElected(epoch, votes);
             actions.promote(epoch, nowMs);
             manual.reset();
-            forget();
+            reset();
         }
     }
 
-    private boolean eligible(boolean byHand) {
-        return facts.hasMaster()
-                && (facts.masterFailed() || byHand)
-                && (!facts.noFailover() || byHand)
-                && facts.masterOwnsSlots();
+    private boolean isEligible(boolean isManual) {
+        return context.hasMaster()
+                && (context.masterFailed() || isManual)
+                && (!context.noFailover() || isManual)
+                && context.masterOwnsSlots();
     }
 
-    private boolean tooOld() {
-        int factor = facts.validityFactor();
-        long ageMs = facts.dataAgeMs();
-        long timeoutMs = facts.nodeTimeoutMs();
+    private boolean isDataTooOld() {
+        int factor = context.validityFactor();
+        long ageMs = context.dataAgeMs();
+        long timeoutMs = context.nodeTimeoutMs();
         if (ageMs > timeoutMs) {
             ageMs -= timeoutMs;
         }
-        return factor > 0 && ageMs > facts.pingPeriodMs() + timeoutMs * factor;
+        return factor > 0 && ageMs > context.pingPeriodMs() + timeoutMs * factor;
     }
 
     private void schedule(long nowMs) {
         votes = 0;
-        asked = false;
-        if (manual.active()) {
+        votesRequested = false;
+        if (manual.isActive()) {
             rank = 0;
             startMs = nowMs;
-            actions.lookAgain();
+            actions.scheduleAdvance();
         } else {
-            rank = facts.rank();
+            rank = context.rank();
             startMs = nowMs + FIXED_DELAY_MS + random.nextInt(RANDOM_DELAY_MS) + rank * RANK_DELAY_MS;
         }
-        trace.onElectionScheduled(startMs - nowMs, rank, facts.offset());
-        actions.announceToSiblings(nowMs);
+        trace.onElectionScheduled(startMs - nowMs, rank, context.offset());
+        actions.pongSiblings(nowMs);
     }
 
     /** Extends the delay if this replica's rank has worsened since the election was scheduled. */
-    private void fallBack() {
-        int now = facts.rank();
-        if (now > rank) {
-            startMs += (now - rank) * RANK_DELAY_MS;
-            rank = now;
+    private void updateRank() {
+        int newRank = context.rank();
+        if (newRank > rank) {
+            startMs += (newRank - rank) * RANK_DELAY_MS;
+            rank = newRank;
         }
     }
 
-    private void ask(boolean byHand) {
+    private void requestVotes(boolean isManual) {
         epoch = actions.nextEpoch();
-        asked = true;
-        barred = "";
-        trace.onElectionStarted(epoch, rank, facts.offset());
+        votesRequested = true;
+        blockedReason = "";
+        trace.onElectionStarted(epoch, rank, context.offset());
         actions.saveConfig();
-        actions.requestVotes(byHand);
+        actions.requestVotes(isManual);
     }
 
     /** Discards the votes. A winner that is demoted immediately could otherwise reuse them against its new master. */
-    private void forget() {
+    private void reset() {
         startMs = NEVER;
-        asked = false;
+        votesRequested = false;
         votes = 0;
     }
 
-    private void bar(String reason) {
-        if (!barred.equals(reason)) {
-            barred = reason;
-            trace.onElectionBarred(reason);
+    private void reportBlocked(String reason) {
+        if (!blockedReason.equals(reason)) {
+            blockedReason = reason;
+            trace.onElectionBlocked(reason);
         }
     }
 }

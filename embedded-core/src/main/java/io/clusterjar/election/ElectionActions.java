@@ -15,7 +15,7 @@ public interface ElectionActions {
     void requestVotes(boolean force);
 
     /** Sends this node's offset to the other replicas of its master. */
-    void announceToSiblings(long nowMs);
+    void pongSiblings(long nowMs);
 
     /** Makes this replica the master of its master's slots, with config epoch {@code epoch}. */
     void promote(long epoch, long nowMs);
@@ -23,10 +23,10 @@ public interface ElectionActions {
     /** Asks this replica's master to pause for a manual failover. */
     void requestPause();
 
-    void pauseWriters(long untilMs);
+    void pauseWrites(long untilMs);
 
-    void resumeWriters();
+    void resumeWrites();
 
     /** Schedules {@link Candidate#advance} for the end of the current event. */
-    void lookAgain();
+    void scheduleAdvance();
 }

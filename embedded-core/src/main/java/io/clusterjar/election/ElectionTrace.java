@@ -11,14 +11,14 @@ public interface ElectionTrace {
     default void onElected(long epoch, int votes) {}
 
     /** Called just before this replica promotes itself without an election. */
-    default void onTakenOver() {}
+    default void onTakeover() {}
 
     /** Called once per reason when this replica cannot start an election, or the election expires. */
-    default void onElectionBarred(String reason) {}
+    default void onElectionBlocked(String reason) {}
 
     default void onVoteGranted(String candidate, long epoch) {}
 
-    default void onVoteRefused(String candidate, long epoch, Ballot refused) {}
+    default void onVoteRefused(String candidate, long epoch, VoteDecision decision) {}
 
     /** Called at each step of a manual failover, including its end. */
     default void onManualFailover(String step) {}

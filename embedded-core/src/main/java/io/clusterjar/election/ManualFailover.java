@@ -12,28 +12,28 @@ public final class ManualFailover {
     private static final int PAUSE_FACTOR = 2;
     private static final long UNKNOWN = -1;
 
-    private final ElectionFacts facts;
+    private final ElectionContext context;
     private final ElectionActions actions;
     private final ElectionTrace trace;
-    private long endMs;
+    private long deadlineMs;
     private @Nullable String replica;
     private long masterOffset = UNKNOWN;
     private boolean ready;
 
-    public ManualFailover(ElectionFacts facts, ElectionActions actions, ElectionTrace trace) {
-        this.facts = facts;
+    public ManualFailover(ElectionContext context, ElectionActions actions, ElectionTrace trace) {
+        this.context = context;
         this.actions = actions;
         this.trace = trace;
     }
 
     /** Returns true if a manual failover is in progress, as master or replica. */
-    public boolean active() {
-        return endMs != 0;
+    public boolean isActive() {
+        return deadlineMs != 0;
     }
 
     /** Returns true if this replica may start the election. */
-    public boolean ready() {
-        return endMs != 0 && ready;
+    public boolean isReady() {
+        return deadlineMs != 0 && ready;
     }
 
     /** Returns the ID of the replica that asked this master to pause, or null. */
@@ -44,55 +44,55 @@ public final class ManualFailover {
     /** Starts a failover on a replica. With {@code force}, the master is not contacted. */
     public void onCommand(boolean force, long nowMs) {
         reset();
-        endMs = nowMs + TIMEOUT_MS;
+        deadlineMs = nowMs + TIMEOUT_MS;
         trace.onManualFailover(force ? "forced" : "requested");
         if (force) {
             ready = true;
-            actions.lookAgain();
+            actions.scheduleAdvance();
         } else {
             actions.requestPause();
         }
     }
 
     /** Handles {@code CLUSTER FAILOVER TAKEOVER}, which cancels any failover in progress. */
-    public void onTakeOver() {
+    public void onTakeover() {
         reset();
-        trace.onTakenOver();
+        trace.onTakeover();
     }
 
     /** Handles a replica's request that this master pause. */
-    public void onRequest(String from, long nowMs) {
+    public void onPauseRequest(String from, long nowMs) {
         reset();
-        endMs = nowMs + TIMEOUT_MS;
+        deadlineMs = nowMs + TIMEOUT_MS;
         replica = from;
-        actions.pauseWriters(nowMs + TIMEOUT_MS * PAUSE_FACTOR);
+        actions.pauseWrites(nowMs + TIMEOUT_MS * PAUSE_FACTOR);
         trace.onManualFailover("paused for " + from);
     }
 
     /** Records the offset that the paused master reported to this replica. */
     public void onMasterOffset(long offset) {
-        if (endMs != 0 && masterOffset == UNKNOWN && !ready) {
+        if (deadlineMs != 0 && masterOffset == UNKNOWN && !ready) {
             masterOffset = offset;
             trace.onManualFailover("master paused at offset " + offset);
-            actions.lookAgain();
+            actions.scheduleAdvance();
         }
     }
 
     /** Marks this replica as ready if it has reached the master's offset. */
-    public void check() {
-        if (endMs == 0 || ready || masterOffset == UNKNOWN) {
+    public void checkOffset() {
+        if (deadlineMs == 0 || ready || masterOffset == UNKNOWN) {
             return;
         }
-        if (masterOffset == facts.offset()) {
+        if (masterOffset == context.offset()) {
             ready = true;
             trace.onManualFailover("in sync");
-            actions.lookAgain();
+            actions.scheduleAdvance();
         }
     }
 
     /** Aborts the failover if it has timed out. */
     public void onCron(long nowMs) {
-        if (endMs != 0 && endMs < nowMs) {
+        if (deadlineMs != 0 && deadlineMs < nowMs) {
             trace.onManualFailover("timed out");
             reset();
         }
@@ -101,9 +101,9 @@ public final class ManualFailover {
     /** Clears the state and resumes writes on a paused master. */
     public void reset() {
         if (replica != null) {
-            actions.resumeWriters();
+            actions.resumeWrites();
         }
-        endMs = 0;
+        deadlineMs = 0;
         ready = false;
         replica = null;
         masterOffset = UNKNOWN;

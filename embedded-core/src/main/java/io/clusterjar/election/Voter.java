@@ -1,6 +1,6 @@
 package io.clusterjar.election;
 
-import io.clusterjar.config.Flaw;
+import io.clusterjar.config.InjectedBug;
 import io.clusterjar.slot.Slots;
 
 /**
@@ -8,53 +8,53 @@ import io.clusterjar.slot.Slots;
  * persists the vote before it is sent.
  */
 public final class Voter {
-    private final ElectionFacts facts;
+    private final ElectionContext context;
     private final ElectionActions actions;
     private final ElectionTrace trace;
 
-    public Voter(ElectionFacts facts, ElectionActions actions, ElectionTrace trace) {
-        this.facts = facts;
+    public Voter(ElectionContext context, ElectionActions actions, ElectionTrace trace) {
+        this.context = context;
         this.actions = actions;
         this.trace = trace;
     }
 
     /** Decides on a request. A granted vote is persisted on return, and the caller sends it. */
-    public Ballot onRequest(VoteRequest request, long nowMs) {
-        Ballot ballot = judge(request, nowMs);
-        if (ballot == Ballot.GRANTED) {
-            actions.lastVoteEpoch(facts.currentEpoch());
+    public VoteDecision onRequest(VoteRequest request, long nowMs) {
+        VoteDecision decision = decide(request, nowMs);
+        if (decision == VoteDecision.GRANTED) {
+            actions.lastVoteEpoch(context.currentEpoch());
             actions.saveConfig();
-            trace.onVoteGranted(request.candidate(), facts.currentEpoch());
+            trace.onVoteGranted(request.candidate(), context.currentEpoch());
         } else {
-            trace.onVoteRefused(request.candidate(), request.currentEpoch(), ballot);
+            trace.onVoteRefused(request.candidate(), request.currentEpoch(), decision);
         }
-        return ballot;
+        return decision;
     }
 
-    private Ballot judge(VoteRequest request, long nowMs) {
-        if (!facts.isMaster() || !facts.ownsSlots()) {
-            return Ballot.NOT_A_VOTER;
+    private VoteDecision decide(VoteRequest request, long nowMs) {
+        if (!context.isMaster() || !context.ownsSlots()) {
+            return VoteDecision.NOT_A_VOTER;
         }
-        if (request.currentEpoch() < facts.currentEpoch()) {
-            return Ballot.STALE_EPOCH;
+        if (request.currentEpoch() < context.currentEpoch()) {
+            return VoteDecision.STALE_EPOCH;
         }
-        if (facts.lastVoteEpoch() == facts.currentEpoch() && !facts.has(Flaw.VOTES_TWICE)) {
-            return Ballot.ALREADY_VOTED;
+        if (context.lastVoteEpoch() == context.currentEpoch() && !context.has(InjectedBug.VOTES_TWICE)) {
+            return VoteDecision.ALREADY_VOTED;
         }
         if (!request.replica()) {
-            return Ballot.NO_CANDIDATE;
+            return VoteDecision.NO_CANDIDATE;
         }
         if (!request.masterFailed() && !request.force()) {
-            return Ballot.MASTER_UP;
+            return VoteDecision.MASTER_UP;
         }
-        if (nowMs - request.masterVotedMs() < facts.nodeTimeoutMs() * 2) {
-            return Ballot.TOO_SOON;
+        if (nowMs - request.masterVotedMs() < context.nodeTimeoutMs() * 2) {
+            return VoteDecision.TOO_SOON;
         }
         for (int slot = 0; slot < Slots.COUNT; slot++) {
-            if (request.claims().test(slot) && facts.epochOfSlot(slot) > request.configEpoch()) {
-                return Ballot.STALE_SLOTS;
+            if (request.claims().test(slot) && context.epochOfSlot(slot) > request.configEpoch()) {
+                return VoteDecision.STALE_SLOTS;
             }
         }
-        return Ballot.GRANTED;
+        return VoteDecision.GRANTED;
     }
 }

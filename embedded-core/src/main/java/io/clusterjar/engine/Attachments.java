@@ -19,13 +19,13 @@ final class Attachments {
     }
 
     /** Returns the attachment of the given type, creating it if necessary. */
-    <T> T get(Class<T> type, Supplier<T> maker) {
-        T old = find(type);
-        if (old != null) {
-            return old;
+    <T> T get(Class<T> type, Supplier<T> factory) {
+        T existing = find(type);
+        if (existing != null) {
+            return existing;
         }
-        T made = maker.get();
-        all.add(made);
-        return made;
+        T created = factory.get();
+        all.add(created);
+        return created;
     }
 }

@@ -17,7 +17,7 @@ public final class Caller {
         /** This node's master. No check applies, and replies are discarded. */
         MASTER,
         /** An in-process caller with a single request. It is checked like a client but cannot block. */
-        GUEST,
+        IN_PROCESS,
         /** The node itself. No check applies. */
         NODE
     }
@@ -27,7 +27,7 @@ public final class Caller {
     private final RespWriter out;
     private Kind kind;
     private @Nullable Caller outer;
-    private int audience = Feed.ALL;
+    private int targets = PropagationSink.ALL;
 
     Caller(Kind kind, Connection client, Session session, RespWriter out) {
         this.kind = kind;
@@ -40,49 +40,49 @@ public final class Caller {
      * Creates a nested caller, as for a script. It has the same user and starts in the same database, but has its own
      * session and replies to {@code out}.
      */
-    public Caller within(RespWriter out) {
+    public Caller nested(RespWriter out) {
         Caller inner = new Caller(kind, client, new Session(session.user()), out);
         inner.outer = this;
-        inner.beginAnew();
+        inner.reset();
         return inner;
     }
 
     /**
      * Resets the session of a nested caller from the enclosing caller, and restores the default propagation targets.
      */
-    public void beginAnew() {
+    public void reset() {
         Caller from = outer;
         if (from == null) {
             throw new IllegalStateException("this caller has no enclosing caller");
         }
         kind = from.kind;
         session.authenticate(from.session.user(), from.session.authenticated());
-        session.database(from.session.database());
-        session.readOnly(from.session.readOnly());
-        session.asking(from.session.asking());
-        session.noTouch(from.session.noTouch());
-        audience = Feed.ALL;
+        session.setDatabase(from.session.database());
+        session.setReadOnly(from.session.readOnly());
+        session.setAsking(from.session.asking());
+        session.setNoTouch(from.session.noTouch());
+        targets = PropagationSink.ALL;
     }
 
-    public boolean isWithin() {
+    public boolean isNested() {
         return outer != null;
     }
 
-    /** Returns the propagation targets of this caller's writes, as {@link Feed} flags. */
-    int audience() {
-        return audience;
+    /** Returns the propagation targets of this caller's writes, as {@link PropagationSink} flags. */
+    int targets() {
+        return targets;
     }
 
     /** Selects the propagation targets, as {@code redis.set_repl} does. */
-    public void told(boolean log, boolean replicas) {
-        audience = (log ? Feed.LOG : 0) | (replicas ? Feed.REPLICAS : 0);
+    public void setTargets(boolean aof, boolean replicas) {
+        targets = (aof ? PropagationSink.AOF : 0) | (replicas ? PropagationSink.REPLICAS : 0);
     }
 
     public Kind kind() {
         return kind;
     }
 
-    void kind(Kind kind) {
+    void setKind(Kind kind) {
         this.kind = kind;
     }
 
@@ -99,7 +99,7 @@ public final class Caller {
     }
 
     /** Returns true if no check applies, like Redis' {@code mustObeyClient}. */
-    public boolean isObeyed() {
+    public boolean mustObey() {
         return kind == Kind.MASTER || kind == Kind.NODE;
     }
 
@@ -115,17 +115,17 @@ public final class Caller {
         return kind == Kind.CLIENT
                 && session.authenticated()
                 && session.user().isUnrestricted()
-                && !session.transaction.active()
+                && !session.transaction.isActive()
                 && client.subscriptions() == 0
-                && !client.monitor();
+                && !client.isMonitor();
     }
 
     /** Returns true for replicas and monitors, which are exempt from pauses and must not access keys. */
-    boolean looksOn() {
-        return kind == Kind.REPLICA || client.monitor();
+    boolean isReplicaOrMonitor() {
+        return kind == Kind.REPLICA || client.isMonitor();
     }
 
-    boolean canWait() {
-        return kind != Kind.GUEST && kind != Kind.NODE;
+    boolean canBlock() {
+        return kind != Kind.IN_PROCESS && kind != Kind.NODE;
     }
 }

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  * The checks on a caller's identity, permissions and connection state. Except for protected commands, they are skipped
  * for {@linkplain Caller#isPlain() plain} clients.
  */
-final class CallerChecks implements Check {
-    static final Refusal NOAUTH = Refusal.of("NOAUTH Authentication required.");
-    private static final Refusal NO_MULTI = Refusal.of("ERR Command not allowed inside a transaction");
-    private static final Refusal NO_KEYS = Refusal.of("ERR Replica can't interact with the keyspace");
+final class CallerChecks implements CommandCheck {
+    static final Rejection NOAUTH = Rejection.of("NOAUTH Authentication required.");
+    private static final Rejection NO_MULTI = Rejection.of("ERR Command not allowed inside a transaction");
+    private static final Rejection NO_KEYS = Rejection.of("ERR Replica can't interact with the keyspace");
     private static final Stage[] STAGES = {
         Stage.CONNECTION,
-        Stage.GUARDED_COMMANDS,
+        Stage.PROTECTED_COMMANDS,
         Stage.AUTHENTICATION,
         Stage.TRANSACTION,
         Stage.PERMISSIONS,
@@ -24,86 +24,88 @@ final class CallerChecks implements Check {
     };
 
     private final Settings settings;
-    private final Access access;
+    private final AccessControl access;
     private final Stage stage;
 
-    private CallerChecks(Settings settings, Access access, Stage stage) {
+    private CallerChecks(Settings settings, AccessControl access, Stage stage) {
         this.settings = settings;
         this.access = access;
         this.stage = stage;
     }
 
-    static void addTo(Gate gate, Settings settings, Access access) {
+    static void addTo(CommandChecks checks, Settings settings, AccessControl access) {
         for (Stage stage : STAGES) {
-            gate.set(stage, new CallerChecks(settings, access, stage));
+            checks.set(stage, new CallerChecks(settings, access, stage));
         }
     }
 
     @Override
-    public int concerns() {
-        return stage == Stage.GUARDED_COMMANDS ? CommandFlag.PROTECTED : Request.SPECIAL_CALLER;
+    public int flagMask() {
+        return stage == Stage.PROTECTED_COMMANDS ? CommandFlag.PROTECTED : Request.SPECIAL_CALLER;
     }
 
     @Override
-    public @Nullable Refusal judge(Request request) {
+    public @Nullable Rejection check(Request request) {
         return switch (stage) {
-            case CONNECTION -> lasting(request);
-            case GUARDED_COMMANDS -> guarded(request);
-            case AUTHENTICATION -> authenticated(request);
-            case TRANSACTION -> inTransaction(request);
-            case PERMISSIONS -> permitted(request);
-            case SUBSCRIPTION -> subscribed(request);
-            case REPLICA_LINK -> fromReplica(request);
+            case CONNECTION -> checkPersistentConnection(request);
+            case PROTECTED_COMMANDS -> checkProtectedCommand(request);
+            case AUTHENTICATION -> checkAuthentication(request);
+            case TRANSACTION -> checkTransaction(request);
+            case PERMISSIONS -> checkPermissions(request);
+            case SUBSCRIPTION -> checkSubscription(request);
+            case REPLICA_LINK -> checkReplicaLink(request);
             default -> throw new AssertionError(stage);
         };
     }
 
     /** Rejects commands that need connection state, because an in-process caller has only one request. */
-    private static @Nullable Refusal lasting(Request request) {
-        if (request.caller().kind() != Caller.Kind.GUEST) {
+    private static @Nullable Rejection checkPersistentConnection(Request request) {
+        if (request.caller().kind() != Caller.Kind.IN_PROCESS) {
             return null;
         }
-        boolean forMore =
+        boolean needsConnection =
                 switch (request.command().trait) {
                     case MULTI, EXEC, DISCARD, WATCH, ASKING, SUBSCRIBING -> true;
                     default -> request.command().has(CommandFlag.STREAMS);
                 };
-        return forMore ? Refusal.of("ERR '" + request.command().name() + "' requires a persistent connection") : null;
+        return needsConnection
+                ? Rejection.of("ERR '" + request.command().name() + "' requires a persistent connection")
+                : null;
     }
 
-    private @Nullable Refusal guarded(Request request) {
+    private @Nullable Rejection checkProtectedCommand(Request request) {
         boolean modules = request.command().has(CommandFlag.MODULES);
-        boolean allowed = request.caller().kind() == Caller.Kind.GUEST
+        boolean allowed = request.caller().kind() == Caller.Kind.IN_PROCESS
                 || allows(modules ? settings.moduleCommand : settings.debugCommand, request.client());
-        return allowed ? null : Refusal.guarded(request.command());
+        return allowed ? null : Rejection.protectedCommand(request.command());
     }
 
     /** Evaluates a parameter whose value is {@code no}, {@code yes} or {@code local}. */
-    static boolean allows(String said, Connection client) {
-        return said.equals("yes") || (said.equals("local") && client.isLocal());
+    static boolean allows(String setting, Connection client) {
+        return setting.equals("yes") || (setting.equals("local") && client.isLocal());
     }
 
-    private @Nullable Refusal authenticated(Request request) {
+    private @Nullable Rejection checkAuthentication(Request request) {
         return !request.session().authenticated()
-                        && access.isGuarded()
+                        && access.requiresAuth()
                         && !request.command().has(CommandFlag.NO_AUTH)
                 ? NOAUTH
                 : null;
     }
 
-    private static @Nullable Refusal inTransaction(Request request) {
+    private static @Nullable Rejection checkTransaction(Request request) {
         return request.session().inTransaction() && request.command().has(CommandFlag.NO_MULTI) ? NO_MULTI : null;
     }
 
-    private static @Nullable Refusal permitted(Request request) {
+    private static @Nullable Rejection checkPermissions(Request request) {
         if (!request.caller().isRestricted()) {
             return null;
         }
-        Denial denial = request.session().user().judge(request.command(), request.args());
-        return denial == null ? null : Refusal.of(denial);
+        Denial denial = request.session().user().checkPermissions(request.command(), request.args());
+        return denial == null ? null : Rejection.of(denial);
     }
 
-    private static @Nullable Refusal subscribed(Request request) {
+    private static @Nullable Rejection checkSubscription(Request request) {
         Connection client = request.client();
         if (client.subscriptions() == 0 || client.protocolVersion() != 2) {
             return null;
@@ -112,14 +114,14 @@ final class CallerChecks implements Check {
         return switch (trait) {
             case SUBSCRIBING, PING, QUIT, RESET -> null;
             default ->
-                Refusal.of("ERR Can't execute '" + request.command().name()
+                Rejection.of("ERR Can't execute '" + request.command().name()
                         + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / "
                         + "RESET are allowed in this context");
         };
     }
 
-    private static @Nullable Refusal fromReplica(Request request) {
-        return request.caller().looksOn()
+    private static @Nullable Rejection checkReplicaLink(Request request) {
+        return request.caller().isReplicaOrMonitor()
                         && request.hasAny(CommandFlag.WRITE | CommandFlag.MAY_REPLICATE | CommandFlag.READONLY)
                 ? NO_KEYS
                 : null;

@@ -11,14 +11,14 @@ import java.util.List;
  */
 public final class ClientEviction {
     /** A lower limit would evict every client, so none could raise it again. */
-    private static final long LEAST_BYTES = 128 * 1024;
+    private static final long MIN_LIMIT_BYTES = 128 * 1024;
 
     private static final int FIRST_BUCKET_BITS = 15;
     private static final int BUCKETS = 19;
 
     private final Engine engine;
     /** An upper bound of the total client memory. It may include clients that have since closed or shrunk. */
-    private long mostBytes = Long.MAX_VALUE;
+    private long upperBoundBytes = Long.MAX_VALUE;
 
     ClientEviction(Engine engine) {
         this.engine = engine;
@@ -27,54 +27,54 @@ public final class ClientEviction {
     /** Returns the effective limit, or 0 if there is none. A negative setting is a percentage of {@code maxmemory}. */
     public long limitBytes() {
         Settings settings = engine.settings();
-        long said = settings.maxClientsMemory;
-        long wanted = said >= 0 ? said : settings.maxMemoryBytes / 100 * -said;
-        return wanted == 0 ? 0 : Math.max(LEAST_BYTES, wanted);
+        long configured = settings.maxClientsMemory;
+        long limit = configured >= 0 ? configured : settings.maxMemoryBytes / 100 * -configured;
+        return limit == 0 ? 0 : Math.max(MIN_LIMIT_BYTES, limit);
     }
 
-    private static boolean isCounted(Connection client) {
+    private static boolean isEvictable(Connection client) {
         return client.kind() == Caller.Kind.CLIENT && !client.closed && !client.session.noEvict();
     }
 
     /** Closes clients until the total is within the limit. Normally measures only the clients that may have grown. */
-    void makeRoom() {
+    void evictIfNeeded() {
         long limit = limitBytes();
         if (limit == 0) {
-            mostBytes = Long.MAX_VALUE;
+            upperBoundBytes = Long.MAX_VALUE;
             return;
         }
-        if (mostBytes <= limit) {
-            for (Connection client : engine.clients().touched) {
-                mostBytes -= client.weighedBytes;
-                mostBytes += weigh(client);
+        if (upperBoundBytes <= limit) {
+            for (Connection client : engine.clients().pending) {
+                upperBoundBytes -= client.measuredBytes;
+                upperBoundBytes += measure(client);
             }
         }
-        if (mostBytes > limit) {
+        if (upperBoundBytes > limit) {
             closeLargest(limit);
         }
     }
 
-    private long weigh(Connection client) {
-        client.weighedBytes = isCounted(client) ? ClientMemory.total(client, engine.nowMs()) : 0;
-        return client.weighedBytes;
+    private long measure(Connection client) {
+        client.measuredBytes = isEvictable(client) ? ClientMemory.total(client, engine.nowMs()) : 0;
+        return client.measuredBytes;
     }
 
     private void closeLargest(long limit) {
-        mostBytes = 0;
+        upperBoundBytes = 0;
         for (Connection client : engine.connections()) {
-            mostBytes += weigh(client);
+            upperBoundBytes += measure(client);
         }
-        if (mostBytes <= limit) {
+        if (upperBoundBytes <= limit) {
             return;
         }
         List<Connection> largestFirst = new ArrayList<>(engine.connections());
-        largestFirst.sort(Comparator.comparingLong((Connection client) -> client.weighedBytes)
+        largestFirst.sort(Comparator.comparingLong((Connection client) -> client.measuredBytes)
                 .reversed());
         for (Connection client : largestFirst) {
-            if (mostBytes <= limit || client.weighedBytes == 0) {
+            if (upperBoundBytes <= limit || client.measuredBytes == 0) {
                 return;
             }
-            mostBytes -= client.weighedBytes;
+            upperBoundBytes -= client.measuredBytes;
             engine.stats.evictedClients++;
             client.kill();
         }
@@ -85,11 +85,11 @@ public final class ClientEviction {
         long[] bytes = new long[BUCKETS];
         int[] clients = new int[BUCKETS];
         for (Connection client : engine.connections()) {
-            if (isCounted(client)) {
-                long own = ClientMemory.total(client, engine.nowMs());
-                int bits = Long.SIZE - Long.numberOfLeadingZeros(own) - FIRST_BUCKET_BITS;
+            if (isEvictable(client)) {
+                long size = ClientMemory.total(client, engine.nowMs());
+                int bits = Long.SIZE - Long.numberOfLeadingZeros(size) - FIRST_BUCKET_BITS;
                 int bucket = Math.max(0, Math.min(BUCKETS - 1, bits));
-                bytes[bucket] += own;
+                bytes[bucket] += size;
                 clients[bucket]++;
             }
         }

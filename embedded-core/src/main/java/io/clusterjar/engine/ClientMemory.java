@@ -27,7 +27,7 @@ public final class ClientMemory {
 
     /** Returns the client's share of {@code used_memory}. Unused query buffer capacity must not cause key eviction. */
     static long used(Connection client, long nowMs) {
-        return bytes(client, nowMs, Math.min(client.queryBufferCapacity(), client.parser.restBytes()));
+        return bytes(client, nowMs, Math.min(client.queryBufferCapacity(), client.parser.retainedBytes()));
     }
 
     private static long bytes(Connection client, long nowMs, int queryBytes) {

@@ -1,11 +1,11 @@
 package io.clusterjar.engine;
 
 import io.clusterjar.base.Memory;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.net.Stream;
 import io.clusterjar.protocol.Args;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.protocol.RespProtocolException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,26 +17,26 @@ import org.jspecify.annotations.Nullable;
 final class Clients {
     private final Engine engine;
     private final OutputLimits outputLimits;
-    private final LongReplies longReplies;
+    private final LargeReplyScheduler largeReplies;
     private final KeyPrefetch prefetch = new KeyPrefetch();
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
-    ArrayList<Connection> touched = new ArrayList<>();
-    /** An empty list that replaces {@link #touched} during a flush. */
+    ArrayList<Connection> pending = new ArrayList<>();
+    /** An empty list that replaces {@link #pending} during a flush. */
     private ArrayList<Connection> spare = new ArrayList<>();
 
     private ArrayList<Connection> resumable = new ArrayList<>();
-    private ArrayList<Connection> later = new ArrayList<>();
+    private ArrayList<Connection> deferred = new ArrayList<>();
     /** Clients whose replies wait for an AOF fsync. */
     private ArrayList<Connection> held = new ArrayList<>();
 
-    private boolean holds;
-    private boolean holdsAll;
+    private boolean holding;
+    private boolean heldRecorded;
     private long nextId = 1;
 
     Clients(Engine engine) {
         this.engine = engine;
         outputLimits = new OutputLimits(engine);
-        longReplies = new LongReplies(engine, outputLimits);
+        largeReplies = new LargeReplyScheduler(engine, outputLimits);
     }
 
     // ---- lifecycle
@@ -51,13 +51,13 @@ final class Clients {
                             ? "ERR max number of clients + cluster connections reached"
                             : "ERR max number of clients reached");
             client.closeAfterReply();
-        } else if (!engine.access().admits(stream.remote())) {
+        } else if (!engine.access().accepts(stream.remote())) {
             engine.stats.rejectedConnections++;
-            client.out.error(Access.PROTECTED);
+            client.out.error(AccessControl.PROTECTED);
             client.closeAfterReply();
         } else {
             engine.stats.connectionsReceived++;
-            if (engine.access().isGuarded()) {
+            if (engine.access().requiresAuth()) {
                 client.deauthenticate();
             }
         }
@@ -74,49 +74,49 @@ final class Clients {
         return client;
     }
 
-    /** Creates an unregistered connection without a stream. The caller must {@link #leave} it afterwards. */
-    Connection visitor(Caller.Kind kind) {
+    /** Creates an unregistered connection without a stream. The caller must {@link #free} it afterwards. */
+    Connection openDetached(Caller.Kind kind) {
         return new Connection(this, null, 0, kind, engine.nowMs());
     }
 
-    void forget(Connection client) {
+    void remove(Connection client) {
         if (client.closed) {
             return;
         }
         connections.remove(client.id());
-        leave(client);
+        free(client);
     }
 
     /**
      * Returns true if a disconnected client still has requests that Redis would run, because they only wait for the
      * server to become free. Requests that wait for other clients or for a pause are dropped.
      */
-    boolean owes(Connection client) {
+    boolean hasPendingWork(Connection client) {
         if (client.closeAfterReply || client.kind() != Caller.Kind.CLIENT) {
             return false;
         }
-        Blocking wait = client.blocking;
-        if (wait == null) {
-            return client.held != null || client.resumable || later.contains(client);
-        } else if (wait.isOfBefore) {
+        BlockingState state = client.blocking;
+        if (state == null) {
+            return client.postponed != null || client.resumable || deferred.contains(client);
+        } else if (state.predatesReset) {
             return false;
         }
-        return switch (wait.cause) {
-            case DELAY, ROOM -> true;
-            case PAUSE -> engine.innerCalls().keepBusy();
-            case PARKED -> wait.isWork();
+        return switch (state.cause) {
+            case DELAY, REPLY_MEMORY -> true;
+            case PAUSE -> engine.nestedCalls().blocksRequests();
+            case PARKED -> state.isLongRunningCommand();
             case KEYS -> false;
         };
     }
 
     /** Releases all state that refers to the client. */
-    void leave(Connection client) {
+    void free(Connection client) {
         client.closed = true;
-        engine.waiters().end(client);
-        engine.watches().discard(client);
-        client.monitor(false);
-        client.closedNow();
-        engine.dispatcher().forget(client);
+        engine.blockedClients().end(client);
+        engine.watchedKeys().discard(client);
+        client.setMonitor(false);
+        client.notifyClosed();
+        engine.dispatcher().removeClient(client);
     }
 
     Collection<Connection> all() {
@@ -128,7 +128,7 @@ final class Clients {
         return connections.get(id);
     }
 
-    void settingsChanged() {
+    void onSettingsChanged() {
         for (Connection client : connections.values()) {
             client.parser.bulkLimit(bulkLimitBytes(client.kind()));
         }
@@ -140,10 +140,10 @@ final class Clients {
     }
 
     void closeAll() {
-        longReplies.close();
+        largeReplies.close();
         for (Connection client : new ArrayList<>(connections.values())) {
             Stream stream = client.stream();
-            forget(client);
+            remove(client);
             if (stream != null) {
                 stream.close();
             }
@@ -152,7 +152,7 @@ final class Clients {
 
     // ---- engine access for connections
 
-    Access access() {
+    AccessControl access() {
         return engine.access();
     }
 
@@ -160,18 +160,18 @@ final class Clients {
         return engine.monitors();
     }
 
-    void run(Connection client, Args args, boolean again) {
-        engine.dispatcher().process(client, args, again);
+    void run(Connection client, Args args, boolean retry) {
+        engine.dispatcher().process(client, args, retry);
     }
 
     /** Prefetches the keys of the client's next requests. Returns how many requests can run before the next call. */
-    int foresee(Connection client) {
+    int prefetchKeys(Connection client) {
         return prefetch.run(engine.database(client.session.database()), client.parser);
     }
 
     /** Returns true for the master link while a command is suspended. */
-    boolean isHeld(Connection client) {
-        return client.kind() == Caller.Kind.MASTER && engine.innerCalls().isSuspended();
+    boolean isSuspended(Connection client) {
+        return client.kind() == Caller.Kind.MASTER && engine.nestedCalls().isSuspended();
     }
 
     /**
@@ -179,12 +179,12 @@ final class Clients {
      * exempt.
      */
     boolean isPaused(Connection client, Args args) {
-        if (client.kind() != Caller.Kind.MASTER || !engine.pauses().any(Pauses.Purpose.CLIENT_COMMAND)) {
+        if (client.kind() != Caller.Kind.MASTER || !engine.pauses().isActive(Pauses.Purpose.CLIENT_COMMAND)) {
             return false;
         }
         Command command = engine.commands().find(args);
         return engine.pauses()
-                .holds(command != null && (command.flags & (CommandFlag.WRITE | CommandFlag.MAY_REPLICATE)) != 0);
+                .blocks(command != null && (command.flags & (CommandFlag.WRITE | CommandFlag.MAY_REPLICATE)) != 0);
     }
 
     boolean isRunning(Connection client) {
@@ -193,29 +193,29 @@ final class Clients {
 
     /** Discards the client's transaction and watched keys. */
     void discard(Connection client) {
-        engine.watches().discard(client);
+        engine.watchedKeys().discard(client);
     }
 
     // ---- input
 
-    void received(Connection client, int bytes) {
+    void onReceived(Connection client, int bytes) {
         engine.startBatch();
         client.lastActiveMs = engine.nowMs();
         if (client.kind() != Caller.Kind.MASTER) {
             engine.stats.netInputBytes += bytes;
-            engine.memoryCheck().coming(bytes);
+            engine.memoryCheck().beforeRequests(bytes);
         }
         engine.stats.readsProcessed++;
     }
 
-    void protocolError(Connection client, ProtocolError error) {
+    void onProtocolError(Connection client, RespProtocolException error) {
         if (client.kind() == Caller.Kind.MASTER) {
             engine.log().warning(error.text() + " from the master: " + client.describe());
-            client.lostTrack = true;
+            client.needsFullResync = true;
             client.kill(); // the stream is unusable; replication reconnects
             return;
         }
-        engine.dispatcher().errorTo(client, error.text());
+        engine.dispatcher().replyError(client, error.text());
         client.closeAfterReply();
     }
 
@@ -224,20 +224,20 @@ final class Clients {
      * part of the stream is lost. Rethrows the error, which crashes the node, only if a value may be partially
      * modified.
      */
-    void starved(Connection client, OutOfMemoryError error) {
+    void onOutOfMemory(Connection client, OutOfMemoryError error) {
         engine.memory().await();
-        client.lostTrack = client.kind() == Caller.Kind.MASTER;
-        engine.dispatcher().giveUp(error);
+        client.needsFullResync = client.kind() == Caller.Kind.MASTER;
+        engine.dispatcher().abortOnOutOfMemory(error);
         client.kill();
-        Warnings.log(engine.log(), "Out of memory serving a client; closing its connection", error);
+        SafeLog.log(engine.log(), "Out of memory serving a client; closing its connection", error);
     }
 
     void checkQueryBuffer(Connection client) {
-        if (client.parser.isStarved()) {
-            client.lostTrack = client.kind() == Caller.Kind.MASTER;
+        if (client.parser.isOutOfMemory()) {
+            client.needsFullResync = client.kind() == Caller.Kind.MASTER;
             engine.stats.queryLimitDisconnections++;
             client.kill();
-        } else if (client.parser.restBytes() > engine.settings().queryBufferLimitBytes
+        } else if (client.parser.retainedBytes() > engine.settings().queryBufferLimitBytes
                 && client.kind() != Caller.Kind.MASTER) {
             engine.log().fault("Closing client that reached max query buffer length: " + client.describe());
             engine.stats.queryLimitDisconnections++;
@@ -246,7 +246,7 @@ final class Clients {
     }
 
     /** Schedules the client's buffered requests for the end of this iteration. */
-    void resumable(Connection client) {
+    void scheduleResume(Connection client) {
         if (!client.resumable) {
             resumable.add(client);
             client.resumable = true;
@@ -257,19 +257,19 @@ final class Clients {
      * Defers the client's remaining requests to the next iteration, because it has reached its output limit for this
      * one.
      */
-    void runLater(Connection client) {
-        if (later.isEmpty() && !holds) {
-            engine.timers().after(0, this::runThoseLater);
+    void defer(Connection client) {
+        if (deferred.isEmpty() && !holding) {
+            engine.timers().after(0, this::resumeDeferred);
         }
-        if (!later.contains(client)) {
-            later.add(client);
+        if (!deferred.contains(client)) {
+            deferred.add(client);
         }
     }
 
-    private void runThoseLater() {
-        ArrayList<Connection> due = later;
-        later = new ArrayList<>();
-        due.forEach(this::resumable);
+    private void resumeDeferred() {
+        ArrayList<Connection> due = deferred;
+        deferred = new ArrayList<>();
+        due.forEach(this::scheduleResume);
     }
 
     /** Runs the buffered requests of unblocked clients. */
@@ -280,21 +280,21 @@ final class Clients {
             resumable = new ArrayList<>();
             for (Connection client : batch) {
                 client.resumable = false;
-                if (!client.closed && client.isHeard()) {
+                if (!client.closed && client.acceptsRequests()) {
                     client.resume();
-                    client.forgetIfDone();
+                    client.removeIfDone();
                 }
             }
-            engine.waiters().serve();
+            engine.blockedClients().serve();
         }
     }
 
     // ---- output
 
-    void touched(Connection client) {
-        if (!client.touched && !client.closed) {
-            touched.add(client); // before setting the flag, because this can run out of memory
-            client.touched = true;
+    void markPending(Connection client) {
+        if (!client.pending && !client.closed) {
+            pending.add(client); // before setting the flag, because this can run out of memory
+            client.pending = true;
         }
     }
 
@@ -306,82 +306,82 @@ final class Clients {
         return outputLimits;
     }
 
-    /** Holds the replies of this and later iterations until {@link #release}. */
-    void hold() {
-        holdsAll &= holds;
-        holds = true;
+    /** Holds the replies of this and later iterations until {@link #releaseReplies}. */
+    void holdReplies() {
+        heldRecorded &= holding;
+        holding = true;
     }
 
     /**
      * Sends the replies of the iteration in which the hold began. Later replies follow at the end of this iteration.
      */
-    void release() {
-        holds = false;
+    void releaseReplies() {
+        holding = false;
         for (int i = 0; i < held.size(); i++) {
             Connection client = held.get(i);
             if (!client.closed) {
                 try {
                     flush(client, client.heldBytes);
                 } catch (OutOfMemoryError e) {
-                    starved(client, e);
+                    onOutOfMemory(client, e);
                 }
             }
         }
         held.clear();
-        if (!later.isEmpty()) {
-            engine.timers().after(0, this::runThoseLater);
+        if (!deferred.isEmpty()) {
+            engine.timers().after(0, this::resumeDeferred);
         }
     }
 
-    private void noteHeld() {
+    private void recordHeld() {
         ArrayList<Connection> empty = held;
-        held = touched;
-        touched = empty;
+        held = pending;
+        pending = empty;
         for (int i = 0; i < held.size(); i++) {
             Connection client = held.get(i);
             client.heldBytes = client.out.length();
-            client.touched = false;
+            client.pending = false;
         }
-        holdsAll = true;
+        heldRecorded = true;
     }
 
     /** Sends all pending replies, unless they are held. */
     void flush() {
-        longReplies.endOfTurn();
+        largeReplies.endIteration();
         if (!resumable.isEmpty()) { // unblocked by an AOF fsync just now; wake the loop for another iteration
             engine.timers().after(0, () -> {});
         }
-        if (holds) {
-            if (!holdsAll) {
-                noteHeld();
+        if (holding) {
+            if (!heldRecorded) {
+                recordHeld();
             }
             return;
         }
-        Scrutiny scrutiny = engine.dispatcher().scrutiny();
-        if (scrutiny == null) {
-            flushTouched();
+        RequestInterceptor interceptor = engine.dispatcher().interceptor();
+        if (interceptor == null) {
+            flushPending();
         } else {
-            scrutiny.beforeReplies();
-            flushTouched();
-            scrutiny.afterReplies();
-            engine.dispatcher().lookAway();
+            interceptor.beforeReplies();
+            flushPending();
+            interceptor.afterReplies();
+            engine.dispatcher().removeIdleInterceptor();
         }
     }
 
-    private void flushTouched() {
-        if (touched.isEmpty()) {
+    private void flushPending() {
+        if (pending.isEmpty()) {
             return;
         }
-        ArrayList<Connection> batch = touched;
-        touched = spare;
+        ArrayList<Connection> batch = pending;
+        pending = spare;
         for (int i = 0; i < batch.size(); i++) {
             Connection client = batch.get(i);
-            client.touched = false;
+            client.pending = false;
             if (!client.closed) {
                 try {
                     flush(client, client.out.length());
                 } catch (OutOfMemoryError e) {
-                    starved(client, e);
+                    onOutOfMemory(client, e);
                 }
             }
         }
@@ -389,8 +389,8 @@ final class Clients {
         spare = batch;
     }
 
-    LongReplies longReplies() {
-        return longReplies;
+    LargeReplyScheduler largeReplies() {
+        return largeReplies;
     }
 
     Memory memory() {
@@ -399,13 +399,13 @@ final class Clients {
 
     private void flush(Connection client, int length) {
         Stream stream = client.stream();
-        if (stream == null || client.kind() == Caller.Kind.MASTER || client.hasLeft()) {
+        if (stream == null || client.kind() == Caller.Kind.MASTER || client.isPeerClosed()) {
             client.out.truncate(0);
             client.batchStartBytes = 0;
             if (client.kind() == Caller.Kind.MASTER && client.closeAfterReply) {
                 client.kill();
             }
-            client.forgetIfDone();
+            client.removeIfDone();
             return;
         }
         // the replica would parse a reply as part of the stream
@@ -421,13 +421,13 @@ final class Clients {
             return;
         }
         client.batchStartBytes = Math.max(0, client.batchStartBytes - length);
-        if (client.out.isCut() || (length > Memory.SMALL_BYTES && !outputLimits.hasRoom(client, length))) {
+        if (client.out.isOverflowed() || (length > Memory.SMALL_BYTES && !outputLimits.canSend(client, length))) {
             outputLimits.close(client);
             return;
         }
         if (length > 0) {
             if (length > Memory.SMALL_BYTES && length == client.out.length()) {
-                stream.takeOver(client.out.take(), length);
+                stream.writeOwned(client.out.take(), length);
             } else {
                 stream.write(client.out.buffer(), 0, length);
                 client.out.drop(length);
@@ -439,7 +439,7 @@ final class Clients {
             }
         }
         if (client.closeAfterReply && client.out.length() == 0) {
-            forget(client);
+            remove(client);
             stream.close();
         } else if (client.kind() == Caller.Kind.CLIENT && stream.queuedBytes() > 0) {
             outputLimits.check(client, stream.queuedBytes());

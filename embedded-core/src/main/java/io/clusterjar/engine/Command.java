@@ -2,12 +2,12 @@ package io.clusterjar.engine;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
-import io.clusterjar.engine.acl.RuledCommand;
+import io.clusterjar.engine.acl.AclTarget;
 import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * One node's entry in the command table: the definition, the implementing group and the statistics. The counterpart of
  * Redis' {@code redisCommand}.
  */
-public final class Command implements RuledCommand {
+public final class Command implements AclTarget {
     /** Initial table size, sufficient for the subcommands of most containers. */
-    private static final int MOST_HAVE = 32;
+    private static final int SUBCOMMAND_SLOTS = 32;
 
     private final CommandGroup group;
-    private final CommandRow row;
+    private final CommandDefinition definition;
     private final CommandSpec spec;
     private final @Nullable Command parent;
     private final int number;
@@ -33,27 +33,27 @@ public final class Command implements RuledCommand {
 
     final CommandTrait trait;
     final int flags;
-    final boolean keyed;
+    final boolean hasKeys;
 
     long calls;
     long nanos;
-    private @Nullable Durations durations;
+    private @Nullable CommandHistogram histogram;
     long rejected;
     long failed;
 
-    Command(CommandGroup group, CommandRow row, @Nullable Command parent, int number) {
+    Command(CommandGroup group, CommandDefinition definition, @Nullable Command parent, int number) {
         this.group = group;
-        this.row = row;
-        this.spec = row.spec();
+        this.definition = definition;
+        this.spec = definition.spec();
         this.parent = parent;
         this.number = number;
-        keyed = spec.keyed();
-        flags = spec.flags() | (keyed ? Request.KEYED : 0);
-        trait = row.trait();
+        hasKeys = spec.hasKeys();
+        flags = spec.flags() | (hasKeys ? Request.KEYED : 0);
+        trait = definition.trait();
     }
 
     CallOutcome run(Call call) {
-        return group.run(row, call);
+        return group.run(definition, call);
     }
 
     /** Returns the full lower-case name, such as {@code config|get}. */
@@ -71,8 +71,8 @@ public final class Command implements RuledCommand {
         return spec;
     }
 
-    public CommandRow row() {
-        return row;
+    public CommandDefinition definition() {
+        return definition;
     }
 
     public CommandGroup group() {
@@ -100,8 +100,8 @@ public final class Command implements RuledCommand {
     }
 
     /** Returns true if the command has key positions and is therefore subject to cluster redirects. */
-    public boolean keyed() {
-        return keyed;
+    public boolean hasKeys() {
+        return hasKeys;
     }
 
     public long calls() {
@@ -113,7 +113,7 @@ public final class Command implements RuledCommand {
     }
 
     /** Returns the execution time including that of subcommands. */
-    public long microsWithin() {
+    public long totalMicros() {
         long micros = micros();
         for (Command child : children) {
             micros += child.micros();
@@ -122,8 +122,8 @@ public final class Command implements RuledCommand {
     }
 
     /** Returns the latency histogram, or null if no call was recorded under {@code latency-tracking}. */
-    public @Nullable Durations durations() {
-        return durations;
+    public @Nullable CommandHistogram histogram() {
+        return histogram;
     }
 
     /** Returns the number of calls rejected before execution. */
@@ -139,28 +139,28 @@ public final class Command implements RuledCommand {
     public void resetStats() {
         calls = 0;
         nanos = 0;
-        durations = null;
+        histogram = null;
         rejected = 0;
         failed = 0;
     }
 
     /** Adds execution time, and records it in the histogram if {@code tracked} is set. */
-    void spent(long spentNs, boolean kept) {
+    void recordDuration(long spentNs, boolean tracked) {
         nanos += spentNs;
-        if (kept) {
-            Durations all = durations;
+        if (tracked) {
+            CommandHistogram all = histogram;
             if (all == null) {
-                all = new Durations();
-                durations = all;
+                all = new CommandHistogram();
+                histogram = all;
             }
             all.add(spentNs);
         }
     }
 
-    void add(Command child) {
+    void addChild(Command child) {
         children.add(child);
         if (childTable == null) {
-            childTable = new CommandTable(MOST_HAVE);
+            childTable = new CommandTable(SUBCOMMAND_SLOTS);
         }
         childTable.put(child.name().substring(child.name().indexOf('|') + 1), child);
     }
@@ -175,15 +175,15 @@ public final class Command implements RuledCommand {
     }
 
     /** Returns the indexes of the arguments that must be redacted. */
-    public BitSet secretWords(Args args) {
-        BitSet words = new BitSet();
-        row.secrets().mark(args, words);
-        return words;
+    public BitSet secretArgs(Args args) {
+        BitSet indexes = new BitSet();
+        definition.redaction().mark(args, indexes);
+        return indexes;
     }
 
     /** Returns true if {@code count} satisfies the arity. */
-    boolean takes(int count) {
-        return spec.takes(count);
+    boolean acceptsArgCount(int count) {
+        return spec.acceptsArgCount(count);
     }
 
     @Override

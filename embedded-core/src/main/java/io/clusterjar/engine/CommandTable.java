@@ -1,12 +1,12 @@
 package io.clusterjar.engine;
 
 import io.clusterjar.base.NameTable;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
-import io.clusterjar.config.Renaming;
-import io.clusterjar.engine.acl.RuledCommand;
-import io.clusterjar.engine.acl.RuledCommands;
+import io.clusterjar.config.CommandRename;
+import io.clusterjar.engine.acl.AclTarget;
+import io.clusterjar.engine.acl.AclTargets;
 import io.clusterjar.protocol.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandTable {
     private final List<Command> commands = new ArrayList<>();
-    private final NameTable<Command> byOwnName;
-    /** The same table as {@link #byOwnName} until a command is renamed. */
+    private final NameTable<Command> byOriginalName;
+    /** The same table as {@link #byOriginalName} until a command is renamed. */
     private NameTable<Command> byName;
     /** The commands that {@code rename-command} has not disabled. */
-    private List<Command> offered = commands;
+    private List<Command> enabled = commands;
     /** Number of registered commands and subcommands. */
-    private int known;
+    private int count;
 
     /** Commands without these flags are not registered. */
-    private final int needed;
+    private final int requiredFlags;
 
     /** Creates a table that holds {@code slots / 2} commands before it grows. {@code slots} must be a power of two. */
     CommandTable(int slots) {
@@ -42,30 +42,33 @@ public final class CommandTable {
      * Creates a table that registers only commands with all the required flags. If any are required, the first
      * registration of a name wins.
      */
-    CommandTable(int slots, int needed) {
-        byOwnName = new NameTable<>(slots);
-        byName = byOwnName;
-        this.needed = needed;
+    CommandTable(int slots, int requiredFlags) {
+        byOriginalName = new NameTable<>(slots);
+        byName = byOriginalName;
+        this.requiredFlags = requiredFlags;
     }
 
     /** Registers a group. Each subcommand must follow its container. */
     void add(CommandGroup group) {
-        for (CommandRow row : group.rows()) {
-            add(group, row);
+        for (CommandDefinition definition : group.definitions()) {
+            add(group, definition);
         }
     }
 
-    private void add(CommandGroup group, CommandRow row) {
-        if (needed != 0 && (!row.spec().has(needed) || find(row.spec().name()) != null)) {
+    private void add(CommandGroup group, CommandDefinition definition) {
+        if (requiredFlags != 0
+                && (!definition.spec().has(requiredFlags)
+                        || find(definition.spec().name()) != null)) {
             return;
         }
-        if (known == RuledCommand.LIMIT) {
-            throw new IllegalStateException(row.spec().name() + " does not fit in the command table: limit=" + known);
+        if (count == AclTarget.LIMIT) {
+            throw new IllegalStateException(
+                    definition.spec().name() + " does not fit in the command table: limit=" + count);
         }
-        String name = row.spec().name();
+        String name = definition.spec().name();
         int bar = name.indexOf('|');
         if (bar < 0) {
-            Command command = new Command(group, row, null, known++);
+            Command command = new Command(group, definition, null, count++);
             put(name, command);
             commands.add(command);
             return;
@@ -74,7 +77,7 @@ public final class CommandTable {
         if (parent == null) {
             throw new IllegalArgumentException("name=" + name + " is registered before its parent command");
         }
-        parent.add(new Command(group, row, parent, known++));
+        parent.addChild(new Command(group, definition, parent, count++));
     }
 
     /**
@@ -88,11 +91,11 @@ public final class CommandTable {
     /** Finds the command of a request under the names that are valid for its caller. */
     @Nullable
     Command find(Args args, Caller caller) {
-        if (byName == byOwnName) {
+        if (byName == byOriginalName) {
             return find(args);
         }
         if (caller.session().isAdministrative()) {
-            return find(byOwnName, args);
+            return find(byOriginalName, args);
         }
         return caller.kind() == Caller.Kind.MASTER ? findPropagated(args) : find(args);
     }
@@ -106,7 +109,7 @@ public final class CommandTable {
         Command command = find(args);
         boolean migrates =
                 command == null && (args.is(0, "del") || args.is(0, "restore") || args.is(0, "restore-asking"));
-        return migrates ? find(byOwnName, args) : command;
+        return migrates ? find(byOriginalName, args) : command;
     }
 
     private static @Nullable Command find(NameTable<Command> table, Args args) {
@@ -120,36 +123,36 @@ public final class CommandTable {
     /**
      * Applies {@code rename-command} directives. No command may be registered afterwards.
      *
-     * @throws BadRenaming if a command does not exist or the new name is taken
+     * @throws InvalidRenameException if a command does not exist or the new name is taken
      */
-    public void rename(List<Renaming> renamings) {
+    public void rename(List<CommandRename> renamings) {
         if (renamings.isEmpty()) {
             return;
         }
         Map<String, Command> names = new LinkedHashMap<>();
         commands.forEach(command -> names.put(command.name(), command));
-        for (Renaming renaming : renamings) {
+        for (CommandRename renaming : renamings) {
             Command command = names.remove(renaming.from().toLowerCase(Locale.ROOT));
             if (command == null) {
-                throw new BadRenaming(renaming, "No such command in rename-command");
+                throw new InvalidRenameException(renaming, "No such command in rename-command");
             }
             if (!renaming.to().isEmpty()
                     && names.putIfAbsent(renaming.to().toLowerCase(Locale.ROOT), command) != null) {
-                throw new BadRenaming(renaming, "Target command name already exists");
+                throw new InvalidRenameException(renaming, "Target command name already exists");
             }
         }
         NameTable<Command> table = new NameTable<>(Integer.highestOneBit(names.size()) * 4);
         names.forEach(table::put);
         byName = table;
-        offered = commands.stream().filter(names::containsValue).toList();
+        enabled = commands.stream().filter(names::containsValue).toList();
     }
 
     /** Returns a view that uses the original names. */
-    public RuledCommands byOwnNames() {
-        return new RuledCommands() {
+    public AclTargets byOriginalNames() {
+        return new AclTargets() {
             @Override
             public @Nullable Command find(String name) {
-                return findOwn(name);
+                return findOriginal(name);
             }
 
             @Override
@@ -160,8 +163,8 @@ public final class CommandTable {
     }
 
     /** Finds a command or {@code container|sub} by its original name, ignoring case. */
-    public @Nullable Command findOwn(String name) {
-        return find(byOwnName, name);
+    public @Nullable Command findOriginal(String name) {
+        return find(byOriginalName, name);
     }
 
     /** Returns all top-level commands, including disabled ones. */
@@ -186,13 +189,13 @@ public final class CommandTable {
 
     /** Returns the enabled top-level commands in registration order. */
     public List<Command> commands() {
-        return List.copyOf(offered);
+        return List.copyOf(enabled);
     }
 
     /** Returns the specifications of enabled commands, each container before its subcommands. */
     public List<CommandSpec> specs() {
         List<CommandSpec> all = new ArrayList<>();
-        for (Command command : offered) {
+        for (Command command : enabled) {
             all.add(command.spec());
             command.children().forEach(child -> all.add(child.spec()));
         }

@@ -6,10 +6,10 @@ import io.clusterjar.net.CloseCause;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.protocol.Args;
-import io.clusterjar.protocol.ProtocolError;
 import io.clusterjar.protocol.RequestParser;
+import io.clusterjar.protocol.RespProtocolException;
 import io.clusterjar.protocol.RespWriter;
-import io.clusterjar.requests.Deed;
+import io.clusterjar.requests.RequestAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Connection implements StreamHandler {
     /** Reply bytes per client and iteration. Further requests run in the next iteration. */
-    static final int TURN_OUTPUT_LIMIT = 1024 * 1024;
+    static final int ITERATION_OUTPUT_LIMIT = 1024 * 1024;
 
     /** The address that Redis reports for a client without a socket. */
-    private static final String NOWHERE = "?:0";
+    private static final String NO_ADDRESS = "?:0";
 
     private final Clients clients;
     private final @Nullable Stream stream;
@@ -39,26 +39,26 @@ public final class Connection implements StreamHandler {
     final RespWriter out;
     final Session session;
     final Caller caller;
-    private final Pushes pushes;
+    private final PendingPushes pushes;
 
     @Nullable
-    Blocking blocking;
+    BlockingState blocking;
 
     /** A postponed request that runs at the end of the iteration. */
     @Nullable
-    Args held;
+    Args postponed;
 
-    /** True if the {@link #held} request was postponed before any check. */
+    /** True if the {@link #postponed} request was postponed before any check. */
     boolean delayed;
     /** True if Redis would not have read the request earlier, so monitors have not seen it. */
     boolean unread;
     /** The request fault to apply after an injected delay. */
     @Nullable
-    Deed decided;
+    RequestAction pendingAction;
     /** Arrival of the last request, in the deployment's base time. Set only while requests are intercepted. */
-    long askedNs;
+    long arrivalNs;
 
-    boolean touched;
+    boolean pending;
     /** Number of bytes to send when held replies are released. */
     int heldBytes;
 
@@ -72,21 +72,21 @@ public final class Connection implements StreamHandler {
     boolean resumable;
     boolean closed;
     /** True once the peer has closed. The connection is kept until its pending requests have run. */
-    private boolean left;
+    private boolean peerClosed;
 
     boolean closeAfterReply;
-    boolean lostTrack;
+    boolean needsFullResync;
     boolean unblocked;
     long softLimitSinceMs = -1;
     long lastActiveMs;
     /** Memory use at the last measurement by {@link ClientEviction}. */
-    long weighedBytes;
+    long measuredBytes;
 
     @Nullable
     Command lastCommand;
 
     /** If set, receives the requests instead of the dispatcher, even while the client is blocked. */
-    private @Nullable Consumer<Args> reader;
+    private @Nullable Consumer<Args> requestHandler;
 
     private boolean tls;
     private boolean monitor;
@@ -102,12 +102,12 @@ public final class Connection implements StreamHandler {
         this.stream = stream;
         parser = new RequestParser(clients.memory());
         out = stream != null
-                ? new RespWriter(clients.longReplies().memoryOf(this))
-                : kind == Caller.Kind.GUEST ? new RespWriter(clients.memory()) : new RespWriter();
-        pushes = new Pushes(clients.memory());
+                ? new RespWriter(clients.largeReplies().memoryOf(this))
+                : kind == Caller.Kind.IN_PROCESS ? new RespWriter(clients.memory()) : new RespWriter();
+        pushes = new PendingPushes(clients.memory());
         this.id = id;
-        session = new Session(clients.access().users().first());
-        parser.unauthenticated(this::isStranger);
+        session = new Session(clients.access().users().defaultUser());
+        parser.unauthenticated(this::requiresAuth);
         caller = new Caller(kind, this, session, out);
         createdMs = nowMs;
         lastActiveMs = nowMs;
@@ -116,7 +116,7 @@ public final class Connection implements StreamHandler {
     // ---- input
 
     @Override
-    public void onData(Stream from, byte[] bytes, int offset, int length) {
+    public void onData(Stream source, byte[] bytes, int offset, int length) {
         feed(bytes, offset, length);
     }
 
@@ -126,17 +126,17 @@ public final class Connection implements StreamHandler {
             return;
         }
         try {
-            clients.received(this, length);
-            touch(); // an incomplete request also uses memory
+            clients.onReceived(this, length);
+            markPending(); // an incomplete request also uses memory
             parser.feed(bytes, offset, length);
             runRequests();
             if (!closed) {
                 clients.checkQueryBuffer(this);
             }
-        } catch (ProtocolError e) {
-            clients.protocolError(this, e);
+        } catch (RespProtocolException e) {
+            clients.onProtocolError(this, e);
         } catch (OutOfMemoryError e) {
-            clients.starved(this, e);
+            clients.onOutOfMemory(this, e);
         }
     }
 
@@ -144,77 +144,78 @@ public final class Connection implements StreamHandler {
     void resume() {
         unblocked = false;
         try {
-            runHeld();
+            runPostponed();
             runRequests();
         } catch (OutOfMemoryError e) {
-            clients.starved(this, e);
+            clients.onOutOfMemory(this, e);
         }
         if (onResumed != null && !closed) {
             onResumed.run();
         }
     }
 
-    private void runHeld() {
-        Args args = held;
-        if (args != null && !clients.isHeld(this) && !clients.isPaused(this, args)) {
-            held = null;
+    private void runPostponed() {
+        Args args = postponed;
+        if (args != null && !clients.isSuspended(this) && !clients.isPaused(this, args)) {
+            postponed = null;
             run(args, !delayed);
             delayed = false;
             unread = false;
-            decided = null;
+            pendingAction = null;
         }
     }
 
-    private void run(Args args, boolean again) {
-        clients.run(this, args, again);
+    private void run(Args args, boolean retry) {
+        clients.run(this, args, retry);
         if (!session.inTransaction()) {
             appliedBytes = parser.consumedBytes();
         }
         clients.outputLimits().closeIfBatchTooLarge(this);
         if (parser.consumedBytes() - batchStartRequestBytes >= OutputLimits.REQUEST_BATCH_BYTES) {
             batchStartRequestBytes = parser.consumedBytes();
-            clients.outputLimits().endBatch(clients.touched);
+            clients.outputLimits().endBatch(clients.pending);
         }
     }
 
     /** Runs complete requests until one blocks or closes the connection. */
     void runRequests() {
-        int foreseen = 0;
+        int prefetched = 0;
         try {
             while (mayRun()) {
                 Args args = parser.next();
                 if (args == null) {
                     break;
                 }
-                if (--foreseen < 0) {
-                    foreseen = clients.foresee(this);
+                if (--prefetched < 0) {
+                    prefetched = clients.prefetchKeys(this);
                 }
-                if (reader != null) {
-                    reader.accept(args);
+                if (requestHandler != null) {
+                    requestHandler.accept(args);
                     continue;
                 }
                 if (clients.isPaused(this, args)) {
-                    held = args.detach();
+                    postponed = args.detach();
                     delayed = true; // not checked yet
                     break;
                 }
                 run(args, false);
             }
             if (!closed) {
-                parser.keepRest();
+                parser.retainUnread();
             }
-        } catch (ProtocolError e) {
-            clients.protocolError(this, e);
+        } catch (RespProtocolException e) {
+            clients.onProtocolError(this, e);
         }
     }
 
     private boolean mayRun() {
-        boolean waits = reader == null && (blocking != null || held != null || clients.isHeld(this));
-        if (closed || closeAfterReply || waits) {
+        boolean blocked =
+                requestHandler == null && (blocking != null || postponed != null || clients.isSuspended(this));
+        if (closed || closeAfterReply || blocked) {
             return false;
         }
-        if (out.length() > TURN_OUTPUT_LIMIT) {
-            clients.runLater(this);
+        if (out.length() > ITERATION_OUTPUT_LIMIT) {
+            clients.defer(this);
             return false;
         }
         return true;
@@ -222,24 +223,24 @@ public final class Connection implements StreamHandler {
 
     /** Requests that arrived before the close still run, because Redis would have read them first. */
     @Override
-    public void onClose(Stream from, CloseCause cause) {
-        left = true;
-        forgetIfDone();
+    public void onClose(Stream source, CloseCause cause) {
+        peerClosed = true;
+        removeIfDone();
     }
 
-    boolean hasLeft() {
-        return left;
+    boolean isPeerClosed() {
+        return peerClosed;
     }
 
     /** Removes a disconnected client unless it has pending requests. */
-    void forgetIfDone() {
-        if (left && (reader != null || !clients.owes(this))) {
-            clients.forget(this);
+    void removeIfDone() {
+        if (peerClosed && (requestHandler != null || !clients.hasPendingWork(this))) {
+            clients.remove(this);
         }
     }
 
     @Override
-    public void onDrained(Stream from) {
+    public void onDrained(Stream source) {
         softLimitSinceMs = -1;
     }
 
@@ -247,28 +248,28 @@ public final class Connection implements StreamHandler {
      * Passes requests to {@code handler} instead of running them, even while the client is blocked. Null restores
      * normal processing. Buffered requests are passed at the end of the iteration.
      */
-    public void handTo(@Nullable Consumer<Args> taker) {
-        reader = taker;
-        if (taker != null) {
-            clients.resumable(this);
+    public void setRequestHandler(@Nullable Consumer<Args> handler) {
+        requestHandler = handler;
+        if (handler != null) {
+            clients.scheduleResume(this);
         }
     }
 
     /** Returns true if requests can be consumed now. */
-    boolean isHeard() {
-        return blocking == null || reader != null;
+    boolean acceptsRequests() {
+        return blocking == null || requestHandler != null;
     }
 
     // ---- output
 
-    /** Returns the reply buffer. Call {@link #touch()} after writing to it outside the client's own command. */
+    /** Returns the reply buffer. Call {@link #markPending()} after writing to it outside the client's own command. */
     public RespWriter out() {
         return out;
     }
 
     /** Schedules the output to be sent, and the client to be measured for eviction, at the end of the iteration. */
-    public void touch() {
-        clients.touched(this);
+    public void markPending() {
+        clients.markPending(this);
     }
 
     /**
@@ -276,7 +277,7 @@ public final class Connection implements StreamHandler {
      * reply.
      */
     public RespWriter pushOut() {
-        clients.touched(this);
+        clients.markPending(this);
         return clients.isRunning(this) ? pushes.out(out.version()) : out;
     }
 
@@ -284,8 +285,8 @@ public final class Connection implements StreamHandler {
      * Returns the writer for a push that acts as a reply, such as a subscription confirmation. {@code CLIENT REPLY}
      * does not suppress it.
      */
-    public RespWriter confirmTo(RespWriter reply) {
-        return isMute() ? pushOut() : reply;
+    public RespWriter confirmationOut(RespWriter reply) {
+        return isMuted() ? pushOut() : reply;
     }
 
     /** Appends the pushes that were buffered during the client's own command. */
@@ -293,11 +294,11 @@ public final class Connection implements StreamHandler {
         pushes.moveTo(out);
     }
 
-    boolean isMute() {
-        return session.replies.isMute() || caller.kind() == Caller.Kind.MASTER;
+    boolean isMuted() {
+        return session.replies.isMuted() || caller.kind() == Caller.Kind.MASTER;
     }
 
-    public boolean pendingOutput() {
+    public boolean hasPendingOutput() {
         return outputBytes() > 0;
     }
 
@@ -312,7 +313,7 @@ public final class Connection implements StreamHandler {
 
     /** Returns the number of reply bytes that the network has not yet accepted. */
     public long outputBytes() {
-        return out.length() + (stream == null || left ? 0 : stream.queuedBytes());
+        return out.length() + (stream == null || peerClosed ? 0 : stream.queuedBytes());
     }
 
     // ---- closing
@@ -320,7 +321,7 @@ public final class Connection implements StreamHandler {
     /** Closes the connection after its pending replies have been sent. */
     public void closeAfterReply() {
         closeAfterReply = true;
-        clients.touched(this);
+        clients.markPending(this);
     }
 
     public boolean isClosing() {
@@ -334,21 +335,21 @@ public final class Connection implements StreamHandler {
         if (closed) {
             return;
         }
-        clients.forget(this);
+        clients.remove(this);
         if (stream != null) {
             stream.closeNow();
         }
     }
 
     /** Closes the master link and forces a full resync. */
-    void killForGood() {
-        lostTrack = true;
+    void killAndResync() {
+        needsFullResync = true;
         kill();
     }
 
     /** Returns true if the replication stream cannot be continued, after a protocol error or lack of memory. */
-    public boolean lostTrack() {
-        return lostTrack;
+    public boolean needsFullResync() {
+        return needsFullResync;
     }
 
     /** Adds a task that runs when the connection closes for any reason. */
@@ -361,7 +362,7 @@ public final class Connection implements StreamHandler {
         onResumed = task;
     }
 
-    void closedNow() {
+    void notifyClosed() {
         closed = true;
         for (Runnable task : onClosed) {
             task.run();
@@ -382,16 +383,16 @@ public final class Connection implements StreamHandler {
     }
 
     /** Reverses {@link #translate}. */
-    public Address meant(Address told) {
-        return stream == null ? told : stream.meant(told);
+    public Address untranslate(Address translated) {
+        return stream == null ? translated : stream.translateBack(translated);
     }
 
     public boolean usesTls() {
         return tls;
     }
 
-    void usesTls(boolean wanted) {
-        tls = wanted;
+    void setTls(boolean enabled) {
+        tls = enabled;
     }
 
     /** Returns the unique, increasing client ID. */
@@ -412,11 +413,11 @@ public final class Connection implements StreamHandler {
      * directly to {@link #stream()}. Any reply closes the connection.
      */
     public void becomeReplica() {
-        caller.kind(Caller.Kind.REPLICA);
+        caller.setKind(Caller.Kind.REPLICA);
     }
 
-    boolean isStranger() {
-        return !session.authenticated() && clients.access().isGuarded();
+    boolean requiresAuth() {
+        return !session.authenticated() && clients.access().requiresAuth();
     }
 
     public void authenticate(User user) {
@@ -425,14 +426,15 @@ public final class Connection implements StreamHandler {
 
     /** Reverts to the default user, and to the unauthenticated state if authentication is required. */
     public void deauthenticate() {
-        session.authenticate(clients.access().users().first(), !clients.access().isGuarded());
+        session.authenticate(
+                clients.access().users().defaultUser(), !clients.access().requiresAuth());
     }
 
     /** Implements {@code RESET}. The caller handles subscriptions and tracking. */
     public void reset() {
         clients.discard(this);
-        monitor(false);
-        protocolVersion(2);
+        setMonitor(false);
+        setProtocolVersion(2);
         session.reset();
         deauthenticate();
     }
@@ -442,7 +444,7 @@ public final class Connection implements StreamHandler {
     }
 
     /** Selects RESP2 or RESP3, starting with the next reply. */
-    public void protocolVersion(int version) {
+    public void setProtocolVersion(int version) {
         out.version(version);
     }
 
@@ -462,25 +464,25 @@ public final class Connection implements StreamHandler {
         return lastCommand;
     }
 
-    public boolean monitor() {
+    public boolean isMonitor() {
         return monitor;
     }
 
     /** Returns the remote address in Redis' format. */
-    public String from() {
-        return stream == null ? NOWHERE : stream.remote().inBrackets();
+    public String remoteAddress() {
+        return stream == null ? NO_ADDRESS : stream.remote().toBracketedString();
     }
 
     /** Returns the local address in Redis' format. */
-    public String to() {
-        return stream == null ? NOWHERE : stream.local().inBrackets();
+    public String localAddress() {
+        return stream == null ? NO_ADDRESS : stream.local().toBracketedString();
     }
 
     boolean isLocal() {
         return stream == null || stream.remote().isLoopback();
     }
 
-    public void monitor(boolean monitor) {
+    public void setMonitor(boolean monitor) {
         if (this.monitor != monitor) {
             this.monitor = monitor;
             clients.monitors().set(this, monitor);
@@ -492,8 +494,8 @@ public final class Connection implements StreamHandler {
         return blocking != null;
     }
 
-    boolean awaitsRoom() {
-        return blocking != null && blocking.cause == Blocking.Cause.ROOM;
+    boolean awaitsReplyMemory() {
+        return blocking != null && blocking.cause == BlockingState.Cause.REPLY_MEMORY;
     }
 
     /** Returns true if {@code CLIENT UNBLOCK} or a role change has unblocked the client in this iteration. */
@@ -506,7 +508,7 @@ public final class Connection implements StreamHandler {
         return lastWriteOffset;
     }
 
-    void lastWriteOffset(long offset) {
+    void setLastWriteOffset(long offset) {
         lastWriteOffset = offset;
     }
 
@@ -519,12 +521,12 @@ public final class Connection implements StreamHandler {
 
     /** Returns the number of buffered request bytes, excluding the parsed arguments of an incomplete request. */
     public int queryBufferBytes() {
-        return parser.unusedBytes();
+        return parser.pendingBytes();
     }
 
     /** Returns the size of the arguments of the running or incomplete request. */
-    public int wordsBytes() {
-        return parser.wordsBytes();
+    public int argsBytes() {
+        return parser.argsBytes();
     }
 
     public int queryBufferCapacity() {
@@ -537,7 +539,7 @@ public final class Connection implements StreamHandler {
     }
 
     /** Called by the subscription registry after each change. */
-    public void subscriptions(int count) {
+    public void setSubscriptions(int count) {
         subscriptions = count;
     }
 
@@ -548,13 +550,14 @@ public final class Connection implements StreamHandler {
     }
 
     /** Returns the attachment of the given type, creating it if necessary. */
-    public <T> T attach(Class<T> type, Supplier<T> maker) {
-        return attached.get(type, maker);
+    public <T> T attach(Class<T> type, Supplier<T> factory) {
+        return attached.get(type, factory);
     }
 
     /** Identifies the client in a log line, with the field names of {@code CLIENT LIST}. */
     public String describe() {
-        return "id=" + id + " addr=" + from() + " laddr=" + to() + " name=" + session.name() + " qbuf="
+        return "id=" + id + " addr=" + remoteAddress() + " laddr=" + localAddress() + " name=" + session.name()
+                + " qbuf="
                 + queryBufferBytes() + " omem=" + outputBytes() + " cmd="
                 + (lastCommand == null ? "NULL" : lastCommand.name()) + " user="
                 + session.user().name();

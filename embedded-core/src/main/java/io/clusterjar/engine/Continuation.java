@@ -4,16 +4,16 @@ import java.util.function.BooleanSupplier;
 
 /** The execution context of a command that spans several iterations. Its client is parked meanwhile. */
 public interface Continuation {
-    /** Suspends the running command until {@link #goOn}. */
+    /** Suspends the running command until {@link #resume}. */
     void suspend();
 
     /**
      * Resumes the command as if it had not been interrupted.
      *
-     * @param piece returns true if the command has finished; otherwise the command is suspended again
+     * @param step returns true if the command has finished; otherwise the command is suspended again
      */
-    void goOn(Connection client, BooleanSupplier piece);
+    void resume(Connection client, BooleanSupplier step);
 
     /** Advances the command's frozen time to the present, for example after a debugger stop. */
-    void catchUp();
+    void advanceTime();
 }

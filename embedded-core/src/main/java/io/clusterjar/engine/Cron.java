@@ -1,6 +1,6 @@
 package io.clusterjar.engine;
 
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.net.Stream;
 import io.clusterjar.time.Timers;
 import java.util.ArrayList;
@@ -8,19 +8,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Periodic maintenance that runs {@code hz} times per second, like Redis' {@code serverCron}. */
 final class Cron {
-    private static final int MOVED_KEYS = 1000;
+    private static final int KEYS_PER_ROUND = 1000;
     /** Compaction rounds per run while the heap is low, because sparse pages may hold the missing memory. */
-    private static final int ROUNDS_WHEN_SCARCE = 16;
+    private static final int LOW_MEMORY_ROUNDS = 16;
 
-    private static final long MAX_TIDYING_NS = 5_000_000;
+    private static final long MAX_COMPACTION_NS = 5_000_000;
 
     private static final long CHECK_CLIENTS_MS = 1000;
     private static final long SAMPLE_MS = 100;
     /** Idle time after which a client's buffers shrink, as in Redis. */
-    private static final long SILENT_MS = 2000;
+    private static final long SHRINK_IDLE_MS = 2000;
 
     private final Engine engine;
-    private final Runnable beat = this::run;
+    private final Runnable task = this::run;
     private Timers.@Nullable Timer timer;
     private long clientsCheckedMs;
     private long sampledMs;
@@ -35,7 +35,7 @@ final class Cron {
         clientsCheckedMs = engine.monotonicMs();
         sampledMs = clientsCheckedMs;
         engine.stats.sample(sampledMs);
-        next();
+        scheduleNext();
     }
 
     void stop() {
@@ -45,11 +45,11 @@ final class Cron {
         }
     }
 
-    private void next() {
-        timer = engine.timers().after(1000 / engine.settings().hz, beat);
+    private void scheduleNext() {
+        timer = engine.timers().after(1000 / engine.settings().hz, task);
     }
 
-    void pause(boolean paused) {
+    void setPaused(boolean paused) {
         this.paused = paused;
     }
 
@@ -59,27 +59,27 @@ final class Cron {
 
     private void run() {
         if (paused) {
-            next();
+            scheduleNext();
             return;
         }
-        engine.time().read();
+        engine.time().update();
         try {
-            work();
+            runTasks();
         } catch (OutOfMemoryError e) {
             engine.memory().await();
-            Warnings.log(engine.log(), "Out of memory in periodic key and client maintenance; retrying", e);
+            SafeLog.log(engine.log(), "Out of memory in periodic key and client maintenance; retrying", e);
         }
-        next();
+        scheduleNext();
     }
 
-    private void work() {
+    private void runTasks() {
         long nowMs = engine.monotonicMs();
-        if (engine.expiry().hasWork() && !engine.innerCalls().isSuspended()) {
+        if (engine.expiry().hasWork() && !engine.nestedCalls().isSuspended()) {
             expire();
         }
         rehash();
         engine.usedMemory().measureClients();
-        engine.eviction().makeRoom();
+        engine.eviction().evictIfNeeded();
         if (nowMs - sampledMs >= SAMPLE_MS) {
             sampledMs = nowMs;
             engine.stats.sample(nowMs);
@@ -91,19 +91,19 @@ final class Cron {
     }
 
     private void expire() {
-        long beganNs = engine.clock().monotonicNs();
+        long startNs = engine.clock().monotonicNs();
         engine.expiry().cycle();
-        long spentNs = engine.clock().monotonicNs() - beganNs;
+        long spentNs = engine.clock().monotonicNs() - startNs;
         engine.stats.expireCycleNanos += spentNs;
-        engine.dispatcher().took("expire-cycle", spentNs);
+        engine.dispatcher().notifyLatencyEvent("expire-cycle", spentNs);
     }
 
     private void rehash() {
-        int rounds = engine.memoryCheck().isScarce() ? ROUNDS_WHEN_SCARCE : 1;
-        long beganNs = engine.clock().monotonicNs();
+        int rounds = engine.memoryCheck().isHeapLow() ? LOW_MEMORY_ROUNDS : 1;
+        long startNs = engine.clock().monotonicNs();
         for (int i = 0; i < engine.databases().count(); i++) {
-            while (engine.database(i).tidy(MOVED_KEYS)) { // one database at a time
-                if (--rounds <= 0 || engine.clock().monotonicNs() - beganNs > MAX_TIDYING_NS) {
+            while (engine.database(i).compact(KEYS_PER_ROUND)) { // one database at a time
+                if (--rounds <= 0 || engine.clock().monotonicNs() - startNs > MAX_COMPACTION_NS) {
                     return;
                 }
             }
@@ -117,25 +117,25 @@ final class Cron {
             if (stream == null || client.closed) {
                 continue;
             }
-            long silentMs = engine.nowMs() - client.lastActiveMs;
-            if (silentMs > SILENT_MS) {
+            long idleMs = engine.nowMs() - client.lastActiveMs;
+            if (idleMs > SHRINK_IDLE_MS) {
                 client.shrink();
             }
             if (timeoutSeconds > 0
                     && client.kind() == Caller.Kind.CLIENT
                     && client.blocking == null
                     && client.subscriptions() == 0
-                    && !client.monitor()
-                    && silentMs > timeoutSeconds * 1000L) {
+                    && !client.isMonitor()
+                    && idleMs > timeoutSeconds * 1000L) {
                 client.kill();
             } else if (client.kind() == Caller.Kind.CLIENT && stream.queuedBytes() > 0) {
-                client.touch(); // measure it for eviction; its output may all be caused by other clients
+                client.markPending(); // measure it for eviction; its output may all be caused by other clients
                 engine.clients().checkOutput(client, stream.queuedBytes());
             }
         }
         Redirects redirects = engine.redirects();
         if (redirects != null) {
-            engine.waiters().check(redirects);
+            engine.blockedClients().checkRedirects(redirects);
         }
     }
 }

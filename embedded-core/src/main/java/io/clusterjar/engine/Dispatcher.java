@@ -8,7 +8,7 @@ import io.clusterjar.command.CommandTrait;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.RespWriter;
-import io.clusterjar.requests.Watchlist;
+import io.clusterjar.requests.RequestRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,20 +26,20 @@ final class Dispatcher {
 
     private final Engine engine;
     private final CommandTable commands;
-    private final Gate gate;
+    private final CommandChecks checks;
     private final Monitors monitors;
     private final Stats stats;
     private final List<EngineCall> calls = new ArrayList<>();
-    private final Shortage shortage;
+    private final OutOfMemoryHandler outOfMemoryHandler;
     private final PropagationErrors propagationErrors;
-    private final Progress progress = new Progress();
+    private final WriteProgress progress = new WriteProgress();
     private @Nullable Connection running;
     private CallListener[] listeners = {};
     /** Null unless a test uses request faults or the journal. */
-    private @Nullable Scrutiny scrutiny;
+    private @Nullable RequestInterceptor interceptor;
 
     /** True while the running transaction or script has only read. */
-    private boolean othersRead;
+    private boolean unitReadOnly;
 
     private int depth;
 
@@ -49,70 +49,70 @@ final class Dispatcher {
     /** End of the last call, or start of the batch. Reusing it needs only one clock read per call. */
     private long lastCallNs;
 
-    private boolean turning;
-    private long turnBeganNs;
+    private boolean inIteration;
+    private long iterationStartNs;
 
     Dispatcher(Engine engine) {
         this.engine = engine;
         commands = engine.commands();
         monitors = engine.monitors();
         stats = engine.stats;
-        gate = engine.gate();
-        shortage = new Shortage(engine);
+        checks = engine.checks();
+        outOfMemoryHandler = new OutOfMemoryHandler(engine);
         propagationErrors = new PropagationErrors(engine);
     }
 
-    void add(CallListener listener) {
+    void addListener(CallListener listener) {
         listeners = Arrays.copyOf(listeners, listeners.length + 1);
         listeners[listeners.length - 1] = listener;
     }
 
     /** Replaces the request rules and creates the interceptor if necessary. */
-    void watch(Watchlist wanted, Function<Connection, String> libraries) {
-        if (scrutiny != null) {
-            scrutiny.want(wanted);
-            lookAway();
-        } else if (!wanted.isEmpty()) {
-            scrutiny = new Scrutiny(engine, wanted, libraries);
+    void setRequestRules(RequestRules rules, Function<Connection, String> libraries) {
+        if (interceptor != null) {
+            interceptor.setRules(rules);
+            removeIdleInterceptor();
+        } else if (!rules.isEmpty()) {
+            interceptor = new RequestInterceptor(engine, rules, libraries);
         }
     }
 
-    void lookAway() {
-        if (scrutiny != null && scrutiny.isIdle()) {
-            scrutiny = null;
+    void removeIdleInterceptor() {
+        if (interceptor != null && interceptor.isIdle()) {
+            interceptor = null;
         }
     }
 
     @Nullable
-    Scrutiny scrutiny() {
-        return scrutiny;
+    RequestInterceptor interceptor() {
+        return interceptor;
     }
 
-    void took(String event, long spentNs) {
+    void notifyLatencyEvent(String event, long spentNs) {
         for (CallListener listener : listeners) {
-            listener.took(event, spentNs);
+            listener.onLatencyEvent(event, spentNs);
         }
     }
 
-    void denied(Connection client, Denial.Context context, Denial denial) {
+    void notifyDenied(Connection client, Denial.Context context, Denial denial) {
         for (CallListener listener : listeners) {
-            listener.denied(client, context, denial);
+            listener.onDenied(client, context, denial);
         }
     }
 
-    void startClock() {
+    void startBatch() {
         lastCallNs = engine.clock().monotonicNs();
-        if (!turning) {
-            turning = true;
-            turnBeganNs = lastCallNs;
+        if (!inIteration) {
+            inIteration = true;
+            iterationStartNs = lastCallNs;
         }
     }
 
-    void endTurn() {
-        if (turning) {
-            turning = false;
-            stats.turns++;
-            stats.turnNanos += lastCallNs - turnBeganNs;
+    void endIteration() {
+        if (inIteration) {
+            inIteration = false;
+            stats.iterations++;
+            stats.iterationNanos += lastCallNs - iterationStartNs;
         }
     }
 
@@ -121,8 +121,8 @@ final class Dispatcher {
         return depth > 1 ? engine.time().unitUs() : engine.clock().nowUs();
     }
 
-    long turnNs() {
-        return engine.clock().monotonicNs() - turnBeganNs;
+    long iterationNs() {
+        return engine.clock().monotonicNs() - iterationStartNs;
     }
 
     /** Returns the client whose command is running, or null. */
@@ -133,12 +133,12 @@ final class Dispatcher {
 
     /** Returns the client whose own command is running, or null inside a script or outside any command. */
     @Nullable
-    Connection changing() {
-        return depth > 0 && calls.get(depth - 1).request().caller().isWithin() ? null : running;
+    Connection directClient() {
+        return depth > 0 && calls.get(depth - 1).request().caller().isNested() ? null : running;
     }
 
     /** Drops the cached calls that refer to a closed client. */
-    void forget(Connection client) {
+    void removeClient(Connection client) {
         for (int i = calls.size() - 1; i >= depth; i--) {
             if (calls.get(i).request().client() == client) {
                 calls.remove(i);
@@ -147,7 +147,7 @@ final class Dispatcher {
     }
 
     /** Returns true if the client is running a top-level read-only command, which can safely be retried. */
-    boolean onlyReads(Connection client) {
+    boolean isRetryable(Connection client) {
         if (depth != 1 || running != client) {
             return false;
         }
@@ -157,20 +157,20 @@ final class Dispatcher {
                 && (flags & (CommandFlag.READONLY | CommandFlag.NOSCRIPT)) == CommandFlag.READONLY;
     }
 
-    boolean busy() {
+    boolean isBusy() {
         return depth > 0;
     }
 
     /**
      * Checks and runs one request.
      *
-     * @param again true if the request is retried after blocking
+     * @param retry true if the request is retried after blocking
      */
-    void process(Connection client, Args args, boolean again) {
+    void process(Connection client, Args args, boolean retry) {
         Command command = commands.find(args, client.caller);
         if (command == null && isAttack(args)) {
             engine.log()
-                    .fault("Possible SECURITY ATTACK detected. Client " + client.from()
+                    .fault("Possible SECURITY ATTACK detected. Client " + client.remoteAddress()
                             + " sent a POST or Host: command. Connection aborted.");
             client.kill();
             return;
@@ -179,49 +179,50 @@ final class Dispatcher {
         running = client;
         int start = client.out.length();
         client.mutedFromBytes = start;
-        boolean waits = false;
-        if (scrutiny != null && scrutiny.meets(client, command, args, again)) {
-            waits = client.blocking != null;
+        boolean blocked = false;
+        if (interceptor != null && interceptor.intercept(client, command, args, retry)) {
+            blocked = client.blocking != null;
         } else if (command == null) {
             client.lastCommand = null;
             boolean container = commands.find(args.buffer(), args.offset(0), args.length(0)) != null;
-            refuse(client, null, Refusal.unknown(args, container));
+            reject(client, null, Rejection.unknown(args, container));
         } else {
             if (client.lastCommand != command) {
                 client.lastCommand = command;
             }
-            waits = judgeAndRun(client, command, args, again);
+            blocked = checkAndRun(client, command, args, retry);
         }
         running = outer;
-        finish(client, command, args, start, waits);
+        finish(client, command, args, start, blocked);
         if (outer == null && depth == 0) {
-            engine.waiters().serve();
+            engine.blockedClients().serve();
         }
     }
 
     /** Retries a blocked command. */
-    void processAgain(Blocking wait, Args args) {
-        spentBeforeNs = wait.spentNs;
+    void retry(BlockingState state, Args args) {
+        spentBeforeNs = state.spentNs;
         try {
-            process(wait.client, args, true);
+            process(state.client, args, true);
         } finally {
             spentBeforeNs = 0;
         }
     }
 
     /** Returns true if the client is now blocked. */
-    private boolean judgeAndRun(Connection client, Command command, Args args, boolean again) {
-        EngineCall call = nextCall(client.caller, command, args, again);
-        Refusal refusal = again || command.takes(args.count()) ? gate.judge(call.request()) : Refusal.arity(command);
-        if (refusal == Refusal.LATER) {
-            boolean unread = (!again || client.unread) && engine.innerCalls().keepBusy();
-            engine.waiters().postpone(client, command, again ? args : args.detach(), unread);
+    private boolean checkAndRun(Connection client, Command command, Args args, boolean retry) {
+        EngineCall call = nextCall(client.caller, command, args, retry);
+        Rejection rejection =
+                retry || command.acceptsArgCount(args.count()) ? checks.run(call.request()) : Rejection.arity(command);
+        if (rejection == Rejection.POSTPONED) {
+            boolean unread = (!retry || client.unread) && engine.nestedCalls().blocksRequests();
+            engine.blockedClients().postpone(client, command, retry ? args : args.detach(), unread);
             return true;
         }
-        if (refusal != null) {
-            refuse(client, command, refusal);
-            if (command.trait == CommandTrait.EXEC && !refusal.isElsewhere()) {
-                show(call.request()); // monitors that saw MULTI must see the transaction end
+        if (rejection != null) {
+            reject(client, command, rejection);
+            if (command.trait == CommandTrait.EXEC && !rejection.isRedirect()) {
+                feedMonitors(call.request()); // monitors that saw MULTI must see the transaction end
             }
             return false;
         }
@@ -230,7 +231,7 @@ final class Dispatcher {
             client.out.raw("+QUEUED\r\n");
             return false;
         }
-        return run(call, client.caller.canWait()) == Outcomes.WAITING;
+        return run(call, client.caller.canBlock()) == Outcomes.WAITING;
     }
 
     /** Returns true if a transaction queues such a command. */
@@ -242,38 +243,39 @@ final class Dispatcher {
     }
 
     /** Replies with the rejection and aborts any open transaction. */
-    void refuse(Connection client, @Nullable Command command, Refusal refusal) {
-        Denial denial = refusal.denial();
+    void reject(Connection client, @Nullable Command command, Rejection rejection) {
+        Denial denial = rejection.denial();
         if (denial != null) {
-            denied(client, client.session.inTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL, denial);
+            notifyDenied(
+                    client, client.session.inTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL, denial);
         }
         boolean exec = command != null && command.trait == CommandTrait.EXEC;
         if (exec) {
-            engine.watches().discard(client);
+            engine.watchedKeys().discard(client);
         } else {
             client.session.transaction.abort();
         }
         if (command != null) {
             command.rejected++;
         }
-        errorTo(client, refusal.textFor(exec));
+        replyError(client, rejection.textFor(exec));
         if (client.kind() == Caller.Kind.MASTER) {
-            propagationErrors.fromMaster(command, refusal.textFor(exec));
+            propagationErrors.fromMaster(command, rejection.textFor(exec));
         }
     }
 
-    private void finish(Connection client, @Nullable Command command, Args args, int start, boolean waits) {
-        if (client.isMute()) {
+    private void finish(Connection client, @Nullable Command command, Args args, int start, boolean blocked) {
+        if (client.isMuted()) {
             client.out.truncate(Math.min(client.mutedFromBytes, client.out.length()));
         }
         int end = client.out.length();
-        if (!waits) {
+        if (!blocked) {
             client.session.endOfCommand(command);
         }
         client.appendPushes();
-        client.touch();
-        if (scrutiny != null && !waits) {
-            scrutiny.answered(client, command, args, start, end);
+        client.markPending();
+        if (interceptor != null && !blocked) {
+            interceptor.afterReply(client, command, args, start, end);
         }
     }
 
@@ -287,26 +289,26 @@ final class Dispatcher {
      * writer.
      */
     void call(Caller caller, Command command, Args args) {
-        if (scrutiny != null && scrutiny.answers(caller, command, args)) {
+        if (interceptor != null && interceptor.interceptNested(caller, command, args)) {
             return;
         }
         try {
             run(nextCall(caller, command, args, false), false);
         } catch (OutOfMemoryError e) {
-            giveUpInner(e);
+            abortNestedOnOutOfMemory(e);
             throw e;
         }
     }
 
     /** Resumes the suspended command of a parked client. Returns true if it has finished. */
-    boolean goOn(Connection client, BooleanSupplier piece) {
+    boolean resume(Connection client, BooleanSupplier step) {
         assert depth == 0;
         long startNs = lastCallNs;
         running = client;
         depth = 1;
         boolean ended;
         try {
-            ended = piece.getAsBoolean();
+            ended = step.getAsBoolean();
         } finally {
             depth = 0;
             running = null;
@@ -316,11 +318,11 @@ final class Dispatcher {
             client.blocking.spentNs += lastCallNs - startNs;
         }
         if (ended) {
-            engine.propagation().takeFed(); // earlier propagation does not belong to this client
+            engine.propagation().takePropagated(); // earlier propagation does not belong to this client
             engine.propagation().end(true);
-            progress.told();
-            if (engine.propagation().takeFed()) {
-                client.lastWriteOffset(engine.replicator().offset());
+            progress.markPropagated();
+            if (engine.propagation().takePropagated()) {
+                client.setLastWriteOffset(engine.replicator().offset());
             }
         }
         return ended;
@@ -328,24 +330,24 @@ final class Dispatcher {
 
     /** Runs one check for a nested command. Returns the rejection or null. */
     @Nullable
-    Refusal judge(Check.Stage stage, Caller caller, Command command, Args args) {
-        return gate.judge(nextCall(caller, command, args, false).request(), stage);
+    Rejection check(CommandCheck.Stage stage, Caller caller, Command command, Args args) {
+        return checks.run(nextCall(caller, command, args, false).request(), stage);
     }
 
     /**
      * Abandons the current request after heap exhaustion and closes its client. Rethrows the error if a command is
      * still running or a value may be partially modified.
      */
-    void giveUp(OutOfMemoryError error) {
-        if (depth > 0 || progress.isHalfChanged()) {
+    void abortOnOutOfMemory(OutOfMemoryError error) {
+        if (depth > 0 || progress.isPartial()) {
             throw error;
         }
         Connection client = running;
         running = null;
-        if (!progress.isTold()) {
-            engine.propagation().forget();
-            engine.loseTrack();
-            progress.told();
+        if (!progress.isPropagated()) {
+            engine.propagation().discard();
+            engine.forceFullResync();
+            progress.markPropagated();
         }
         if (client != null) {
             client.kill();
@@ -356,26 +358,26 @@ final class Dispatcher {
      * Handles heap exhaustion in a nested call. A script can catch the error and continue, so a partial write crashes
      * the node and an unpropagated one forces a full resync.
      */
-    private void giveUpInner(OutOfMemoryError error) {
-        if (progress.isHalfChanged()) {
+    private void abortNestedOnOutOfMemory(OutOfMemoryError error) {
+        if (progress.isPartial()) {
             throw new IllegalStateException("Out of memory during a write; the data may be inconsistent", error);
-        } else if (!progress.isTold()) {
-            engine.loseTrack();
+        } else if (!progress.isPropagated()) {
+            engine.forceFullResync();
         }
     }
 
-    private EngineCall nextCall(Caller caller, Command command, Args args, boolean again) {
+    private EngineCall nextCall(Caller caller, Command command, Args args, boolean retry) {
         while (depth >= calls.size()) {
             calls.add(new EngineCall(engine, new Request(caller, command, args)));
         }
         EngineCall call = calls.get(depth);
-        call.request().set(caller, command, args, again);
+        call.request().set(caller, command, args, retry);
         return call;
     }
 
-    private CallOutcome run(EngineCall call, boolean mayWait) {
+    private CallOutcome run(EngineCall call, boolean mayBlock) {
         Request request = call.request();
-        if (depth == 0 && runsOthers(request.command())) {
+        if (depth == 0 && runsNestedCommands(request.command())) {
             engine.memoryCheck().beginUnit(); // before any state changes, because this can run out of memory too
         }
         depth++;
@@ -384,81 +386,82 @@ final class Dispatcher {
         long startNs = lastCallNs;
         int start = out.length();
         boolean writes = (request.command().flags & CommandFlag.WRITE) != 0;
-        boolean wasCut = out.isCut();
+        boolean wasTruncated = out.isOverflowed();
         if (outermost) {
-            othersRead = runsOthers(request.command());
-            if (othersRead) {
+            unitReadOnly = runsNestedCommands(request.command());
+            if (unitReadOnly) {
                 engine.time().beginUnit();
             }
-            engine.propagation().takeFed(); // earlier propagation, such as expiry, does not belong to this client
+            engine.propagation()
+                    .takePropagated(); // earlier propagation, such as expiry, does not belong to this client
         } else {
-            othersRead &= (request.command().flags & CommandFlag.READONLY) != 0;
+            unitReadOnly &= (request.command().flags & CommandFlag.READONLY) != 0;
         }
         if (writes) {
-            progress.begins();
+            progress.markStarted();
         }
-        call.begin(mayWait);
+        call.begin(mayBlock);
         CallOutcome outcome;
         try {
             outcome = request.command().run(call);
             if (outermost
-                    && othersRead
-                    && out.isCut()
-                    && !wasCut) { // only reads have run, so the whole reply can be replaced
+                    && unitReadOnly
+                    && out.isOverflowed()
+                    && !wasTruncated) { // only reads have run, so the whole reply can be replaced
                 throw CommandError.outOfMemory();
             }
         } catch (CommandError e) {
             out.truncate(start);
-            outcome = engine.clients().longReplies().postpones(call, e)
+            outcome = engine.clients().largeReplies().tryPostpone(call, e)
                     ? Outcomes.WAITING
                     : call.reply().error(e.text());
         } catch (OutOfMemoryError e) {
             out.truncate(start);
             engine.memory().await();
-            outcome = call.reply().error(shortage.within(call, e).text());
+            outcome = call.reply().error(outOfMemoryHandler.handle(call, e).text());
         } finally {
             depth--;
         }
         if (writes) {
-            progress.changed();
+            progress.markApplied();
         }
         lastCallNs = engine.clock().monotonicNs();
         long spentNs = lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
-        Blocking wait = request.client().blocking;
+        BlockingState state = request.client().blocking;
         if (outcome != Outcomes.WAITING) { // a blocked command is counted when it gets its reply
-            boolean failed = account(request.command(), out, start, spentNs, call.isErrorCounted());
+            boolean failed = recordStats(request.command(), out, start, spentNs, call.isErrorCounted());
             if (failed
                     && request.caller().kind() == Caller.Kind.MASTER
-                    && !request.caller().isWithin()) {
+                    && !request.caller().isNested()) {
                 propagationErrors.fromMaster(request.client().lastCommand, errorText(out, start));
             }
             for (CallListener listener : listeners) {
-                listener.called(request.client(), request.command(), request.args(), spentNs);
+                listener.onCompleted(request.client(), request.command(), request.args(), spentNs);
             }
-            if (scrutiny != null) {
-                scrutiny.ran(request.caller(), request.command(), request.args(), start, !outermost);
+            if (interceptor != null) {
+                interceptor.afterCommand(request.caller(), request.command(), request.args(), start, !outermost);
             }
-        } else if (wait != null) {
-            wait.keep(request.command(), request.args(), spentNs);
+        } else if (state != null) {
+            state.saveCommand(request.command(), request.args(), spentNs);
             for (CallListener listener : listeners) {
-                listener.waits(request.client(), request.command(), request.args());
+                listener.onBlocked(request.client(), request.command(), request.args());
             }
         }
-        boolean unseen = !request.again() || request.client().unread;
+        boolean unseen = !request.isRetry() || request.client().unread;
         if (unseen && (request.command().flags & CommandFlag.SKIP_MONITOR) == 0) {
-            show(request); // a retried command was already shown when it blocked
+            feedMonitors(request); // a retried command was already shown when it blocked
         }
         propagate(call, outermost);
         return outcome;
     }
 
-    private static boolean runsOthers(Command command) {
+    private static boolean runsNestedCommands(Command command) {
         return command.trait == CommandTrait.EXEC || command.trait == CommandTrait.SCRIPT;
     }
 
-    void show(Request request) {
-        if (!monitors.isEmpty() && !engine.innerCalls().isForked()) {
-            monitors.show(
+    void feedMonitors(Request request) {
+        if (!monitors.isEmpty() && !engine.nestedCalls().isForked()) {
+            monitors.feed(
                     request.caller(),
                     request.command(),
                     request.args(),
@@ -467,9 +470,9 @@ final class Dispatcher {
     }
 
     /** Updates the statistics of a command that has ended. Returns true if its reply is an error. */
-    private boolean account(Command command, RespWriter out, int start, long spentNs, boolean counted) {
+    private boolean recordStats(Command command, RespWriter out, int start, long spentNs, boolean counted) {
         command.calls++;
-        command.spent(spentNs, engine.settings().latencyTracking);
+        command.recordDuration(spentNs, engine.settings().latencyTracking);
         stats.commandsProcessed++;
         boolean failed = out.length() > start && out.buffer()[start] == '-';
         if (failed) {
@@ -499,7 +502,7 @@ final class Dispatcher {
             end++;
         }
         boolean named = end < limit && buffer[end] == ' ';
-        stats.error(named ? Bytes.text(buffer, start + 1, end - start - 1) : "ERR");
+        stats.countError(named ? Bytes.text(buffer, start + 1, end - start - 1) : "ERR");
     }
 
     private void propagate(EngineCall call, boolean outermost) {
@@ -510,59 +513,59 @@ final class Dispatcher {
             return;
         }
         propagation.end(!request.command().has(CommandFlag.TOUCHES_ARBITRARY_KEYS));
-        progress.told();
-        if (propagation.takeFed() && request.caller().kind() != Caller.Kind.MASTER) {
-            request.client().lastWriteOffset(engine.replicator().offset());
+        progress.markPropagated();
+        if (propagation.takePropagated() && request.caller().kind() != Caller.Kind.MASTER) {
+            request.client().setLastWriteOffset(engine.replicator().offset());
         }
     }
 
     /** Writes the reply of a blocked command that ends without a retry. */
-    void answerLate(Blocking wait, Runnable reply) {
-        Connection client = wait.client;
+    void replyToBlocked(BlockingState state, Runnable reply) {
+        Connection client = state.client;
         int start = client.out.length();
         reply.run();
-        if (wait.command != null && wait.args != null) {
-            account(wait.command, client.out, start, wait.spentNs, wait.errorIsCounted);
+        if (state.command != null && state.args != null) {
+            recordStats(state.command, client.out, start, state.spentNs, state.errorCounted);
             for (CallListener listener : listeners) {
-                listener.gaveUp(client, wait.command, wait.args, wait.spentNs);
+                listener.onUnblocked(client, state.command, state.args, state.spentNs);
             }
         }
-        if (client.isMute()) {
+        if (client.isMuted()) {
             client.out.truncate(start);
         }
         int end = client.out.length();
-        client.session.endOfCommand(wait.command);
+        client.session.endOfCommand(state.command);
         client.appendPushes();
-        client.touch();
-        if (scrutiny != null && wait.command != null && wait.args != null) {
-            scrutiny.ran(client.caller, wait.command, wait.args, start, false);
-            scrutiny.answered(client, wait.command, wait.args, start, end);
+        client.markPending();
+        if (interceptor != null && state.command != null && state.args != null) {
+            interceptor.afterCommand(client.caller, state.command, state.args, start, false);
+            interceptor.afterReply(client, state.command, state.args, start, end);
         }
     }
 
     /** Writes and counts an error reply outside any command. */
-    void errorTo(Connection client, String error) {
+    void replyError(Connection client, String error) {
         int start = client.out.length();
         client.out.error(error);
         countError(client.out, start);
-        client.touch();
+        client.markPending();
     }
 
     /** Runs one command without a connection and returns the RESP2 reply. */
-    byte[] ask(Caller.Kind kind, boolean administrative, int database, Args args) {
-        Connection visitor = engine.clients().visitor(kind);
+    byte[] executeDetached(Caller.Kind kind, boolean administrative, int database, Args args) {
+        Connection client = engine.clients().openDetached(kind);
         if (administrative) {
-            visitor.session.makeAdministrative(engine.access().users().superuser());
+            client.session.makeAdministrative(engine.access().users().superuser());
         }
-        visitor.session.database(database);
-        visitor.session.readOnly(true);
-        process(visitor, args, false);
-        if (visitor.out.isCut()) {
-            visitor.out.truncate(0);
-            visitor.out.error(CommandError.outOfMemory().text());
+        client.session.setDatabase(database);
+        client.session.setReadOnly(true);
+        process(client, args, false);
+        if (client.out.isOverflowed()) {
+            client.out.truncate(0);
+            client.out.error(CommandError.outOfMemory().text());
         }
-        byte[] reply = Arrays.copyOf(visitor.out.buffer(), visitor.out.length());
-        engine.clients().leave(visitor);
+        byte[] reply = Arrays.copyOf(client.out.buffer(), client.out.length());
+        engine.clients().free(client);
         return reply;
     }
 }

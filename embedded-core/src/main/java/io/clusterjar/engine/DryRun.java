@@ -22,7 +22,7 @@ public final class DryRun {
     /** Starts as the default user, if that user needs no password. */
     public DryRun(Engine engine) {
         this.engine = engine;
-        user = engine.access().isGuarded() ? null : engine.access().users().first();
+        user = engine.access().requiresAuth() ? null : engine.access().users().defaultUser();
     }
 
     /**
@@ -40,19 +40,19 @@ public final class DryRun {
         }
         Users users = engine.access().users();
         boolean named = auth.size() > 2;
-        if (!named && users.first().needsNoPassword()) {
-            return Access.NO_PASSWORD_CONFIGURED;
+        if (!named && users.defaultUser().isNoPass()) {
+            return AccessControl.NO_PASSWORD_CONFIGURED;
         }
         User found = users.authenticate(named ? auth.get(1) : Users.DEFAULT, Bytes.latin1(auth.get(auth.size() - 1)));
         if (found == null) {
-            return Access.WRONGPASS;
+            return AccessControl.WRONGPASS;
         }
         user = found;
         return null;
     }
 
     /** Returns the error reply that would reject the request, or null if it would run. */
-    public @Nullable String refusal(String... request) {
+    public @Nullable String rejection(String... request) {
         Args args = Args.of(Arrays.stream(request).map(Bytes::latin1).toArray(byte[][]::new));
         Command command = engine.commands().find(args);
         if (command == null) {
@@ -61,8 +61,8 @@ public final class DryRun {
         if (user == null) {
             return CallerChecks.NOAUTH.textFor(false);
         }
-        Denial denial = user.judge(command, args);
-        return denial == null ? null : Refusal.of(denial).textFor(false);
+        Denial denial = user.checkPermissions(command, args);
+        return denial == null ? null : Rejection.of(denial).textFor(false);
     }
 
     /** Omits the arguments that Redis would repeat, because they can contain a password. */

@@ -9,17 +9,17 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.keys.KeyEvents;
 import io.clusterjar.engine.keys.KeyListener;
-import io.clusterjar.engine.keys.Notifications;
+import io.clusterjar.engine.keys.KeyspaceNotifications;
 import io.clusterjar.engine.keys.Publisher;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.Stream;
 import io.clusterjar.protocol.Args;
-import io.clusterjar.requests.Exchange;
-import io.clusterjar.requests.Watchlist;
+import io.clusterjar.requests.JournalRecord;
+import io.clusterjar.requests.RequestRules;
 import io.clusterjar.store.Database;
+import io.clusterjar.store.FunctionLibraries;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.Keyspace;
-import io.clusterjar.store.Libraries;
 import io.clusterjar.store.MemoryUsage;
 import io.clusterjar.time.Clock;
 import io.clusterjar.time.RandomSource;
@@ -34,14 +34,14 @@ import org.jspecify.annotations.Nullable;
  * The command engine of one node. It accepts connections, checks and runs requests, serves blocked clients, expires
  * keys and propagates writes. It is single-threaded and reaches its environment only through {@link Ports}.
  *
- * <p>Replies are buffered while callbacks run. {@link #endTurn()} passes the writes to replication and the AOF before
- * it sends any reply.
+ * <p>Replies are buffered while callbacks run. {@link #endIteration()} passes the writes to replication and the AOF
+ * before it sends any reply.
  */
 public final class Engine implements Net.StreamAcceptor {
     /** Large enough for all Redis 7.2 commands without resizing. */
     private static final int COMMAND_SLOTS = 512;
     /** The prefix of the client names that sentinels use. */
-    private static final String SENTINEL = "sentinel-";
+    private static final String SENTINEL_NAME_PREFIX = "sentinel-";
 
     private static final byte[] DEL = Bytes.latin1("DEL");
     private static final byte[] UNLINK = Bytes.latin1("UNLINK");
@@ -53,25 +53,25 @@ public final class Engine implements Net.StreamAcceptor {
     private final ServerConfig config;
     private final NodeTime time;
     private final Settings settings;
-    private final Access access;
+    private final AccessControl access;
     private final Keyspace keyspace;
-    private final Libraries libraries = new Libraries();
+    private final FunctionLibraries libraries = new FunctionLibraries();
     private final ServerMode mode;
     private final CommandTable commands;
     private final KeyEvents keyEvents = new KeyEvents();
-    private final Watches watches;
-    private final Waiters waiters = new Waiters(this);
+    private final WatchedKeys watchedKeys;
+    private final BlockedClients blockedClients = new BlockedClients(this);
     private final Expiry expiry;
-    private final Accesses accesses;
-    private final Notifications notifications = new Notifications();
+    private final KeyUsageTracker keyUsage;
+    private final KeyspaceNotifications notifications = new KeyspaceNotifications();
     private final Propagation propagation = new Propagation();
     private final Monitors monitors = new Monitors();
-    private final Gate gate = new Gate();
+    private final CommandChecks checks = new CommandChecks();
     private final Pauses pauses;
     private final Cron cron;
     private final Clients clients;
     private final Dispatcher dispatcher;
-    private final InnerCalls innerCalls = new InnerCalls(this);
+    private final NestedCalls nestedCalls = new NestedCalls(this);
 
     final Stats stats = new Stats();
 
@@ -80,14 +80,14 @@ public final class Engine implements Net.StreamAcceptor {
     private final ClientEviction clientEviction = new ClientEviction(this);
     private final MemoryCheck memoryCheck;
     private @Nullable Redirects redirects;
-    private Replicator replicator = Replicator.ALONE;
+    private Replicator replicator = Replicator.NONE;
     private Persistence persistence = Persistence.NONE;
     private NodeLog log = new NodeLog() {};
     private boolean closed;
 
     /**
-     * Creates an empty engine and starts its cron. Only the transaction commands are registered; {@link #add} registers
-     * others.
+     * Creates an empty engine and starts its cron. Only the transaction commands are registered; {@link #addCommands}
+     * registers others.
      */
     public Engine(Ports ports, ServerConfig config) {
         this(ports, config, config.flag(ConfigKey.CLUSTER_ENABLED) ? ServerMode.CLUSTER : ServerMode.STANDALONE);
@@ -103,24 +103,24 @@ public final class Engine implements Net.StreamAcceptor {
         this.ports = ports;
         this.config = config;
         time = new NodeTime(ports.clock());
-        pauses = new Pauses(time, ports.timers(), gate::look, this::pauseEnded);
-        settings = new Settings(config, this::settingsChanged);
-        access = new Access(config, commands.byOwnNames());
+        pauses = new Pauses(time, ports.timers(), checks::refresh, this::onPauseEnded);
+        settings = new Settings(config, this::onSettingsChanged);
+        access = new AccessControl(config, commands.byOriginalNames());
         keyspace = new Keyspace(
                 config.integer(ConfigKey.DATABASES),
                 ports.random().nextLong(),
                 settings.clusterEnabled,
                 ports.memory());
-        watches = new Watches(time, keyspace, keyEvents);
+        watchedKeys = new WatchedKeys(time, keyspace, keyEvents);
         commands.add(new TransactionCommands());
         expiry = new Expiry(this, ports.random().fork("expire"));
-        accesses = new Accesses(time, settings, ports.random().fork("lfu"));
-        notifications.classes(settings.keyspaceEvents);
-        CallerChecks.addTo(gate, settings, access);
-        gate.set(Check.Stage.PAUSE, new PauseCheck(pauses));
+        keyUsage = new KeyUsageTracker(time, settings, ports.random().fork("lfu"));
+        notifications.setClasses(settings.keyspaceEvents);
+        CallerChecks.addTo(checks, settings, access);
+        checks.set(CommandCheck.Stage.PAUSE, new PauseCheck(pauses));
         eviction = new Eviction(this, ports.random().fork("evict"));
-        memoryCheck = new MemoryCheck(ports.memory(), gate, eviction);
-        gate.set(Check.Stage.MEMORY, memoryCheck);
+        memoryCheck = new MemoryCheck(ports.memory(), checks, eviction);
+        checks.set(CommandCheck.Stage.MEMORY, memoryCheck);
         clients = new Clients(this);
         dispatcher = new Dispatcher(this);
         cron = new Cron(this);
@@ -129,53 +129,56 @@ public final class Engine implements Net.StreamAcceptor {
 
     /** Implements {@code DEBUG PAUSE-CRON}. */
     public void pauseCron(boolean paused) {
-        cron.pause(paused);
+        cron.setPaused(paused);
     }
 
-    public boolean cronPaused() {
+    public boolean isCronPaused() {
         return cron.isPaused();
     }
 
-    private void settingsChanged() {
-        gate.look();
-        expiry.look();
-        notifications.classes(settings.keyspaceEvents);
-        clients.settingsChanged();
+    private void onSettingsChanged() {
+        checks.refresh();
+        expiry.refresh();
+        notifications.setClasses(settings.keyspaceEvents);
+        clients.onSettingsChanged();
     }
 
     // ---- extension points
 
     /** Registers a command group. Must be called before the first client connects. */
-    public void add(CommandGroup group) {
+    public void addCommands(CommandGroup group) {
         commands.add(group);
     }
 
     /** Sets or replaces the check of a stage. */
-    public void check(Check.Stage stage, Check check) {
-        gate.set(stage, check);
+    public void setCheck(CommandCheck.Stage stage, CommandCheck check) {
+        checks.set(stage, check);
     }
 
-    /** Must be called when state that a {@link Check} depends on changes, such as the role or a persistence error. */
+    /**
+     * Must be called when state that a {@link CommandCheck} depends on changes, such as the role or a persistence
+     * error.
+     */
     public void conditionsChanged() {
-        gate.look();
-        expiry.look();
+        checks.refresh();
+        expiry.refresh();
     }
 
     /** Sets the cluster check for commands with keys and for clients blocked on keys. */
     public void setRedirects(Redirects redirects) {
         this.redirects = redirects;
-        gate.set(Check.Stage.SLOTS, redirects);
+        checks.set(CommandCheck.Stage.SLOTS, redirects);
     }
 
     /** Sets the source of the replication state and installs the role checks. */
     public void setReplicator(Replicator replicator) {
         this.replicator = replicator;
-        RoleChecks.addTo(gate, settings, replicator);
+        RoleChecks.addTo(checks, settings, replicator);
     }
 
     /** Adds a propagation target. Targets are called in registration order. */
-    public void addFeed(Feed feed) {
-        propagation.add(feed);
+    public void addSink(PropagationSink sink) {
+        propagation.add(sink);
     }
 
     /** Forwards applied bytes of the master's stream to the propagation targets. */
@@ -184,50 +187,50 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     /** Reports that keys may have changed without propagation. Replicas need a full resync and the AOF a rewrite. */
-    void loseTrack() {
-        replicator.loseTrack();
-        propagation.lostTrack();
+    void forceFullResync() {
+        replicator.forceFullResync();
+        propagation.notifyUnpropagatedChange();
     }
 
     /** Reports that the data set was replaced without commands. */
     public void dataReplaced() {
-        propagation.lostTrack();
+        propagation.notifyUnpropagatedChange();
     }
 
     /** Reports that the master's snapshot replaced the data set. */
     public void dataReceived() {
         dataReplaced();
-        persistence.dataReceived();
+        persistence.onFullSync();
     }
 
     /** Starts replaying AOF commands in the given database. */
-    public Replay replay(int database) {
-        time.read();
-        return new Replay(this, database);
+    public CommandReplayer replay(int database) {
+        time.update();
+        return new CommandReplayer(this, database);
     }
 
     /** Holds the replies of this and later iterations during an AOF fsync. Requests continue to run. */
     public void holdReplies() {
-        clients.hold();
+        clients.holdReplies();
     }
 
     /** Returns false while requests are intercepted, because request faults depend on when replies are sent. */
     public boolean mayHoldReplies() {
-        return dispatcher.scrutiny() == null;
+        return dispatcher.interceptor() == null;
     }
 
     /** Sends the held replies whose writes are now durable. */
     public void releaseReplies() {
-        clients.release();
+        clients.releaseReplies();
     }
 
     /** Reports an event to the latency monitor. */
-    public void took(String event, long spentNs) {
-        dispatcher.took(event, spentNs);
+    public void recordLatency(String event, long spentNs) {
+        dispatcher.notifyLatencyEvent(event, spentNs);
     }
 
     /** Adds a key listener. It receives events only while the returned registration is enabled. */
-    public KeyEvents.Ear addKeyListener(KeyListener listener) {
+    public KeyEvents.ListenerHandle addKeyListener(KeyListener listener) {
         return keyEvents.add(listener);
     }
 
@@ -244,11 +247,11 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     public void setPublisher(Publisher publisher) {
-        notifications.publisher(publisher);
+        notifications.setPublisher(publisher);
     }
 
     public void addCallListener(CallListener listener) {
-        dispatcher.add(listener);
+        dispatcher.addListener(listener);
     }
 
     /**
@@ -256,14 +259,14 @@ public final class Engine implements Net.StreamAcceptor {
      *
      * @param libraries returns the name of a client's library
      */
-    public void watch(Watchlist wanted, Function<Connection, String> libraries) {
-        dispatcher.watch(wanted, libraries);
+    public void setRequestRules(RequestRules rules, Function<Connection, String> libraries) {
+        dispatcher.setRequestRules(rules, libraries);
     }
 
     /** Returns the blocked requests, or an empty list unless requests are intercepted. */
-    public List<Exchange> waitingRequests() {
-        Scrutiny scrutiny = dispatcher.scrutiny();
-        return scrutiny == null ? List.of() : scrutiny.waiting();
+    public List<JournalRecord> blockedRequests() {
+        RequestInterceptor interceptor = dispatcher.interceptor();
+        return interceptor == null ? List.of() : interceptor.blockedRequests();
     }
 
     // ---- components
@@ -276,7 +279,7 @@ public final class Engine implements Net.StreamAcceptor {
         return keyspace;
     }
 
-    public Libraries libraries() {
+    public FunctionLibraries libraries() {
         return libraries;
     }
 
@@ -325,12 +328,12 @@ public final class Engine implements Net.StreamAcceptor {
         return settings.clusterEnabled;
     }
 
-    public Access access() {
+    public AccessControl access() {
         return access;
     }
 
-    public InnerCalls innerCalls() {
-        return innerCalls;
+    public NestedCalls nestedCalls() {
+        return nestedCalls;
     }
 
     public Pauses pauses() {
@@ -361,19 +364,19 @@ public final class Engine implements Net.StreamAcceptor {
         return settings;
     }
 
-    Watches watches() {
-        return watches;
+    WatchedKeys watchedKeys() {
+        return watchedKeys;
     }
 
-    public Waiters waiters() {
-        return waiters;
+    public BlockedClients blockedClients() {
+        return blockedClients;
     }
 
     public Expiry expiry() {
         return expiry;
     }
 
-    Notifications notifications() {
+    KeyspaceNotifications notifications() {
         return notifications;
     }
 
@@ -406,8 +409,8 @@ public final class Engine implements Net.StreamAcceptor {
         return clients;
     }
 
-    Gate gate() {
-        return gate;
+    CommandChecks checks() {
+        return checks;
     }
 
     Dispatcher dispatcher() {
@@ -419,19 +422,19 @@ public final class Engine implements Net.StreamAcceptor {
     /** Accepts a client. A client beyond {@code maxclients} gets an error and is closed. */
     @Override
     public Connection onAccept(Stream stream) {
-        time.read();
+        time.update();
         Connection client = clients.accept(stream);
         if (stream.isAdministrative()) {
             client.session.makeAdministrative(access().users().superuser());
         }
-        client.touch(); // count it for client eviction
+        client.markPending(); // count it for client eviction
         return client;
     }
 
     /** Accepts a client from a TLS listener. */
     public Connection acceptTls(Stream stream) {
         Connection client = onAccept(stream);
-        client.usesTls(true);
+        client.setTls(true);
         return client;
     }
 
@@ -466,17 +469,17 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     void startBatch() {
-        time.read();
-        dispatcher.startClock();
+        time.update();
+        dispatcher.startBatch();
     }
 
     /** Returns true during synchronous or asynchronous loading. */
     public boolean isLoading() {
-        return replicator.loading() || replicator.loadingBeside();
+        return replicator.isLoading() || replicator.isAsyncLoading();
     }
 
     /** Returns the replication offset. */
-    public long streamOffset() {
+    public long replicationOffset() {
         return replicator.offset();
     }
 
@@ -485,29 +488,29 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     /**
-     * Runs a command for an {@linkplain Caller.Kind#GUEST in-process caller}. It is checked like an unrestricted
+     * Runs a command for an {@linkplain Caller.Kind#IN_PROCESS in-process caller}. It is checked like an unrestricted
      * {@code READONLY} client. Blocking commands behave as in a transaction.
      *
      * @return the RESP2 reply
      */
     public byte[] execute(int database, Args args) {
         startBatch();
-        return dispatcher.ask(Caller.Kind.GUEST, false, database, args);
+        return dispatcher.executeDetached(Caller.Kind.IN_PROCESS, false, database, args);
     }
 
     /** Runs a command like {@link #execute} in database 0, but under its original name. */
-    public byte[] administer(Args args) {
+    public byte[] executeAsAdmin(Args args) {
         startBatch();
-        return dispatcher.ask(Caller.Kind.GUEST, true, 0, args);
+        return dispatcher.executeDetached(Caller.Kind.IN_PROCESS, true, 0, args);
     }
 
     /**
      * Abandons the current request after heap exhaustion in or after {@link #execute}. Returns true if the data is
      * consistent and the node can continue.
      */
-    public boolean survives(OutOfMemoryError error) {
+    public boolean tryRecover(OutOfMemoryError error) {
         try {
-            dispatcher.giveUp(error);
+            dispatcher.abortOnOutOfMemory(error);
             return true;
         } catch (OutOfMemoryError e) {
             return false;
@@ -515,16 +518,16 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     /** Runs a command for the node itself, without checks. The reply is discarded. */
-    public void carryOut(int database, Args args) {
+    public void executeInternal(int database, Args args) {
         startBatch();
-        byte[] reply = dispatcher.ask(Caller.Kind.NODE, true, database, args);
+        byte[] reply = dispatcher.executeDetached(Caller.Kind.NODE, true, database, args);
         assert reply[0] != '-' : Bytes.text(reply);
     }
 
-    /** Runs a command like {@link #carryOut} and counts it as the client's write for {@code WAIT}. */
-    public void carryOutFor(Connection client, int database, Args args) {
-        carryOut(database, args);
-        client.lastWriteOffset(replicator.offset());
+    /** Runs a command like {@link #executeInternal} and counts it as the client's write for {@code WAIT}. */
+    public void executeInternalFor(Connection client, int database, Args args) {
+        executeInternal(database, args);
+        client.setLastWriteOffset(replicator.offset());
     }
 
     // ---- keys
@@ -535,13 +538,13 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     /** Returns the client whose own command is running, or null inside a script or outside any command. */
-    public @Nullable Connection changing() {
-        return dispatcher.changing();
+    public @Nullable Connection directClient() {
+        return dispatcher.directClient();
     }
 
     /** Returns true if key changes have any listener. Otherwise the key need not be copied. */
-    boolean hearsChanges() {
-        return !keyEvents.isIdle() || notifications.any();
+    boolean hasKeyListeners() {
+        return !keyEvents.isIdle() || notifications.isAnyEnabled();
     }
 
     /**
@@ -549,8 +552,8 @@ public final class Engine implements Net.StreamAcceptor {
      * reset. Key listeners are notified.
      */
     public void clear() {
-        propagation.forgetSuspended();
-        keyEvents.flushing(keyspace.all());
+        propagation.discardSuspended();
+        keyEvents.notifyFlush(keyspace.all());
         keyspace.clear();
         libraries.clear();
     }
@@ -559,33 +562,33 @@ public final class Engine implements Net.StreamAcceptor {
      * Ensures that no request from before a reset runs after it. Closes sentinels, which reconnect, and disconnected
      * clients. The request of a blocked client is dropped if that client disconnects later.
      */
-    public void leaveThoseOfBefore() {
-        innerCalls.forgetWhatWaits();
+    public void dropRequestsOnReset() {
+        nestedCalls.clearDeferred();
         for (Connection client : new ArrayList<>(clients.all())) {
-            if (client.hasLeft() || client.session().name().startsWith(SENTINEL)) {
+            if (client.isPeerClosed() || client.session().name().startsWith(SENTINEL_NAME_PREFIX)) {
                 client.kill();
             } else if (client.blocking != null) {
-                client.blocking.isOfBefore = true;
+                client.blocking.predatesReset = true;
             }
         }
     }
 
     /** Replaces all keys and functions with previously loaded ones. Key listeners are notified. */
-    public void replaceData(Keyspace keys, Libraries functions) {
-        keyEvents.flushing(keyspace.all());
-        keyspace.take(keys);
-        libraries.take(functions);
-        keyspace.all().forEach(waiters::signalAll);
+    public void replaceData(Keyspace keys, FunctionLibraries functions) {
+        keyEvents.notifyFlush(keyspace.all());
+        keyspace.replaceWith(keys);
+        libraries.replaceWith(functions);
+        keyspace.all().forEach(blockedClients::signalAll);
     }
 
     /**
      * Deletes keys whose slot now belongs to another node. The deletions are propagated and reach key listeners, but
      * publish no keyspace notification.
      */
-    public void letGo(int database, List<byte[]> keys) {
+    public void deleteMovedKeys(int database, List<byte[]> keys) {
         startBatch();
-        boolean amongOthers = propagation.isSuspended();
-        if (amongOthers) {
+        boolean inSuspendedUnit = propagation.isSuspended();
+        if (inSuspendedUnit) {
             propagation.resume(); // keep the order: a suspended script may have written the same keys
         }
         Database db = database(database);
@@ -595,17 +598,17 @@ public final class Engine implements Net.StreamAcceptor {
                 if (entry != null) {
                     stats.unsavedChanges++;
                     remove(db, entry, key, config.flag(ConfigKey.LAZYFREE_LAZY_SERVER_DEL));
-                    if (!amongOthers) {
+                    if (!inSuspendedUnit) {
                         propagation.end(false);
                     }
                 }
             } catch (OutOfMemoryError e) { // continue, because nothing retries the remaining keys
                 ports.memory().await();
-                propagation.forget();
-                loseTrack();
+                propagation.discard();
+                forceFullResync();
             }
         }
-        if (amongOthers) {
+        if (inSuspendedUnit) {
             propagation.suspend();
         }
     }
@@ -620,19 +623,19 @@ public final class Engine implements Net.StreamAcceptor {
         }
         db.remove(entry);
         propagation.add(db.index(), Args.of(lazily ? UNLINK : DEL, key));
-        keyEvents.vanished(db, key);
+        keyEvents.notifyExpiredOrEvicted(db, key);
     }
 
-    Accesses accesses() {
-        return accesses;
+    KeyUsageTracker keyUsage() {
+        return keyUsage;
     }
 
     /** Schedules paused clients to retry at the end of the iteration. */
-    private void pauseEnded() {
-        if (!dispatcher.busy()) {
+    private void onPauseEnded() {
+        if (!dispatcher.isBusy()) {
             startBatch();
         }
-        innerCalls.retry();
+        nestedCalls.retry();
     }
 
     // ---- event loop
@@ -641,24 +644,24 @@ public final class Engine implements Net.StreamAcceptor {
      * Ends an event-loop iteration, like Redis' {@code beforeSleep}. Writes are propagated before they are
      * acknowledged.
      */
-    public void endTurn() {
+    public void endIteration() {
         if (closed) {
             return;
         }
-        waiters.serve(); // clients whose keys are ready
+        blockedClients.serve(); // clients whose keys are ready
         clients.runResumed(); // requests that arrived while they were blocked
-        clientEviction.makeRoom();
-        dispatcher.endTurn();
+        clientEviction.evictIfNeeded();
+        dispatcher.endIteration();
         settle();
-        propagation.endOfTurn(); // write the AOF and feed the replicas
-        keyEvents.endOfTurn(); // send tracking invalidations
+        propagation.endIteration(); // write the AOF and feed the replicas
+        keyEvents.endIteration(); // send tracking invalidations
         clients.flush(); // replies go last
-        assert gate.isUpToDate();
+        assert checks.isUpToDate();
     }
 
     private void settle() {
         try {
-            keyspace.settle();
+            keyspace.inlineValues();
         } catch (OutOfMemoryError e) {
             ports.memory().await(); // the data stays valid; the next iteration retries
         }
@@ -672,7 +675,7 @@ public final class Engine implements Net.StreamAcceptor {
         clients.closeAll();
         closed = true;
         cron.stop();
-        waiters.close();
+        blockedClients.close();
         pauses.stop();
     }
 }

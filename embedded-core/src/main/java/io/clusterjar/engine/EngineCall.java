@@ -27,13 +27,13 @@ public final class EngineCall implements Call {
 
     private final Engine engine;
     private final Reply reply;
-    private final Wording wording = new Wording();
+    private final CommandRewrite rewrite = new CommandRewrite();
     private final Request request;
     private final KeyAccess keys;
     private Args args;
     private Database db;
     private long dirty;
-    private boolean mayWait;
+    private boolean mayBlock;
     private boolean errorCounted;
 
     EngineCall(Engine engine, Request request) {
@@ -54,50 +54,50 @@ public final class EngineCall implements Call {
     }
 
     /** Resets this object for the current request. */
-    void begin(boolean mayWait) {
-        this.mayWait = mayWait;
-        Args words = request.args();
-        if (args != words) { // avoids a GC write barrier, as in Request
-            args = words;
+    void begin(boolean mayBlock) {
+        this.mayBlock = mayBlock;
+        Args current = request.args();
+        if (args != current) { // avoids a GC write barrier, as in Request
+            args = current;
         }
         Database selected = engine.database(request.session().database());
         if (db != selected) {
             db = selected;
         }
-        reply.to(request.caller().out());
+        reply.setWriter(request.caller().out());
         dirty = 0;
         errorCounted = false;
         keys.begin();
-        wording.begin();
+        rewrite.begin();
     }
 
     /** Propagates the changes of this call. */
-    void propagate(Propagation propagation, boolean last, boolean wordsMayChange) {
-        settle();
+    void propagate(Propagation propagation, boolean last, boolean argsMayChange) {
+        updateSizes();
         engine.stats.unsavedChanges += dirty;
-        int audience = caller().audience() & wording.audience();
-        if (audience == Feed.ALL) {
-            wording.tell(propagation, db, args, dirty > 0, last, wordsMayChange);
-        } else if (audience != 0) {
-            propagation.audience(audience);
+        int targets = caller().targets() & rewrite.targets();
+        if (targets == PropagationSink.ALL) {
+            rewrite.propagate(propagation, db, args, dirty > 0, last, argsMayChange);
+        } else if (targets != 0) {
+            propagation.setTargets(targets);
             try {
-                wording.tell(propagation, db, args, dirty > 0, last, wordsMayChange);
+                rewrite.propagate(propagation, db, args, dirty > 0, last, argsMayChange);
             } finally {
-                propagation.audience(Feed.ALL);
+                propagation.setTargets(PropagationSink.ALL);
             }
         }
-        wording.letGo();
+        rewrite.release();
         if (args.buffer().length > LONG_REQUEST_BYTES) {
-            keys.letGo();
+            keys.release();
             args = new Args();
-            request.letGo(args);
+            request.release(args);
         }
     }
 
     /** Updates the memory accounting of keys that were modified without a key event. */
-    void settle() {
+    void updateSizes() {
         if (dirty > 0) {
-            keys.weighUntold(db);
+            keys.updateUnreportedSizes(db);
         }
     }
 
@@ -129,12 +129,12 @@ public final class EngineCall implements Call {
     }
 
     /** Shows the command to monitors before its nested commands. For commands flagged {@code SKIP_MONITOR}. */
-    public void show() {
-        engine.dispatcher().show(request);
+    public void feedMonitors() {
+        engine.dispatcher().feedMonitors(request);
     }
 
     /** Marks the reply as the error of a nested call, which is already in the statistics. */
-    public void errorIsCounted() {
+    public void markErrorCounted() {
         errorCounted = true;
     }
 
@@ -143,17 +143,17 @@ public final class EngineCall implements Call {
     }
 
     /** Evaluates a {@code no}, {@code yes} or {@code local} parameter for the caller. */
-    public boolean isAllowedBy(ConfigKey guard) {
-        return CallerChecks.allows(config().text(guard), connection());
+    public boolean isAllowedBy(ConfigKey parameter) {
+        return CallerChecks.allows(config().text(parameter), connection());
     }
 
     /** Returns false in transactions, scripts and in-process calls. */
-    public boolean mayWait() {
-        return mayWait;
+    public boolean mayBlock() {
+        return mayBlock;
     }
 
     /**
-     * Blocks the client until {@link Waiters#resume}. Requires {@link #mayWait()}.
+     * Blocks the client until {@link BlockedClients#resume}. Requires {@link #mayBlock()}.
      *
      * @param timeoutMs 0 for no timeout
      * @param onTimeout writes the timeout reply to {@code connection().out()}; if null, {@code CLIENT UNBLOCK} cannot
@@ -165,14 +165,14 @@ public final class EngineCall implements Call {
 
     /** Blocks like {@link #park(long, Runnable)}, and runs {@code onEnd} when the wait ends for any reason. */
     public CallOutcome park(long timeoutMs, @Nullable Runnable onTimeout, @Nullable Runnable onEnd) {
-        engine.waiters().park(request.client(), timeoutMs, onTimeout, onEnd);
+        engine.blockedClients().park(request.client(), timeoutMs, onTimeout, onEnd);
         return Outcomes.WAITING;
     }
 
     /**
      * Runs a nested command without checks or blocking. All nested writes are propagated as one unit.
      *
-     * @param caller {@link #caller()} or a {@linkplain Caller#within nested} caller; it receives the reply
+     * @param caller {@link #caller()} or a {@linkplain Caller#nested nested} caller; it receives the reply
      */
     public void run(Caller caller, Command command, Args args) {
         engine.dispatcher().call(caller, command, args);
@@ -226,98 +226,98 @@ public final class EngineCall implements Call {
     // ---- lookups
 
     @Override
-    public @Nullable KeyEntry readEntry(int word) {
-        return keys.read(db, args.buffer(), args.offset(word), args.length(word), true);
+    public @Nullable KeyEntry readEntry(int index) {
+        return keys.read(db, args.buffer(), args.offset(index), args.length(index), true);
     }
 
     @Override
-    public @Nullable KeyEntry readEntryUntold(int word) {
-        return keys.read(db, args.buffer(), args.offset(word), args.length(word), false);
+    public @Nullable KeyEntry readEntryNoNotify(int index) {
+        return keys.read(db, args.buffer(), args.offset(index), args.length(index), false);
     }
 
     @Override
-    public @Nullable KeyEntry readEntry(Database in, byte[] key) {
-        return keys.read(in, key, 0, key.length, true);
+    public @Nullable KeyEntry readEntry(Database database, byte[] key) {
+        return keys.read(database, key, 0, key.length, true);
     }
 
     @Override
-    public @Nullable KeyEntry writeEntry(int word) {
-        return keys.write(db, args.buffer(), args.offset(word), args.length(word));
+    public @Nullable KeyEntry writeEntry(int index) {
+        return keys.write(db, args.buffer(), args.offset(index), args.length(index));
     }
 
     @Override
-    public @Nullable KeyEntry writeEntry(Database in, byte[] key) {
-        return keys.write(in, key, 0, key.length);
+    public @Nullable KeyEntry writeEntry(Database database, byte[] key) {
+        return keys.write(database, key, 0, key.length);
     }
 
     @Override
-    public @Nullable KeyEntry peekEntry(int word) {
-        return keys.peek(db, args.buffer(), args.offset(word), args.length(word));
+    public @Nullable KeyEntry peekEntry(int index) {
+        return keys.peek(db, args.buffer(), args.offset(index), args.length(index));
     }
 
     // ---- modifications
 
     @Override
-    public KeyEntry put(int word, Value value, boolean keepTtl) {
-        return keys.put(db, args.buffer(), args.offset(word), args.length(word), value, keepTtl);
+    public KeyEntry put(int index, Value value, boolean keepTtl) {
+        return keys.put(db, args.buffer(), args.offset(index), args.length(index), value, keepTtl);
     }
 
     @Override
-    public KeyEntry put(Database in, byte[] key, Value value, boolean keepTtl) {
-        return keys.put(in, key, 0, key.length, value, keepTtl);
+    public KeyEntry put(Database database, byte[] key, Value value, boolean keepTtl) {
+        return keys.put(database, key, 0, key.length, value, keepTtl);
     }
 
     @Override
-    public boolean remove(int word) {
-        return keys.remove(db, args.buffer(), args.offset(word), args.length(word));
+    public boolean remove(int index) {
+        return keys.remove(db, args.buffer(), args.offset(index), args.length(index));
     }
 
     @Override
-    public boolean remove(Database in, byte[] key) {
-        return keys.remove(in, key, 0, key.length);
+    public boolean remove(Database database, byte[] key) {
+        return keys.remove(database, key, 0, key.length);
     }
 
     @Override
-    public void changed(int word, int type, String event) {
+    public void changed(int index, int type, String event) {
         dirty++;
-        keys.weigh(db, args.buffer(), args.offset(word), args.length(word));
-        if (engine.hearsChanges()) {
-            byte[] key = args.copy(word);
-            engine.keyEvents().changed(db, key);
+        keys.updateSize(db, args.buffer(), args.offset(index), args.length(index));
+        if (engine.hasKeyListeners()) {
+            byte[] key = args.copy(index);
+            engine.keyEvents().notifyChanged(db, key);
             notify(db, key, type, event);
         }
     }
 
     @Override
-    public void changed(Database in, byte[] key, int type, String event) {
+    public void changed(Database database, byte[] key, int type, String event) {
         dirty++;
-        keys.weigh(in, key, 0, key.length);
-        if (engine.hearsChanges()) {
-            engine.keyEvents().changed(in, key);
-            notify(in, key, type, event);
+        keys.updateSize(database, key, 0, key.length);
+        if (engine.hasKeyListeners()) {
+            engine.keyEvents().notifyChanged(database, key);
+            notify(database, key, type, event);
         }
     }
 
     @Override
-    public void notify(Database in, byte[] key, int type, String event) {
-        engine.notifications().event(in.index(), key, type, event);
+    public void notify(Database database, byte[] key, int type, String event) {
+        engine.notifications().publish(database.index(), key, type, event);
     }
 
     @Override
-    public void touched(Database in, byte[] key) {
-        keys.weigh(in, key, 0, key.length);
-        engine.keyEvents().changed(in, key);
+    public void signalModified(Database database, byte[] key) {
+        keys.updateSize(database, key, 0, key.length);
+        engine.keyEvents().notifyChanged(database, key);
     }
 
     @Override
-    public void awaken(int word) {
-        if (!engine.waiters().noKeys()) {
-            engine.waiters().awaken(db, args.copy(word));
+    public void signalKeyReady(int index) {
+        if (!engine.blockedClients().hasNoBlockingKeys()) {
+            engine.blockedClients().signalKeyReady(db, args.copy(index));
         }
     }
 
     @Override
-    public void lazilyFreed(long objects) {
+    public void countLazyFreed(long objects) {
         engine.stats.lazilyFreed += objects;
     }
 
@@ -327,99 +327,107 @@ public final class EngineCall implements Call {
     }
 
     @Override
-    public void claim(long bytes) {
-        if (!obeysMaster() && !engine.memory().keeps(bytes)) {
+    public void reserveMemory(long bytes) {
+        if (!mustObey() && !engine.memory().canStore(bytes)) {
             throw CommandError.outOfMemory();
         }
     }
 
     @Override
-    public boolean lends(long bytes) {
-        return engine.clients().longReplies().lends(request().client(), bytes);
+    public boolean hasMemoryFor(long bytes) {
+        return engine.clients().largeReplies().canAllocate(request().client(), bytes);
     }
 
     @Override
-    public boolean isOfScript() {
-        return caller().isWithin();
+    public boolean isFromScript() {
+        return caller().isNested();
     }
 
     @Override
-    public boolean obeysMaster() {
+    public boolean mustObey() {
         return caller().kind() == Caller.Kind.MASTER;
     }
 
     @Override
-    public boolean mayReadAnyKey() {
+    public boolean canReadAllKeys() {
         return !caller().isRestricted() || session().user().mayReadAnyKey(command(), args);
     }
 
     @Override
-    public void flushing(List<Database> going) {
-        engine.keyEvents().flushing(going);
-        engine.memory().released();
+    public void beforeFlush(List<Database> flushed) {
+        engine.keyEvents().notifyFlush(flushed);
+        engine.memory().onReleased();
     }
 
     @Override
-    public void flushedAll() {
-        if (!engine.innerCalls().isForked() && engine.persistence().flushedAll()) {
+    public void afterFlushAll() {
+        if (!engine.nestedCalls().isForked() && engine.persistence().onFlushAll()) {
             // These changes are already saved, so cancel the increment at the end of this call.
             engine.stats.unsavedChanges -= dirty;
         }
     }
 
     @Override
-    public void swapping(Database first, Database second) {
-        engine.keyEvents().replacing(first, second);
-        engine.keyEvents().replacing(second, first);
+    public void beforeSwap(Database first, Database second) {
+        engine.keyEvents().notifyReplace(first, second);
+        engine.keyEvents().notifyReplace(second, first);
     }
 
     /** Signals clients blocked on keys that were added without {@link #put}. Called after the change. */
     @Override
-    public void databaseFilled(Database filled) {
-        engine.waiters().signalAll(filled);
+    public void signalDatabaseReady(Database filled) {
+        engine.blockedClients().signalAll(filled);
     }
 
     // ---- propagation
 
     @Override
-    public void propagateAs(byte[]... words) {
-        wording.instead(Args.of(words));
+    public void propagateAs(byte[]... argv) {
+        rewrite.replace(Args.of(argv));
     }
 
     @Override
-    public void propagateAlso(byte[]... words) {
-        wording.also(Args.of(words));
+    public void propagateAlso(byte[]... argv) {
+        rewrite.append(Args.of(argv));
     }
 
     /** Propagates like {@link #propagateAlso}, but excludes this call from the AOF. */
-    public void propagateToReplicas(byte[]... words) {
-        wording.also(Args.of(words));
-        wording.forReplicas();
+    public void propagateToReplicas(byte[]... argv) {
+        rewrite.append(Args.of(argv));
+        rewrite.restrictToReplicas();
     }
 
     @Override
     public void propagateNothing() {
-        wording.nothing();
+        rewrite.suppress();
     }
 
     // ---- blocking
 
     @Override
-    public CallOutcome waitForKeys(int firstKey, int lastKey, ValueType type, long timeoutMs) {
-        if (!mayWait) {
+    public CallOutcome blockForKeys(int firstKey, int lastKey, ValueType type, long timeoutMs) {
+        if (!mayBlock) {
             return request.command().has(CommandFlag.NULL_STRING) ? reply.nullBulk() : reply.nullArray();
         }
-        return waitForKeys(args.detach(), firstKey, lastKey, type, timeoutMs, false);
+        return blockForKeys(args.detach(), firstKey, lastKey, type, timeoutMs, false);
     }
 
     @Override
-    public CallOutcome waitForKeys(
-            Args again, int firstKey, int lastKey, ValueType type, long timeoutMs, boolean whenGone) {
-        if (!mayWait) {
+    public CallOutcome blockForKeys(
+            Args retryArgs, int firstKey, int lastKey, ValueType type, long timeoutMs, boolean unblockOnNoKey) {
+        if (!mayBlock) {
             return reply.nullArray();
         }
-        engine.waiters()
-                .waitForKeys(request.client(), request.command(), again, firstKey, lastKey, type, timeoutMs, whenGone);
+        engine.blockedClients()
+                .blockForKeys(
+                        request.client(),
+                        request.command(),
+                        retryArgs,
+                        firstKey,
+                        lastKey,
+                        type,
+                        timeoutMs,
+                        unblockOnNoKey);
         return Outcomes.WAITING;
     }
 

@@ -3,8 +3,8 @@ package io.clusterjar.engine;
 import io.clusterjar.command.KeyEvent;
 import io.clusterjar.engine.keys.KeyName;
 import io.clusterjar.store.Database;
-import io.clusterjar.store.Frequency;
 import io.clusterjar.store.KeyEntry;
+import io.clusterjar.store.LfuCounter;
 import io.clusterjar.time.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * As in Redis, it samples random keys and keeps the best candidates in a pool.
  */
 final class Eviction {
-    private static final int CANDIDATES = 16;
+    private static final int POOL_SIZE = 16;
     /** The {@code maxmemory-eviction-tenacity} that removes the limit per run. */
-    private static final int BOUNDLESS = 100;
+    private static final int UNLIMITED_TENACITY = 100;
 
     /** A pool entry. The highest rank is evicted first. */
     private record Candidate(KeyName name, long rank) {}
@@ -35,11 +35,11 @@ final class Eviction {
         this.random = random;
     }
 
-    boolean isOn() {
+    boolean isEnabled() {
         return settings.maxMemoryBytes > 0;
     }
 
-    /** Returns true if the last {@link #makeRoom} could not free enough memory. */
+    /** Returns true if the last {@link #evictIfNeeded} could not free enough memory. */
     boolean isFull() {
         return full;
     }
@@ -49,41 +49,41 @@ final class Eviction {
      * {@code performEvictions}. Returns false if no evictable key is left. Nothing is evicted while a script is
      * suspended, because replicas would receive the deletions before the script's writes.
      */
-    boolean makeRoom() {
-        if (engine.innerCalls().isSuspended()) {
+    boolean evictIfNeeded() {
+        if (engine.nestedCalls().isSuspended()) {
             return true;
         }
         full = false;
-        if (!isOn() || engine.usedMemory().countedBytes() <= settings.maxMemoryBytes || !decides()) {
-            engine.stats.aboveMaxMemory(false, engine.monotonicMs());
+        if (!isEnabled() || engine.usedMemory().countedBytes() <= settings.maxMemoryBytes || !isSafeToEvict()) {
+            engine.stats.setAboveMaxMemory(false, engine.monotonicMs());
             return true;
         }
         if (settings.evictionPolicy.equals("noeviction")) {
-            engine.stats.aboveMaxMemory(true, engine.monotonicMs());
+            engine.stats.setAboveMaxMemory(true, engine.monotonicMs());
             full = true;
             return false;
         }
-        long beganNs = engine.clock().monotonicNs();
-        int left = mostAtOnce(settings.evictionTenacity);
+        long startNs = engine.clock().monotonicNs();
+        int remaining = maxKeysPerRun(settings.evictionTenacity);
         do {
             full = !evict();
-        } while (!full && --left > 0 && engine.usedMemory().countedBytes() > settings.maxMemoryBytes);
-        engine.stats.aboveMaxMemory(full || left == 0, engine.monotonicMs());
-        engine.dispatcher().took("eviction-cycle", engine.clock().monotonicNs() - beganNs);
+        } while (!full && --remaining > 0 && engine.usedMemory().countedBytes() > settings.maxMemoryBytes);
+        engine.stats.setAboveMaxMemory(full || remaining == 0, engine.monotonicMs());
+        engine.dispatcher().notifyLatencyEvent("eviction-cycle", engine.clock().monotonicNs() - startNs);
         return !full;
     }
 
-    private boolean decides() {
+    private boolean isSafeToEvict() {
         return !(engine.isReplica() && settings.replicaIgnoresMaxMemory)
-                && !engine.replicator().loading()
-                && !engine.pauses().any();
+                && !engine.replicator().isLoading()
+                && !engine.pauses().isActive();
     }
 
     /**
      * Returns the key limit per run. Redis uses a time limit, 500 microseconds by default; a count is deterministic.
      */
-    private static int mostAtOnce(int tenacity) {
-        return tenacity >= BOUNDLESS
+    private static int maxKeysPerRun(int tenacity) {
+        return tenacity >= UNLIMITED_TENACITY
                 ? Integer.MAX_VALUE
                 : tenacity <= 10 ? 16 + 50 * tenacity : (int) Math.min(1e9, 500 * Math.pow(1.15, tenacity - 10.0));
     }
@@ -94,7 +94,7 @@ final class Eviction {
             for (int i = 0; i < engine.databases().count(); i++) {
                 nextDatabase = (nextDatabase + 1) % engine.databases().count();
                 Database database = engine.database(nextDatabase);
-                KeyEntry any = draw(database);
+                KeyEntry any = randomKey(database);
                 if (any != null) {
                     remove(database, any);
                     return true;
@@ -102,12 +102,12 @@ final class Eviction {
             }
             return false;
         }
-        while (look()) {
+        while (populatePool()) {
             while (!candidates.isEmpty()) {
                 KeyName name = candidates.remove(candidates.size() - 1).name;
                 Database database = engine.database(name.database());
                 KeyEntry entry = database.find(name.key());
-                if (entry != null && mayGo(entry)) {
+                if (entry != null && isEvictable(entry)) {
                     remove(database, entry);
                     return true;
                 }
@@ -116,43 +116,43 @@ final class Eviction {
         return false;
     }
 
-    private boolean onlyExpiring() {
+    private boolean isVolatilePolicy() {
         return settings.evictionPolicy.startsWith("volatile-");
     }
 
-    private boolean mayGo(KeyEntry entry) {
-        return !onlyExpiring() || entry.expireAtMs() != KeyEntry.NEVER;
+    private boolean isEvictable(KeyEntry entry) {
+        return !isVolatilePolicy() || entry.expireAtMs() != KeyEntry.NEVER;
     }
 
-    private @Nullable KeyEntry draw(Database database) {
-        return onlyExpiring() ? database.randomExpiring(random) : database.random(random);
+    private @Nullable KeyEntry randomKey(Database database) {
+        return isVolatilePolicy() ? database.randomExpiring(random) : database.random(random);
     }
 
     /** Samples each database. Returns false if no key is evictable. */
-    private boolean look() {
+    private boolean populatePool() {
         boolean any = false;
         for (Database database : engine.databases().all()) {
-            int keys = onlyExpiring() ? database.expiresCount() : database.size();
+            int keys = isVolatilePolicy() ? database.expiresCount() : database.size();
             any |= keys > 0;
             for (int i = Math.min(keys, settings.evictionSamples); i > 0; i--) {
-                KeyEntry entry = draw(database);
+                KeyEntry entry = randomKey(database);
                 if (entry != null) {
-                    consider(database, entry);
+                    addCandidate(database, entry);
                 }
             }
         }
         return any;
     }
 
-    private void consider(Database database, KeyEntry entry) {
+    private void addCandidate(Database database, KeyEntry entry) {
         long rank = rank(entry);
-        int place = 0;
-        while (place < candidates.size() && candidates.get(place).rank < rank) {
-            place++;
+        int position = 0;
+        while (position < candidates.size() && candidates.get(position).rank < rank) {
+            position++;
         }
-        boolean isFull = candidates.size() == CANDIDATES;
-        if (place > 0 || !isFull) {
-            candidates.add(place, new Candidate(new KeyName(database.index(), entry.key()), rank));
+        boolean isFull = candidates.size() == POOL_SIZE;
+        if (position > 0 || !isFull) {
+            candidates.add(position, new Candidate(new KeyName(database.index(), entry.key()), rank));
             if (isFull) {
                 candidates.remove(0);
             }
@@ -165,8 +165,8 @@ final class Eviction {
         if (settings.evictionPolicy.endsWith("-ttl")) {
             return Long.MAX_VALUE - entry.expireAtMs();
         }
-        return settings.byFrequency
-                ? 255 - Frequency.counter(entry.access(), nowMs, settings.frequencyDecayMinutes)
+        return settings.lfu
+                ? 255 - LfuCounter.counter(entry.access(), nowMs, settings.lfuDecayMinutes)
                 : nowMs / 1000 - Integer.toUnsignedLong(entry.access());
     }
 
@@ -174,7 +174,7 @@ final class Eviction {
         byte[] key = entry.key();
         engine.stats.evictedKeys++;
         engine.remove(database, entry, key, settings.lazyEviction);
-        engine.notifications().event(database.index(), key, KeyEvent.EVICTED, "evicted");
+        engine.notifications().publish(database.index(), key, KeyEvent.EVICTED, "evicted");
         engine.propagation().end(false);
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.engine;
 
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.config.Flaw;
+import io.clusterjar.config.InjectedBug;
 import io.clusterjar.store.Database;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.time.RandomSource;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Expiry {
     /** Keys sampled per round. */
-    static final int SAMPLE = 20;
+    static final int SAMPLE_SIZE = 20;
     /** Sampling continues while more than this share of a sample has expired. */
     static final int ACCEPTED_STALE_PERCENT = 10;
     /** Maximum number of keys sampled per cycle. Redis uses a time limit instead. */
@@ -23,7 +23,7 @@ public final class Expiry {
 
     private final Engine engine;
     private final RandomSource random;
-    private final OwnKeys own;
+    private final ReplicaExpiry replicaExpiry;
     private boolean active = true;
     private int nextDatabase;
     private double stalePercent;
@@ -31,16 +31,16 @@ public final class Expiry {
     Expiry(Engine engine, RandomSource random) {
         this.engine = engine;
         this.random = random;
-        own = new OwnKeys(engine);
+        replicaExpiry = new ReplicaExpiry(engine);
     }
 
     /** Called when the role or {@code replica-read-only} may have changed. */
-    void look() {
-        own.look();
+    void refresh() {
+        replicaExpiry.refresh();
     }
 
     /** Implements {@code DEBUG SET-ACTIVE-EXPIRE}. */
-    public void active(boolean active) {
+    public void setActive(boolean active) {
         this.active = active;
     }
 
@@ -53,9 +53,9 @@ public final class Expiry {
      * Returns true if the entry has expired for this client, and deletes it where allowed, like Redis'
      * {@code expireIfNeeded}.
      */
-    boolean isGone(Database db, KeyEntry entry, Connection reader, boolean forWriting) {
-        boolean seesAll = reader.kind() == Caller.Kind.MASTER
-                || reader.kind()
+    boolean expireIfNeeded(Database db, KeyEntry entry, Connection client, boolean forWriting) {
+        boolean seesAll = client.kind() == Caller.Kind.MASTER
+                || client.kind()
                         == Caller.Kind.NODE; // its deletions must apply during a pause too, as they do on replicas
         if (!entry.isExpired(engine.nowMs()) || seesAll) {
             return false;
@@ -63,14 +63,14 @@ public final class Expiry {
         if (engine.isReplica() && !(forWriting && !engine.settings().replicaReadOnly)) {
             return true;
         }
-        if (!engine.pauses().any()) {
+        if (!engine.pauses().isActive()) {
             remove(db, entry);
         }
         return true;
     }
 
     /** Returns true if the entry has expired and this node is a master. Has no side effects. */
-    boolean isPast(KeyEntry entry) {
+    boolean isExpiredOnMaster(KeyEntry entry) {
         return entry.isExpired(engine.nowMs()) && !engine.isReplica();
     }
 
@@ -78,7 +78,7 @@ public final class Expiry {
         byte[] key = entry.key();
         engine.stats.expiredKeys++;
         engine.remove(db, entry, key, engine.settings().lazyExpire);
-        engine.notifications().event(db.index(), key, KeyEvent.EXPIRED, "expired");
+        engine.notifications().publish(db.index(), key, KeyEvent.EXPIRED, "expired");
     }
 
     /** Returns true if any key has a TTL. */
@@ -88,16 +88,16 @@ public final class Expiry {
                 return true;
             }
         }
-        return own.hasAny();
+        return replicaExpiry.hasAny();
     }
 
     /** Runs one active expiry cycle over all databases. */
     void cycle() {
-        if (!active || engine.replicator().loading() || engine.pauses().any()) {
+        if (!active || engine.replicator().isLoading() || engine.pauses().isActive()) {
             return;
         }
-        if (engine.isReplica() && !engine.config().has(Flaw.EXPIRES_ON_REPLICAS)) {
-            own.cycle();
+        if (engine.isReplica() && !engine.config().isInjected(InjectedBug.EXPIRES_ON_REPLICAS)) {
+            replicaExpiry.cycle();
             return;
         }
         int budget = CYCLE_LIMIT;
@@ -112,33 +112,33 @@ public final class Expiry {
 
     /** Returns how many keys with a TTL the clients of this replica have written. */
     public int replicaTrackedKeys() {
-        return own.expiringCount();
+        return replicaExpiry.expiringCount();
     }
 
     private int cycle(Database db, int budget) {
-        int left = budget;
-        while (left > 0 && db.expiresCount() > 0) {
-            int sample = Math.min(SAMPLE, db.expiresCount());
-            boolean all = db.expiresCount() <= SAMPLE;
+        int remaining = budget;
+        while (remaining > 0 && db.expiresCount() > 0) {
+            int sample = Math.min(SAMPLE_SIZE, db.expiresCount());
+            boolean all = db.expiresCount() <= SAMPLE_SIZE;
             int expired = 0;
             for (int i = sample - 1; i >= 0; i--) {
-                KeyEntry entry = all ? db.expiring(i) : any(db);
+                KeyEntry entry = all ? db.expiring(i) : randomKey(db);
                 if (entry != null && entry.isExpired(engine.nowMs())) {
                     remove(db, entry);
                     engine.propagation().end(false);
                     expired++;
                 }
             }
-            left -= sample;
+            remaining -= sample;
             stalePercent = stalePercent * 0.95 + 5.0 * expired / sample;
             if (all || expired * 100 <= sample * ACCEPTED_STALE_PERCENT) {
                 break;
             }
         }
-        return left;
+        return remaining;
     }
 
-    private @Nullable KeyEntry any(Database db) {
+    private @Nullable KeyEntry randomKey(Database db) {
         return db.randomExpiring(random);
     }
 }

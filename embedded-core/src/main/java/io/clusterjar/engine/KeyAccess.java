@@ -26,7 +26,7 @@ final class KeyAccess {
     /** The key last looked up for writing or stored. It is usually the next one reported as changed. */
     private @Nullable KeyEntry written;
     /** True if the call has reported any key as changed. */
-    private boolean weighed;
+    private boolean sizeUpdated;
 
     KeyAccess(Engine engine, Request request) {
         this.engine = engine;
@@ -36,28 +36,28 @@ final class KeyAccess {
     }
 
     void begin() {
-        weighed = false;
+        sizeUpdated = false;
         usedForWriting = null;
         written = null;
         entriesUsed = 0;
     }
 
     /** Releases the references to a large request buffer. */
-    void letGo() {
+    void release() {
         usedForWriting = null;
         written = null;
         for (KeyEntry entry : entries) {
-            entry.letGo();
+            entry.releaseKey();
         }
     }
 
     // ---- lookups
 
-    private @Nullable KeyEntry find(Database in, byte[] buffer, int offset, int length) {
+    private @Nullable KeyEntry find(Database db, byte[] buffer, int offset, int length) {
         if (entriesUsed == REUSED_ENTRIES) {
-            return in.find(buffer, offset, length);
+            return db.find(buffer, offset, length);
         }
-        KeyEntry entry = in.find(buffer, offset, length, entries[entriesUsed]);
+        KeyEntry entry = db.find(buffer, offset, length, entries[entriesUsed]);
         if (entry != null) {
             entriesUsed++;
         }
@@ -69,52 +69,52 @@ final class KeyAccess {
      * event.
      */
     @Nullable
-    KeyEntry read(Database in, byte[] buffer, int offset, int length, boolean told) {
-        KeyEntry entry = find(in, buffer, offset, length);
+    KeyEntry read(Database db, byte[] buffer, int offset, int length, boolean notifyMiss) {
+        KeyEntry entry = find(db, buffer, offset, length);
         if (entry != null
                 && entry.expireAtMs() != KeyEntry.NEVER
-                && engine.expiry().isGone(in, entry, request.client(), false)) {
+                && engine.expiry().expireIfNeeded(db, entry, request.client(), false)) {
             entry = null;
         }
         if (entry == null) {
             engine.stats.keyspaceMisses++;
-            if (told && engine.notifications().wants(KeyEvent.KEY_MISS)) {
+            if (notifyMiss && engine.notifications().isEnabled(KeyEvent.KEY_MISS)) {
                 byte[] key = Arrays.copyOfRange(buffer, offset, offset + length);
-                engine.notifications().event(in.index(), key, KeyEvent.KEY_MISS, "keymiss");
+                engine.notifications().publish(db.index(), key, KeyEvent.KEY_MISS, "keymiss");
             }
             return null;
         }
         engine.stats.keyspaceHits++;
-        use(entry);
+        touch(entry);
         return entry;
     }
 
     @Nullable
-    KeyEntry write(Database in, byte[] buffer, int offset, int length) {
-        KeyEntry entry = find(in, buffer, offset, length);
+    KeyEntry write(Database db, byte[] buffer, int offset, int length) {
+        KeyEntry entry = find(db, buffer, offset, length);
         if (entry == null) {
             return null;
         }
-        if (entry.expireAtMs() != KeyEntry.NEVER && engine.expiry().isGone(in, entry, request.client(), true)) {
+        if (entry.expireAtMs() != KeyEntry.NEVER && engine.expiry().expireIfNeeded(db, entry, request.client(), true)) {
             return null;
         }
-        use(entry);
+        touch(entry);
         usedForWriting = entry;
         written = entry;
         return entry;
     }
 
     /** {@code TOUCH} counts as an access even under {@code CLIENT NO-TOUCH}. */
-    private void use(KeyEntry entry) {
+    private void touch(KeyEntry entry) {
         if (!request.session().noTouch() || request.command().has(CommandFlag.ALWAYS_TOUCHES)) {
-            engine.accesses().used(entry);
+            engine.keyUsage().onAccessed(entry);
         }
     }
 
     /** Looks up a key without side effects. */
     @Nullable
-    KeyEntry peek(Database in, byte[] buffer, int offset, int length) {
-        KeyEntry entry = find(in, buffer, offset, length);
+    KeyEntry peek(Database db, byte[] buffer, int offset, int length) {
+        KeyEntry entry = find(db, buffer, offset, length);
         boolean seesAll = request.caller().kind() == Caller.Kind.MASTER;
         return entry != null && entry.isExpired(engine.nowMs()) && !seesAll ? null : entry;
     }
@@ -122,66 +122,66 @@ final class KeyAccess {
     // ---- modifications
 
     /** Sets a key. An expired key is first deleted and its expiry propagated, so its TTL is not kept. */
-    KeyEntry put(Database in, byte[] buffer, int offset, int length, Value value, boolean keepTtl) {
-        KeyEntry old = find(in, buffer, offset, length);
+    KeyEntry put(Database db, byte[] buffer, int offset, int length, Value value, boolean keepTtl) {
+        KeyEntry old = find(db, buffer, offset, length);
         if (old != null
                 && old.expireAtMs() != KeyEntry.NEVER
-                && engine.expiry().isGone(in, old, request.client(), true)) {
-            old = in.find(buffer, offset, length); // it is not deleted during a pause or on a replica
+                && engine.expiry().expireIfNeeded(db, old, request.client(), true)) {
+            old = db.find(buffer, offset, length); // it is not deleted during a pause or on a replica
         }
         if (old != null) {
             if (usedForWriting == null || !usedForWriting.isSameAs(old)) {
-                use(old); // as in Redis, which looks the key up at this point
+                touch(old); // as in Redis, which looks the key up at this point
             }
-            in.replace(old, value, keepTtl);
+            db.replace(old, value, keepTtl);
             written = old;
             return old;
         }
-        KeyEntry entry = in.add(buffer, offset, length, value);
+        KeyEntry entry = db.add(buffer, offset, length, value);
         written = entry;
-        engine.accesses().added(entry);
-        if (!engine.waiters().noKeys()) {
-            engine.waiters().awaken(in, entry.key());
+        engine.keyUsage().onAdded(entry);
+        if (!engine.blockedClients().hasNoBlockingKeys()) {
+            engine.blockedClients().signalKeyReady(db, entry.key());
         }
-        if (engine.notifications().wants(KeyEvent.NEW)) {
-            engine.notifications().event(in.index(), entry.key(), KeyEvent.NEW, "new");
+        if (engine.notifications().isEnabled(KeyEvent.NEW)) {
+            engine.notifications().publish(db.index(), entry.key(), KeyEvent.NEW, "new");
         }
         return entry;
     }
 
-    boolean remove(Database in, byte[] buffer, int offset, int length) {
+    boolean remove(Database db, byte[] buffer, int offset, int length) {
         written = null;
-        return in.remove(buffer, offset, length);
+        return db.remove(buffer, offset, length);
     }
 
     /** Updates the memory accounting of a modified key. */
-    void weigh(Database in, byte[] buffer, int offset, int length) {
-        weighed = true;
+    void updateSize(Database db, byte[] buffer, int offset, int length) {
+        sizeUpdated = true;
         KeyEntry entry = written;
-        if (entry == null || !entry.wasFoundIn(in, buffer, offset)) {
-            entry = in.find(buffer, offset, length);
+        if (entry == null || !entry.wasFoundIn(db, buffer, offset)) {
+            entry = db.find(buffer, offset, length);
         }
         if (entry != null) {
-            in.weigh(entry);
+            db.updateSize(entry);
         }
     }
 
     /**
      * Updates the memory accounting of the call's keys if it reported none as changed, as consumer group commands do.
      */
-    void weighUntold(Database in) {
-        if (weighed) {
+    void updateUnreportedSizes(Database db) {
+        if (sizeUpdated) {
             return;
         }
         KeyFinder keys = new KeyFinder();
         int count = keys.find(request.command().spec(), request.args());
         for (int i = 0; i < count; i++) {
-            int word = keys.word(i);
-            weigh(
-                    in,
+            int index = keys.argIndex(i);
+            updateSize(
+                    db,
                     request.args().buffer(),
-                    request.args().offset(word),
-                    request.args().length(word));
+                    request.args().offset(index),
+                    request.args().length(index));
         }
     }
 }

@@ -10,59 +10,59 @@ import org.jspecify.annotations.Nullable;
  * {@code maxmemory}, and triggers eviction. The heap is checked once per batch of requests. With enough heap and no
  * {@code maxmemory}, requests skip this check.
  */
-final class MemoryCheck implements Check {
-    private static final Refusal OOM = Refusal.of(CommandError.outOfMemory().text());
+final class MemoryCheck implements CommandCheck {
+    private static final Rejection OOM = Rejection.of(CommandError.outOfMemory().text());
 
     private final Memory memory;
-    private final Gate gate;
+    private final CommandChecks checks;
     private final Eviction eviction;
-    private boolean scarce;
+    private boolean heapLow;
 
-    MemoryCheck(Memory memory, Gate gate, Eviction eviction) {
+    MemoryCheck(Memory memory, CommandChecks checks, Eviction eviction) {
         this.memory = memory;
-        this.gate = gate;
+        this.checks = checks;
         this.eviction = eviction;
     }
 
     /** Evicts keys and checks the heap before newly received bytes are processed. */
-    void coming(int bytes) {
-        eviction.makeRoom();
-        boolean now = !memory.keeps(bytes);
-        if (now != scarce) {
-            scarce = now;
-            gate.look();
+    void beforeRequests(int bytes) {
+        eviction.evictIfNeeded();
+        boolean low = !memory.canStore(bytes);
+        if (low != heapLow) {
+            heapLow = low;
+            checks.refresh();
         }
     }
 
     /** Returns true if the heap was low at the last read. */
-    boolean isScarce() {
-        return scarce;
+    boolean isHeapLow() {
+        return heapLow;
     }
 
     /** Evicts keys before a script or transaction, because none is evicted while it runs. */
     void beginUnit() {
-        eviction.makeRoom();
+        eviction.evictIfNeeded();
     }
 
     @Override
-    public int concerns() {
-        if (eviction.isOn()) {
+    public int flagMask() {
+        if (eviction.isEnabled()) {
             return ALL; // Redis evicts before every command, including reads
         }
-        return scarce ? CommandFlag.DENYOOM | Request.SPECIAL_CALLER : NONE;
+        return heapLow ? CommandFlag.DENYOOM | Request.SPECIAL_CALLER : NONE;
     }
 
     @Override
-    public @Nullable Refusal judge(Request request) {
+    public @Nullable Rejection check(Request request) {
         // No key is evicted while a script or transaction runs.
-        boolean full = request.caller().isWithin() ? eviction.isFull() : !eviction.makeRoom();
+        boolean full = request.caller().isNested() ? eviction.isFull() : !eviction.evictIfNeeded();
         boolean grows = request.hasAny(CommandFlag.DENYOOM)
                 || (request.session().inTransaction() && Dispatcher.isQueued(request.command().trait));
         if (!grows) {
             return null;
         }
         // the heap reserve exists for the application itself
-        if (scarce && request.caller().kind() != Caller.Kind.GUEST) {
+        if (heapLow && request.caller().kind() != Caller.Kind.IN_PROCESS) {
             return OOM;
         }
         return full ? OOM : null;

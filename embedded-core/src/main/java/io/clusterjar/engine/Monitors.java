@@ -2,7 +2,7 @@ package io.clusterjar.engine;
 
 import io.clusterjar.base.QuotedText;
 import io.clusterjar.command.CommandFlag;
-import io.clusterjar.command.Secrets;
+import io.clusterjar.command.Redaction;
 import io.clusterjar.net.Stream;
 import io.clusterjar.protocol.Args;
 import java.util.BitSet;
@@ -29,7 +29,7 @@ final class Monitors {
      * Sends a command that has run or blocked to all monitors. Administrative commands are omitted for security, as in
      * Redis.
      */
-    void show(Caller from, Command command, Args args, long nowUs) {
+    void feed(Caller caller, Command command, Args args, long nowUs) {
         if ((command.flags & CommandFlag.ADMIN) != 0) {
             return;
         }
@@ -37,22 +37,22 @@ final class Monitors {
         long fraction = nowUs % 1_000_000;
         line.append(nowUs / 1_000_000).append('.').append(String.valueOf(1_000_000 + fraction), 1, 7);
         line.append(" [")
-                .append(from.session().database())
+                .append(caller.session().database())
                 .append(' ')
-                .append(from.isWithin() ? "lua" : origin(from.client()))
+                .append(caller.isNested() ? "lua" : origin(caller.client()))
                 .append(']');
-        BitSet secrets = command.secretWords(args);
+        BitSet secrets = command.secretArgs(args);
         for (int i = 0; i < args.count(); i++) {
             line.append(' ');
             if (secrets.get(i)) {
-                line.append('"').append(Secrets.REDACTED).append('"');
+                line.append('"').append(Redaction.REDACTED).append('"');
             } else {
                 QuotedText.append(line, args.buffer(), args.offset(i), args.length(i));
             }
         }
         String text = line.toString();
         for (Connection client : clients) {
-            if (!client.isMute()) { // monitor output is a reply, not a push, so CLIENT REPLY applies
+            if (!client.isMuted()) { // monitor output is a reply, not a push, so CLIENT REPLY applies
                 client.pushOut().status(text);
             }
         }
@@ -62,6 +62,6 @@ final class Monitors {
         Stream stream = client.stream();
         return stream != null && stream.remote().isUnixSocket()
                 ? "unix:" + stream.remote().host()
-                : client.from();
+                : client.remoteAddress();
     }
 }

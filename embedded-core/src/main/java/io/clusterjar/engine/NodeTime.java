@@ -11,16 +11,16 @@ final class NodeTime {
     /** The frozen time of the running transaction or script, set on first use. */
     private long unitUs = UNKNOWN;
     /** The value last returned by {@link #unitUs()}. */
-    private long toldUs = UNKNOWN;
+    private long lastUnitUs = UNKNOWN;
 
-    private long toldAtMs = UNKNOWN;
+    private long lastUnitAtMs = UNKNOWN;
 
     NodeTime(Clock clock) {
         this.clock = clock;
-        read();
+        update();
     }
 
-    void read() {
+    void update() {
         nowMs = clock.nowMs();
     }
 
@@ -41,12 +41,12 @@ final class NodeTime {
      */
     long unitUs() {
         if (unitUs == UNKNOWN) {
-            long momentUs = nowMs * 1000;
-            long us = Math.max(momentUs, Math.min(clock.nowUs(), momentUs + 999));
-            boolean wasSetBack = nowMs < toldAtMs;
-            unitUs = wasSetBack ? us : Math.max(us, toldUs + 1);
-            toldUs = unitUs;
-            toldAtMs = nowMs;
+            long baseUs = nowMs * 1000;
+            long us = Math.max(baseUs, Math.min(clock.nowUs(), baseUs + 999));
+            boolean wasSetBack = nowMs < lastUnitAtMs;
+            unitUs = wasSetBack ? us : Math.max(us, lastUnitUs + 1);
+            lastUnitUs = unitUs;
+            lastUnitAtMs = nowMs;
         }
         return unitUs;
     }
@@ -54,7 +54,7 @@ final class NodeTime {
     /** Moves the time that {@code TIME} reports to the present. The time by which keys expire does not change. */
     void refreshUnit() {
         unitUs = Math.max(clock.nowUs(), unitUs());
-        toldUs = unitUs;
+        lastUnitUs = unitUs;
     }
 
     long nowMs() {

@@ -12,7 +12,7 @@ final class OutputLimits {
     private static final int UNCOUNTED_BYTES = 16 * 1024;
 
     /** The limit for unauthenticated clients, which must not be able to fill the memory. */
-    private static final int STRANGERS_BYTES = 1024;
+    private static final int UNAUTHENTICATED_LIMIT_BYTES = 1024;
 
     /** How many bytes of requests Redis reads from a client before it sends replies. */
     static final int REQUEST_BATCH_BYTES = 16 * 1024;
@@ -66,19 +66,19 @@ final class OutputLimits {
     }
 
     void check(Connection client, long queuedBytes) {
-        int at = limitsIndex(client);
+        int index = limitsIndex(client);
         long[] limits = settings.outputLimits;
-        long hard = limits[at];
+        long hard = limits[index];
         if (client.kind() == Caller.Kind.REPLICA && hard > 0) {
             hard = Math.max(hard, settings.backlogBytes); // the backlog is retained anyway
         }
-        long soft = limits[at + 1];
-        long softMs = limits[at + 2] * 1000;
+        long soft = limits[index + 1];
+        long softMs = limits[index + 2] * 1000;
         long countedBytes =
                 client.kind() == Caller.Kind.REPLICA ? queuedBytes : Math.max(0, queuedBytes - UNCOUNTED_BYTES);
         if ((hard > 0 && countedBytes > hard)
-                || (countedBytes > STRANGERS_BYTES && client.isStranger())
-                || !mayOwe(client, queuedBytes)) {
+                || (countedBytes > UNAUTHENTICATED_LIMIT_BYTES && client.requiresAuth())
+                || !canBuffer(client, queuedBytes)) {
             close(client);
             return;
         }
@@ -98,14 +98,14 @@ final class OutputLimits {
      * Returns true if the heap can hold the client's unread output. A single reply that could be allocated always
      * passes.
      */
-    private boolean mayOwe(Connection client, long queuedBytes) {
+    private boolean canBuffer(Connection client, long queuedBytes) {
         long neededBytes = client.kind() == Caller.Kind.REPLICA ? queuedBytes : queuedBytes / 2;
-        return queuedBytes <= Memory.SMALL_BYTES || memory.lends(neededBytes);
+        return queuedBytes <= Memory.SMALL_BYTES || memory.canAllocate(neededBytes);
     }
 
     /** Returns true if there is enough memory to send the bytes. TLS needs a second, encrypted copy. */
-    boolean hasRoom(Connection client, int lengthBytes) {
-        return !client.usesTls() || memory.lends(lengthBytes);
+    boolean canSend(Connection client, int lengthBytes) {
+        return !client.usesTls() || memory.canAllocate(lengthBytes);
     }
 
     void close(Connection client) {

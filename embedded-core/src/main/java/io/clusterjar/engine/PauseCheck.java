@@ -4,9 +4,9 @@ import io.clusterjar.command.CommandFlag;
 import org.jspecify.annotations.Nullable;
 
 /** The check for client pauses. It runs last, so that a request that would be rejected does not wait. */
-final class PauseCheck implements Check {
-    private static final Refusal CANNOT_WAIT =
-            Refusal.of("ERR clients are paused, and a call without a client connection cannot wait");
+final class PauseCheck implements CommandCheck {
+    private static final Rejection CANNOT_WAIT =
+            Rejection.of("ERR clients are paused, and a call without a client connection cannot wait");
 
     private final Pauses pauses;
 
@@ -15,19 +15,19 @@ final class PauseCheck implements Check {
     }
 
     @Override
-    public int concerns() {
-        return pauses.none() ? NONE : ALL;
+    public int flagMask() {
+        return pauses.isIdle() ? NONE : ALL;
     }
 
     @Override
-    public @Nullable Refusal judge(Request request) {
+    public @Nullable Rejection check(Request request) {
         boolean mayReplicate = request.hasAny(CommandFlag.WRITE | CommandFlag.MAY_REPLICATE);
         Caller caller = request.caller();
-        if (caller.looksOn() || !pauses.holds(mayReplicate)) {
+        if (caller.isReplicaOrMonitor() || !pauses.blocks(mayReplicate)) {
             return null;
         }
-        if (caller.canWait()) {
-            return Refusal.LATER;
+        if (caller.canBlock()) {
+            return Rejection.POSTPONED;
         }
         return mayReplicate ? CANNOT_WAIT : null; // a read is harmless
     }

@@ -30,22 +30,22 @@ public final class Pauses {
     private final Mode[] modes = {Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE};
     private final NodeTime time;
     private final Timers timers;
-    private final Runnable changed;
-    private final Runnable over;
-    private boolean none = true;
+    private final Runnable onChange;
+    private final Runnable onEnd;
+    private boolean idle = true;
     private Timers.@Nullable Timer timer;
 
     /**
      * Creates an instance without active pauses.
      *
-     * @param changed runs when a pause starts or ends
-     * @param over runs when a pause ends, to resume paused clients
+     * @param onChange runs when a pause starts or ends
+     * @param onEnd runs when a pause ends, to resume paused clients
      */
-    Pauses(NodeTime time, Timers timers, Runnable changed, Runnable over) {
+    Pauses(NodeTime time, Timers timers, Runnable onChange, Runnable onEnd) {
         this.time = time;
         this.timers = timers;
-        this.changed = changed;
-        this.over = over;
+        this.onChange = onChange;
+        this.onEnd = onEnd;
     }
 
     /**
@@ -56,22 +56,22 @@ public final class Pauses {
         long nowMs = time.monotonicMs();
         long until = durationMs > Long.MAX_VALUE - 1 - nowMs ? Long.MAX_VALUE : nowMs + durationMs;
         int i = purpose.ordinal();
-        boolean inForce = untilMs[i] > nowMs;
-        modes[i] = inForce && modes[i] == Mode.ALL ? Mode.ALL : mode;
-        untilMs[i] = inForce ? Math.max(untilMs[i], until) : until;
+        boolean active = untilMs[i] > nowMs;
+        modes[i] = active && modes[i] == Mode.ALL ? Mode.ALL : mode;
+        untilMs[i] = active ? Math.max(untilMs[i], until) : until;
         schedule();
     }
 
     public void end(Purpose purpose) {
         untilMs[purpose.ordinal()] = 0;
-        over.run();
+        onEnd.run();
         schedule();
     }
 
     /** Ends all pauses when the node is reset. */
     public void endAll() {
         Arrays.fill(untilMs, 0);
-        over.run();
+        onEnd.run();
         schedule();
     }
 
@@ -79,11 +79,11 @@ public final class Pauses {
         stop();
         long nowMs = time.monotonicMs();
         long next = nextEndMs(nowMs);
-        none = next == 0;
-        changed.run();
+        idle = next == 0;
+        onChange.run();
         if (next > 0 && next < Long.MAX_VALUE) {
             timer = timers.after(next - nowMs, () -> {
-                over.run();
+                onEnd.run();
                 schedule();
             });
         }
@@ -98,12 +98,12 @@ public final class Pauses {
     }
 
     /** Returns true if no pause is scheduled, without reading the clock. */
-    boolean none() {
-        return none;
+    boolean isIdle() {
+        return idle;
     }
 
-    public boolean any() {
-        if (none) {
+    public boolean isActive() {
+        if (idle) {
             return false;
         }
         long nowMs = time.monotonicMs();
@@ -115,13 +115,13 @@ public final class Pauses {
         return false;
     }
 
-    public boolean any(Purpose purpose) {
-        return !none && untilMs[purpose.ordinal()] > time.monotonicMs();
+    public boolean isActive(Purpose purpose) {
+        return !idle && untilMs[purpose.ordinal()] > time.monotonicMs();
     }
 
     /** Returns true if an active pause applies to such a command. */
-    boolean holds(boolean mayReplicate) {
-        if (none) {
+    boolean blocks(boolean mayReplicate) {
+        if (idle) {
             return false;
         }
         long nowMs = time.monotonicMs();

@@ -9,10 +9,10 @@ public interface Persistence {
      *
      * @return true if the empty data set has been saved
      */
-    default boolean flushedAll() {
+    default boolean onFlushAll() {
         return false;
     }
 
     /** Called after the master's snapshot has replaced the data, which makes the persisted files obsolete. */
-    default void dataReceived() {}
+    default void onFullSync() {}
 }

@@ -19,147 +19,147 @@ final class Propagation {
     /** A unit's writes exist twice while they are copied to the replication stream. */
     private static final int COPIES = 2;
     /** Overhead per buffered command. */
-    private static final int CALL_BYTES = 40;
+    private static final int COMMAND_OVERHEAD_BYTES = 40;
 
-    private static final Args MULTI = word("MULTI");
-    private static final Args EXEC = word("EXEC");
+    private static final Args MULTI = command("MULTI");
+    private static final Args EXEC = command("EXEC");
 
-    private Feed[] feeds = {};
-    private List<Args> gathered = new ArrayList<>();
+    private PropagationSink[] sinks = {};
+    private List<Args> buffered = new ArrayList<>();
     /** The buffered commands of a suspended unit. */
     private @Nullable List<Args> suspended;
 
-    private int[] suspendedTargets = {};
+    private int[] suspendedDestinations = {};
     private long suspendedBytes;
-    private long gatheredBytes;
+    private long bufferedBytes;
     /** The buffer size at which memory is checked again. */
-    private long roomBytes = Memory.SMALL_BYTES;
+    private long nextCheckBytes = Memory.SMALL_BYTES;
 
     /** For each buffered command: {@code database << 2 | target flags}. */
-    private int[] targets = new int[8];
+    private int[] destinations = new int[8];
 
-    private int audience = Feed.ALL;
-    private boolean fed;
+    private int targetFlags = PropagationSink.ALL;
+    private boolean propagated;
     private boolean muted;
 
-    private static Args word(String word) {
-        return Args.of(word.getBytes(StandardCharsets.US_ASCII));
+    private static Args command(String name) {
+        return Args.of(name.getBytes(StandardCharsets.US_ASCII));
     }
 
-    void add(Feed feed) {
-        feeds = Arrays.copyOf(feeds, feeds.length + 1);
-        feeds[feeds.length - 1] = feed;
+    void add(PropagationSink sink) {
+        sinks = Arrays.copyOf(sinks, sinks.length + 1);
+        sinks[sinks.length - 1] = sink;
     }
 
-    void mute(boolean wanted) {
-        muted = wanted;
+    void setMuted(boolean value) {
+        muted = value;
     }
 
     /** Returns true if there is enough memory to buffer further commands. */
-    boolean hasRoom(Memory memory) {
-        if (gatheredBytes > roomBytes) {
-            if (!memory.keeps(gatheredBytes * COPIES)) {
+    boolean canBufferMore(Memory memory) {
+        if (bufferedBytes > nextCheckBytes) {
+            if (!memory.canStore(bufferedBytes * COPIES)) {
                 return false;
             }
-            roomBytes = gatheredBytes + gatheredBytes / 4;
+            nextCheckBytes = bufferedBytes + bufferedBytes / 4;
         }
         return true;
     }
 
-    private void nothingGathered() {
-        gatheredBytes = 0;
-        roomBytes = Memory.SMALL_BYTES;
+    private void resetSize() {
+        bufferedBytes = 0;
+        nextCheckBytes = Memory.SMALL_BYTES;
     }
 
     private boolean isIdle() {
         if (muted) {
             return true;
         }
-        for (Feed feed : feeds) {
-            if (hears(feed, audience)) {
+        for (PropagationSink sink : sinks) {
+            if (accepts(sink, targetFlags)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean hears(Feed feed, int audience) {
-        return !feed.isIdle() && (audience == Feed.ALL || (feed.kind() & audience) != 0);
+    private static boolean accepts(PropagationSink sink, int flags) {
+        return !sink.isIdle() && (flags == PropagationSink.ALL || (sink.kind() & flags) != 0);
     }
 
-    private void feed(int database, Args words, int to) {
-        fed = true;
-        for (Feed feed : feeds) {
-            if (hears(feed, to)) {
-                feed.feed(database, words);
+    private void feed(int database, Args args, int flags) {
+        propagated = true;
+        for (PropagationSink sink : sinks) {
+            if (accepts(sink, flags)) {
+                sink.feed(database, args);
             }
         }
     }
 
-    /** Restricts subsequent commands to the given {@link Feed} flags. */
-    void audience(int wanted) {
-        audience = wanted;
+    /** Restricts subsequent commands to the given {@link PropagationSink} flags. */
+    void setTargets(int value) {
+        targetFlags = value;
     }
 
     /** Buffers a command. The arguments must not change afterwards. */
-    void add(int database, Args words) {
+    void add(int database, Args args) {
         if (isIdle()) {
             return;
         }
-        int at = gathered.size();
-        if (at == targets.length) {
-            targets = Arrays.copyOf(targets, at * 2);
+        int index = buffered.size();
+        if (index == destinations.length) {
+            destinations = Arrays.copyOf(destinations, index * 2);
         }
-        targets[at] = database << 2 | audience;
-        gathered.add(words);
-        gatheredBytes += words.buffer().length + CALL_BYTES;
+        destinations[index] = database << 2 | targetFlags;
+        buffered.add(args);
+        bufferedBytes += args.buffer().length + COMMAND_OVERHEAD_BYTES;
     }
 
     /** Adds the last command and ends the unit. The arguments are not retained. */
-    void addLast(int database, Args words) {
-        if (!gathered.isEmpty()) {
-            add(database, words);
+    void addLast(int database, Args args) {
+        if (!buffered.isEmpty()) {
+            add(database, args);
             end(true);
         } else if (!isIdle()) {
-            feed(database, words, audience);
+            feed(database, args, targetFlags);
         }
     }
 
     /** Returns true if anything was propagated since the last call. */
-    boolean takeFed() {
-        boolean was = fed;
-        fed = false;
+    boolean takePropagated() {
+        boolean was = propagated;
+        propagated = false;
         return was;
     }
 
     /** Ends the unit and propagates its commands. */
     void end(boolean atomically) {
-        int count = gathered.size();
+        int count = buffered.size();
         if (count == 0) {
             return;
         }
         boolean wrapped = atomically && count > 1;
         if (wrapped) {
-            feed(NO_DATABASE, MULTI, Feed.ALL);
+            feed(NO_DATABASE, MULTI, PropagationSink.ALL);
         }
         for (int i = 0; i < count; i++) {
-            feed(targets[i] >> 2, gathered.get(i), targets[i] & Feed.ALL);
+            feed(destinations[i] >> 2, buffered.get(i), destinations[i] & PropagationSink.ALL);
         }
         if (wrapped) {
-            feed(NO_DATABASE, EXEC, Feed.ALL);
+            feed(NO_DATABASE, EXEC, PropagationSink.ALL);
         }
-        gathered.clear();
-        nothingGathered();
+        buffered.clear();
+        resetSize();
     }
 
     /** Sets the unit's commands aside until {@link #resume}. */
     void suspend() {
-        suspended = gathered;
-        suspendedTargets = targets;
-        suspendedBytes = gatheredBytes;
-        gathered = new ArrayList<>();
-        nothingGathered();
-        targets = new int[8];
+        suspended = buffered;
+        suspendedDestinations = destinations;
+        suspendedBytes = bufferedBytes;
+        buffered = new ArrayList<>();
+        resetSize();
+        destinations = new int[8];
     }
 
     /** Restores the commands of the suspended unit. */
@@ -167,9 +167,9 @@ final class Propagation {
         List<Args> before = suspended;
         if (before != null) {
             end(false);
-            gathered = before;
-            targets = suspendedTargets;
-            gatheredBytes = suspendedBytes;
+            buffered = before;
+            destinations = suspendedDestinations;
+            bufferedBytes = suspendedBytes;
             suspended = null;
         }
     }
@@ -179,39 +179,39 @@ final class Propagation {
     }
 
     /** Returns true if a suspended unit has buffered commands. */
-    boolean holdsBack() {
+    boolean hasSuspendedWrites() {
         return suspended != null && !suspended.isEmpty();
     }
 
-    void forgetSuspended() {
+    void discardSuspended() {
         suspended = null;
     }
 
     /** Discards the current unit. */
-    void forget() {
-        gathered.clear();
-        nothingGathered();
-        fed = false;
+    void discard() {
+        buffered.clear();
+        resetSize();
+        propagated = false;
     }
 
     /** Forwards bytes of the master's stream verbatim. */
     void relay(byte[] bytes, int offset, int length) {
-        for (Feed feed : feeds) {
-            feed.relay(bytes, offset, length);
+        for (PropagationSink sink : sinks) {
+            sink.relay(bytes, offset, length);
         }
     }
 
-    void lostTrack() {
-        for (Feed feed : feeds) {
-            feed.lostTrack();
+    void notifyUnpropagatedChange() {
+        for (PropagationSink sink : sinks) {
+            sink.onUnpropagatedChange();
         }
     }
 
     /** Propagates changes made outside commands, such as expiry, and flushes all targets. */
-    void endOfTurn() {
+    void endIteration() {
         end(false);
-        for (Feed feed : feeds) {
-            feed.endOfTurn();
+        for (PropagationSink sink : sinks) {
+            sink.endIteration();
         }
     }
 }

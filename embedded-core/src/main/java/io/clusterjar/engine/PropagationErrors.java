@@ -26,7 +26,7 @@ final class PropagationErrors {
      * Reports a failed command from the master.
      *
      * @param command null if the command is unknown
-     * @throws PropagationPanic if the node is configured to stop
+     * @throws PropagationPanicException if the node is configured to stop
      */
     void fromMaster(@Nullable Command command, String error) {
         boolean panics = behavior().equals("panic")
@@ -37,7 +37,7 @@ final class PropagationErrors {
     /**
      * Reports a failed command from the AOF.
      *
-     * @throws PropagationPanic if the node is configured to stop
+     * @throws PropagationPanicException if the node is configured to stop
      */
     void fromAof(String command, String error) {
         report("server", "AOF-loading-client", command, error, behavior().equals("panic"));
@@ -57,7 +57,7 @@ final class PropagationErrors {
                             + shown.substring(0, Math.min(shown.length(), MAX_ERROR_CHARS)) + "'" + after);
         }
         if (panics) {
-            throw new PropagationPanic("This " + role + " panicked sending an error to its " + source + after
+            throw new PropagationPanicException("This " + role + " panicked sending an error to its " + source + after
                     + " (propagation-error-behavior is " + behavior() + ")");
         }
     }

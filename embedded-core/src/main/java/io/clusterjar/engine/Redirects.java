@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster's hooks in the engine: redirects for keys that this node does not serve, and the bus connection count.
  */
-public interface Redirects extends Check {
+public interface Redirects extends CommandCheck {
     /** Applies only to transactions and requests with keys. */
     @Override
-    default int concerns() {
+    default int flagMask() {
         return Request.KEYED;
     }
 
@@ -18,7 +18,7 @@ public interface Redirects extends Check {
      * @return the error to unblock it with, or null if it stays blocked
      */
     @Nullable
-    String checkWaiting(Connection client);
+    String checkBlocked(Connection client);
 
     /** Returns the number of bus connections, counted as two per other node. */
     default int connections() {

@@ -6,19 +6,19 @@ package io.clusterjar.engine;
  */
 public interface Replicator {
     /** A master without replicas. */
-    Replicator ALONE = new Replicator() {
+    Replicator NONE = new Replicator() {
         @Override
         public boolean isReplica() {
             return false;
         }
 
         @Override
-        public boolean loading() {
+        public boolean isLoading() {
             return false;
         }
 
         @Override
-        public boolean masterLinkUp() {
+        public boolean isMasterLinkUp() {
             return false;
         }
 
@@ -36,15 +36,15 @@ public interface Replicator {
     boolean isReplica();
 
     /** Returns true while a load prevents clients from being served. */
-    boolean loading();
+    boolean isLoading();
 
     /** Returns true while clients are served the previous data during a load. */
-    default boolean loadingBeside() {
+    default boolean isAsyncLoading() {
         return false;
     }
 
     /** Returns true if this replica's master link is up and synchronised. */
-    boolean masterLinkUp();
+    boolean isMasterLinkUp();
 
     /** Returns the number of replicas within {@code min-replicas-max-lag}. */
     int goodReplicas();
@@ -63,5 +63,5 @@ public interface Replicator {
     }
 
     /** Forces all replicas into a full resync, because keys may have changed without propagation. */
-    default void loseTrack() {}
+    default void forceFullResync() {}
 }

@@ -29,7 +29,7 @@ public final class ReplyMode {
     }
 
     /** Returns true if the reply to the running command is discarded. */
-    boolean isMute() {
+    boolean isMuted() {
         return off || skip;
     }
 

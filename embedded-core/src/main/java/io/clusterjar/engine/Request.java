@@ -21,7 +21,7 @@ public final class Request {
     private Command command;
     private Args args;
     private int flags;
-    private boolean again;
+    private boolean retry;
 
     Request(Caller caller, Command command, Args args) {
         this.caller = caller;
@@ -29,7 +29,7 @@ public final class Request {
         this.args = args;
     }
 
-    void set(Caller caller, Command command, Args args, boolean again) {
+    void set(Caller caller, Command command, Args args, boolean retry) {
         // The references rarely change, and a comparison is cheaper than a GC write barrier.
         if (this.caller != caller) {
             this.caller = caller;
@@ -40,19 +40,19 @@ public final class Request {
         if (this.args != args) {
             this.args = args;
         }
-        this.again = again;
-        int own = command.flags | ANY;
+        this.retry = retry;
+        int commandFlags = command.flags | ANY;
         if (command.trait == CommandTrait.EXEC) {
-            own = caller.session().transaction.flagsOfExec(own) | KEYED;
+            commandFlags = caller.session().transaction.execFlags(commandFlags) | KEYED;
         } else if (command.trait == CommandTrait.SCRIPT) {
-            own = command.group().flags(command.row(), args, own);
+            commandFlags = command.group().flags(command.definition(), args, commandFlags);
         }
-        flags = caller.isPlain() ? own : own | SPECIAL_CALLER;
+        flags = caller.isPlain() ? commandFlags : commandFlags | SPECIAL_CALLER;
     }
 
     /** Releases the arguments of a large request. */
-    void letGo(Args none) {
-        args = none;
+    void release(Args empty) {
+        args = empty;
     }
 
     public Caller caller() {
@@ -80,12 +80,12 @@ public final class Request {
     }
 
     /** Returns true if any of the given {@link CommandFlag} bits is set. */
-    public boolean hasAny(int some) {
-        return (flags & some) != 0;
+    public boolean hasAny(int mask) {
+        return (flags & mask) != 0;
     }
 
     /** Returns true if the request is retried after blocking. */
-    boolean again() {
-        return again;
+    boolean isRetry() {
+        return retry;
     }
 }

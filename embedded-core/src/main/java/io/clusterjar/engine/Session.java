@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connection state that a caller sets with commands and that {@code RESET} clears. */
 public final class Session {
-    private static final String OF_CLIENT = "client|";
+    private static final String CLIENT_PREFIX = "client|";
 
     final Transaction transaction = new Transaction();
     final ReplyMode replies = new ReplyMode();
@@ -26,7 +26,8 @@ public final class Session {
     }
 
     /**
-     * Restores the defaults, except for watched keys ({@link Watches#discard}) and the user ({@link #authenticate}).
+     * Restores the defaults, except for watched keys ({@link WatchedKeys#discard}) and the user
+     * ({@link #authenticate}).
      */
     void reset() {
         replies.reset();
@@ -40,7 +41,7 @@ public final class Session {
     }
 
     public boolean inTransaction() {
-        return transaction.active();
+        return transaction.isActive();
     }
 
     public Transaction transaction() {
@@ -60,9 +61,9 @@ public final class Session {
         return authenticated;
     }
 
-    void authenticate(User user, boolean proven) {
+    void authenticate(User user, boolean verified) {
         this.user = user;
-        authenticated = proven;
+        authenticated = verified;
     }
 
     /** Returns true if the deployment's own operations use this session. They call commands by their original names. */
@@ -81,7 +82,7 @@ public final class Session {
         return name;
     }
 
-    public void name(String name) {
+    public void setName(String name) {
         this.name = name;
     }
 
@@ -90,7 +91,7 @@ public final class Session {
     }
 
     /** Selects a database. The caller must validate the index. */
-    public void database(int index) {
+    public void setDatabase(int index) {
         database = index;
     }
 
@@ -99,7 +100,7 @@ public final class Session {
         return readOnly;
     }
 
-    public void readOnly(boolean readOnly) {
+    public void setReadOnly(boolean readOnly) {
         this.readOnly = readOnly;
     }
 
@@ -109,7 +110,7 @@ public final class Session {
     }
 
     /** Sets the {@code ASKING} flag, which is cleared after the next command. */
-    public void asking(boolean asking) {
+    public void setAsking(boolean asking) {
         this.asking = asking;
     }
 
@@ -119,7 +120,7 @@ public final class Session {
     }
 
     /** Sets the {@code CLIENT CACHING} flag, which is cleared after the next command other than {@code CLIENT}. */
-    public void caching(boolean caching) {
+    public void setCaching(boolean caching) {
         this.caching = caching;
     }
 
@@ -127,7 +128,7 @@ public final class Session {
         return noEvict;
     }
 
-    public void noEvict(boolean noEvict) {
+    public void setNoEvict(boolean noEvict) {
         this.noEvict = noEvict;
     }
 
@@ -136,7 +137,7 @@ public final class Session {
         return noTouch;
     }
 
-    public void noTouch(boolean noTouch) {
+    public void setNoTouch(boolean noTouch) {
         this.noTouch = noTouch;
     }
 
@@ -146,9 +147,9 @@ public final class Session {
      * @param command null if the command is unknown
      */
     void endOfCommand(@Nullable Command command) {
-        if ((asking || caching) && !transaction.active()) {
+        if ((asking || caching) && !transaction.isActive()) {
             asking &= command != null && command.trait == CommandTrait.ASKING;
-            caching &= command != null && command.name().startsWith(OF_CLIENT);
+            caching &= command != null && command.name().startsWith(CLIENT_PREFIX);
         }
         replies.endOfCommand();
     }

@@ -6,7 +6,7 @@ import io.clusterjar.config.ServerConfig;
 /** The configuration parameters of the hot path, cached in fields and reloaded when one changes. */
 final class Settings {
     /** More samples would slow eviction without improving it. */
-    private static final int MOST_SAMPLES = 64;
+    private static final int MAX_SAMPLES = 64;
 
     private final ServerConfig config;
 
@@ -20,7 +20,7 @@ final class Settings {
     int idleTimeoutSeconds;
     int keepAliveSeconds;
     int hz;
-    boolean byFrequency;
+    boolean lfu;
     long maxMemoryBytes;
     /** In bytes or, if negative, in percent of {@link #maxMemoryBytes}. */
     long maxClientsMemory;
@@ -30,8 +30,8 @@ final class Settings {
     int evictionTenacity;
     boolean lazyEviction;
     boolean replicaIgnoresMaxMemory;
-    int frequencyLogFactor;
-    int frequencyDecayMinutes;
+    int lfuLogFactor;
+    int lfuDecayMinutes;
     long bulkLimitBytes;
     long backlogBytes;
     long queryBufferLimitBytes;
@@ -41,12 +41,12 @@ final class Settings {
     /** Hard limit, soft limit and soft seconds, for normal, replica and pub/sub clients in turn. */
     long[] outputLimits = new long[9];
 
-    Settings(ServerConfig config, Runnable renewed) {
+    Settings(ServerConfig config, Runnable onReload) {
         this.config = config;
         clusterEnabled = config.flag(ConfigKey.CLUSTER_ENABLED);
-        Runnable renew = () -> {
-            renew();
-            renewed.run();
+        Runnable reload = () -> {
+            reload();
+            onReload.run();
         };
         for (ConfigKey key : new ConfigKey[] {
             ConfigKey.REPLICA_READ_ONLY,
@@ -75,12 +75,12 @@ final class Settings {
             ConfigKey.ENABLE_DEBUG_COMMAND,
             ConfigKey.ENABLE_MODULE_COMMAND
         }) {
-            config.onChange(key, renew);
+            config.onChange(key, reload);
         }
-        renew();
+        reload();
     }
 
-    private void renew() {
+    private void reload() {
         replicaReadOnly = config.flag(ConfigKey.REPLICA_READ_ONLY);
         serveStaleData = config.flag(ConfigKey.REPLICA_SERVE_STALE_DATA);
         lazyExpire = config.flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
@@ -90,16 +90,16 @@ final class Settings {
         idleTimeoutSeconds = config.integer(ConfigKey.TIMEOUT);
         keepAliveSeconds = config.integer(ConfigKey.TCP_KEEPALIVE);
         hz = Math.max(1, Math.min(500, config.integer(ConfigKey.HZ)));
-        byFrequency = config.usesFrequency();
+        lfu = config.isLfu();
         maxMemoryBytes = config.number(ConfigKey.MAXMEMORY);
         maxClientsMemory = config.number(ConfigKey.MAXMEMORY_CLIENTS);
         evictionPolicy = config.text(ConfigKey.MAXMEMORY_POLICY);
-        evictionSamples = Math.min(MOST_SAMPLES, config.integer(ConfigKey.MAXMEMORY_SAMPLES));
+        evictionSamples = Math.min(MAX_SAMPLES, config.integer(ConfigKey.MAXMEMORY_SAMPLES));
         evictionTenacity = config.integer(ConfigKey.MAXMEMORY_EVICTION_TENACITY);
         lazyEviction = config.flag(ConfigKey.LAZYFREE_LAZY_EVICTION);
         replicaIgnoresMaxMemory = config.flag(ConfigKey.REPLICA_IGNORE_MAXMEMORY);
-        frequencyLogFactor = config.integer(ConfigKey.LFU_LOG_FACTOR);
-        frequencyDecayMinutes = config.integer(ConfigKey.LFU_DECAY_TIME);
+        lfuLogFactor = config.integer(ConfigKey.LFU_LOG_FACTOR);
+        lfuDecayMinutes = config.integer(ConfigKey.LFU_DECAY_TIME);
         backlogBytes = config.number(ConfigKey.REPL_BACKLOG_SIZE);
         bulkLimitBytes = config.number(ConfigKey.PROTO_MAX_BULK_LEN);
         queryBufferLimitBytes = config.number(ConfigKey.CLIENT_QUERY_BUFFER_LIMIT);

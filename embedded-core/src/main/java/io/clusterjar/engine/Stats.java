@@ -18,22 +18,26 @@ public final class Stats {
     public long cachedScripts;
     /** Size of the compiled scripts, as Redis would account it. */
     public long scriptBytes;
+
     public long netInputBytes;
     public long netOutputBytes;
     /** Updated by replication. */
     public long netReplInputBytes;
     /** Updated by replication. */
     public long netReplOutputBytes;
+
     public long keyspaceHits;
     public long keyspaceMisses;
     public long expiredKeys;
     /** Expire cycles that stopped at their limit. */
     public long expireCyclesCapped;
+
     public long evictedKeys;
     public long evictedClients;
     public long errorReplies;
     /** Commands from the master or the AOF that failed. */
     public long unexpectedErrorReplies;
+
     public long syncFull;
     public long syncPartialOk;
     public long syncPartialErr;
@@ -46,18 +50,21 @@ public final class Stats {
     /** Values and flushed keys that Redis would free on another thread. */
     public long lazilyFreed;
     /** Event-loop iterations that ran requests. */
-    public long turns;
-    public long turnNanos;
+    public long iterations;
+
+    public long iterationNanos;
     public long expireCycleNanos;
     /** The current number of cached {@code MIGRATE} connections. */
     public IntSupplier migrateSockets = () -> 0;
     /** Failed authentications. As in Redis, {@link #reset()} keeps all denial counters. */
     public long deniedAuth;
+
     public long deniedCommands;
     public long deniedKeys;
     public long deniedChannels;
     /** Changes since the last save. {@link #reset()} keeps them. */
     public long unsavedChanges;
+
     public long outputLimitDisconnections;
     public long queryLimitDisconnections;
 
@@ -65,15 +72,15 @@ public final class Stats {
     private final long[] opsSamples = new long[SAMPLES];
     private final long[] inputSamples = new long[SAMPLES];
     private final long[] outputSamples = new long[SAMPLES];
-    private final long[] turnSamples = new long[SAMPLES];
-    private final long[] turnMicrosSamples = new long[SAMPLES];
+    private final long[] iterationSamples = new long[SAMPLES];
+    private final long[] iterationMicrosSamples = new long[SAMPLES];
     private final long[] replInputSamples = new long[SAMPLES];
     private final long[] replOutputSamples = new long[SAMPLES];
     private int sample;
     private long sampledAtMs;
     private long sampledOps;
-    private long sampledTurns;
-    private long sampledTurnNanos;
+    private long sampledIterations;
+    private long sampledIterationNanos;
     private long sampledInput;
     private long sampledOutput;
     private long sampledReplInput;
@@ -86,7 +93,7 @@ public final class Stats {
 
     Stats() {}
 
-    void error(String code) {
+    void countError(String code) {
         errorReplies++;
         long[] count = errors.get(code);
         if (count == null) {
@@ -113,13 +120,13 @@ public final class Stats {
             outputSamples[sample] = perSecond(netOutputBytes + netReplOutputBytes - sampledOutput, elapsedMs);
             replInputSamples[sample] = perSecond(netReplInputBytes - sampledReplInput, elapsedMs);
             replOutputSamples[sample] = perSecond(netReplOutputBytes - sampledReplOutput, elapsedMs);
-            long lately = turns - sampledTurns;
-            turnSamples[sample] = perSecond(lately, elapsedMs);
-            turnMicrosSamples[sample] = lately == 0 ? 0 : (turnNanos - sampledTurnNanos) / 1000 / lately;
+            long recent = iterations - sampledIterations;
+            iterationSamples[sample] = perSecond(recent, elapsedMs);
+            iterationMicrosSamples[sample] = recent == 0 ? 0 : (iterationNanos - sampledIterationNanos) / 1000 / recent;
             sample = (sample + 1) % SAMPLES;
         }
-        sampledTurns = turns;
-        sampledTurnNanos = turnNanos;
+        sampledIterations = iterations;
+        sampledIterationNanos = iterationNanos;
         sampledAtMs = monotonicMs;
         sampledOps = commandsProcessed;
         sampledInput = netInputBytes + netReplInputBytes;
@@ -136,12 +143,12 @@ public final class Stats {
         return mean(opsSamples);
     }
 
-    public long turnsPerSecond() {
-        return mean(turnSamples);
+    public long iterationsPerSecond() {
+        return mean(iterationSamples);
     }
 
-    public long microsPerTurn() {
-        return mean(turnMicrosSamples);
+    public long microsPerIteration() {
+        return mean(iterationMicrosSamples);
     }
 
     public long inputBytesPerSecond() {
@@ -164,11 +171,11 @@ public final class Stats {
 
     /** Returns the time spent on requests and expire cycles. {@link #reset()} keeps it. */
     public long busyNanos() {
-        return busyNanosBeforeReset + turnNanos + expireCycleNanos;
+        return busyNanosBeforeReset + iterationNanos + expireCycleNanos;
     }
 
     /** Records whether the node is above {@code maxmemory} after an attempt to evict keys. */
-    void aboveMaxMemory(boolean above, long monotonicMs) {
+    void setAboveMaxMemory(boolean above, long monotonicMs) {
         if (above != aboveMaxMemory) {
             aboveMaxMemoryEndedMs += currentAboveMaxMemoryMs(monotonicMs);
             aboveMaxMemory = above;
@@ -195,7 +202,7 @@ public final class Stats {
     }
 
     /** Records a snapshot for which Redis would have forked. */
-    public void forked(long nanos) {
+    public void recordFork(long nanos) {
         forks++;
         latestForkNanos = nanos;
     }
@@ -228,10 +235,10 @@ public final class Stats {
         forks = 0;
         latestForkNanos = 0;
         lazilyFreed = 0;
-        turns = 0;
-        turnNanos = 0;
-        sampledTurns = 0;
-        sampledTurnNanos = 0;
+        iterations = 0;
+        iterationNanos = 0;
+        sampledIterations = 0;
+        sampledIterationNanos = 0;
         expireCycleNanos = 0;
         outputLimitDisconnections = 0;
         queryLimitDisconnections = 0;

@@ -12,16 +12,16 @@ public final class Transaction {
     public record Queued(Command command, Args args) {}
 
     /** Flags that a transaction has if any of its commands has them. */
-    private static final int DOES = CommandFlag.READONLY
+    private static final int ANY_COMMAND_FLAGS = CommandFlag.READONLY
             | CommandFlag.WRITE
             | CommandFlag.DENYOOM
             | CommandFlag.MAY_REPLICATE
             | CommandFlag.NO_ASYNC_LOADING;
     /** Flags that a transaction has only if all of its commands have them. */
-    private static final int SERVED = CommandFlag.STALE | CommandFlag.LOADING;
+    private static final int ALL_COMMAND_FLAGS = CommandFlag.STALE | CommandFlag.LOADING;
 
     private final List<Queued> queue = new ArrayList<>();
-    final List<Watches.Watched> watched = new ArrayList<>();
+    final List<WatchedKeys.WatchedKey> watched = new ArrayList<>();
     private boolean active;
     private boolean aborted;
     private boolean dirtyWatch;
@@ -32,7 +32,7 @@ public final class Transaction {
     Transaction() {}
 
     /** Returns true between {@code MULTI} and {@code EXEC} or {@code DISCARD}. */
-    public boolean active() {
+    public boolean isActive() {
         return active;
     }
 
@@ -41,18 +41,18 @@ public final class Transaction {
     }
 
     /** Returns true if a command was rejected while queueing, so that {@code EXEC} will abort. */
-    public boolean aborted() {
+    public boolean isAborted() {
         return aborted;
     }
 
     /** Returns true if a watched key has changed, so that {@code EXEC} will return null. */
-    public boolean dirtyWatch() {
+    public boolean isDirtyWatch() {
         return dirtyWatch;
     }
 
     /** Combines the flags of {@code EXEC} with those of the queued commands. */
-    int flagsOfExec(int own) {
-        return (own | (flagsOfAny & DOES)) & (flagsOfAll | ~SERVED);
+    int execFlags(int baseFlags) {
+        return (baseFlags | (flagsOfAny & ANY_COMMAND_FLAGS)) & (flagsOfAll | ~ALL_COMMAND_FLAGS);
     }
 
     /** Returns the size of the queued arguments, for {@code multi-mem}. */
@@ -68,9 +68,9 @@ public final class Transaction {
         if (aborted || dirtyWatch) {
             return; // the transaction will not run
         }
-        Args own = args.detach();
-        queue.add(new Queued(command, own));
-        queuedBytes += own.buffer().length;
+        Args copy = args.detach();
+        queue.add(new Queued(command, copy));
+        queuedBytes += copy.buffer().length;
         flagsOfAny |= flags;
         flagsOfAll &= flags;
     }
@@ -81,15 +81,15 @@ public final class Transaction {
         }
     }
 
-    void watchedKeyChanged() {
+    void markDirtyWatch() {
         dirtyWatch = true;
     }
 
-    void watchForgotten() {
+    void clearDirtyWatch() {
         dirtyWatch = false;
     }
 
-    /** Ends the transaction. {@link Watches#discard} also removes the watched keys. */
+    /** Ends the transaction. {@link WatchedKeys#discard} also removes the watched keys. */
     void end() {
         queue.clear();
         active = false;

@@ -8,14 +8,14 @@ import static io.clusterjar.command.CommandFlag.SKIP_SLOWLOG;
 import static io.clusterjar.command.CommandFlag.STALE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
 /** The definitions of the transaction commands. */
-enum TransactionCommand implements CommandRow {
+enum TransactionCommand implements CommandDefinition {
     MULTI(CommandSpec.of("multi", 1, FAST | LOADING | STALE | NOSCRIPT | ALLOW_BUSY, AclCategory.TRANSACTION)),
     EXEC(CommandSpec.of("exec", 1, LOADING | STALE | NOSCRIPT | SKIP_SLOWLOG, AclCategory.TRANSACTION)),
     DISCARD(CommandSpec.of("discard", 1, FAST | LOADING | STALE | NOSCRIPT | ALLOW_BUSY, AclCategory.TRANSACTION)),

@@ -2,34 +2,34 @@ package io.clusterjar.engine;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.protocol.RespWriter;
 
 /** The handlers of {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH} and {@code UNWATCH}. */
 final class TransactionCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return TransactionCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        EngineCall made = EngineCall.of(call);
-        return switch ((TransactionCommand) row) {
-            case MULTI -> multi(made);
-            case EXEC -> exec(made);
-            case DISCARD -> discard(made);
-            case WATCH -> watch(made);
-            case UNWATCH -> unwatch(made);
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        EngineCall engineCall = EngineCall.of(call);
+        return switch ((TransactionCommand) definition) {
+            case MULTI -> multi(engineCall);
+            case EXEC -> exec(engineCall);
+            case DISCARD -> discard(engineCall);
+            case WATCH -> watch(engineCall);
+            case UNWATCH -> unwatch(engineCall);
         };
     }
 
     private static CallOutcome multi(EngineCall call) {
         Transaction transaction = call.session().transaction;
-        if (transaction.active()) {
+        if (transaction.isActive()) {
             throw new CommandError("ERR MULTI calls can not be nested");
         }
         transaction.begin();
@@ -37,21 +37,21 @@ final class TransactionCommands implements CommandGroup {
     }
 
     private static CallOutcome discard(EngineCall call) {
-        if (!call.session().transaction.active()) {
+        if (!call.session().transaction.isActive()) {
             throw new CommandError("ERR DISCARD without MULTI");
         }
-        call.engine().watches().discard(call.connection());
+        call.engine().watchedKeys().discard(call.connection());
         return call.reply().ok();
     }
 
     private static CallOutcome watch(EngineCall call) {
         Connection client = call.connection();
-        if (client.session.transaction.active()) {
+        if (client.session.transaction.isActive()) {
             throw new CommandError("ERR WATCH inside MULTI is not allowed");
         }
-        if (!client.session.transaction.dirtyWatch()) { // otherwise the transaction will not run anyway
-            for (int word = 1; word < call.args().count(); word++) {
-                call.engine().watches().watch(client, call.db(), call.args().copy(word));
+        if (!client.session.transaction.isDirtyWatch()) { // otherwise the transaction will not run anyway
+            for (int index = 1; index < call.args().count(); index++) {
+                call.engine().watchedKeys().watch(client, call.db(), call.args().copy(index));
             }
         }
         return call.reply().ok();
@@ -59,8 +59,8 @@ final class TransactionCommands implements CommandGroup {
 
     private static CallOutcome unwatch(EngineCall call) {
         Connection client = call.connection();
-        call.engine().watches().unwatch(client);
-        client.session.transaction.watchForgotten();
+        call.engine().watchedKeys().unwatch(client);
+        client.session.transaction.clearDirtyWatch();
         return call.reply().ok();
     }
 
@@ -68,23 +68,23 @@ final class TransactionCommands implements CommandGroup {
         Connection client = call.connection();
         Transaction transaction = client.session.transaction;
         Engine engine = call.engine();
-        if (!transaction.active()) {
+        if (!transaction.isActive()) {
             throw new CommandError("ERR EXEC without MULTI");
         }
-        boolean changed = transaction.dirtyWatch() || engine.watches().anyExpired(client);
-        if (transaction.aborted()) {
-            engine.watches().discard(client);
+        boolean changed = transaction.isDirtyWatch() || engine.watchedKeys().anyExpired(client);
+        if (transaction.isAborted()) {
+            engine.watchedKeys().discard(client);
             throw new CommandError("EXECABORT Transaction discarded because of previous errors.");
         }
         if (changed) {
-            engine.watches().discard(client);
+            engine.watchedKeys().discard(client);
             return call.reply().nullArray();
         }
-        engine.watches().unwatch(client);
+        engine.watchedKeys().unwatch(client);
         try {
             runQueue(call, transaction);
         } finally { // also after heap exhaustion, so that no command runs twice
-            engine.watches().discard(client);
+            engine.watchedKeys().discard(client);
         }
         return call.reply().done();
     }
@@ -99,19 +99,19 @@ final class TransactionCommands implements CommandGroup {
         int mutedFrom = out.length();
         call.reply().array(transaction.queue().size());
         for (Transaction.Queued queued : transaction.queue()) {
-            boolean wasMute = client.isMute();
+            boolean wasMuted = client.isMuted();
             int start = out.length();
             if (isStillAllowed(call, queued)) {
                 call.run(call.caller(), queued.command(), queued.args());
             }
-            if (!wasMute) {
+            if (!wasMuted) {
                 mutedFrom = out.length();
-            } else if (!client.isMute()) {
+            } else if (!client.isMuted()) {
                 System.arraycopy(out.buffer(), start, out.buffer(), mutedFrom, out.length() - start);
                 out.truncate(out.length() - (start - mutedFrom));
             }
         }
-        if (client.isMute()) {
+        if (client.isMuted()) {
             client.mutedFromBytes = mutedFrom;
         }
     }
@@ -120,14 +120,15 @@ final class TransactionCommands implements CommandGroup {
      * Checks ACL rules again, because they may have changed since the command was queued. Writes the error on denial.
      */
     private static boolean isStillAllowed(EngineCall call, Transaction.Queued queued) {
-        Denial denial =
-                call.caller().isRestricted() ? call.session().user().judge(queued.command(), queued.args()) : null;
+        Denial denial = call.caller().isRestricted()
+                ? call.session().user().checkPermissions(queued.command(), queued.args())
+                : null;
         if (denial == null) {
             return true;
         }
-        call.engine().innerCalls().denied(call.connection(), Denial.Context.MULTI, denial);
+        call.engine().nestedCalls().notifyDenied(call.connection(), Denial.Context.MULTI, denial);
         String error = "NOPERM " + denial.textForTransaction();
-        call.engine().innerCalls().refused(null, error);
+        call.engine().nestedCalls().countRejection(null, error);
         call.reply().error(error);
         return false;
     }

@@ -2,7 +2,7 @@ package io.clusterjar.engine;
 
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.store.Database;
-import io.clusterjar.store.Libraries;
+import io.clusterjar.store.FunctionLibraries;
 import io.clusterjar.store.RedisSizes;
 
 /**
@@ -80,7 +80,7 @@ public final class UsedMemory {
 
     /** Returns the memory of all function libraries. */
     public long functionBytes() {
-        Libraries libraries = engine.libraries();
+        FunctionLibraries libraries = engine.libraries();
         if (functionsGeneration != libraries.generation()) {
             functionsGeneration = libraries.generation();
             functionBytes = libraries.sizeBytes();

@@ -13,12 +13,12 @@ public record Announcement(String hostname, String nodename, boolean noFailover)
 
     /** Drops a node name that peers would ignore in a bus packet. */
     public Announcement {
-        nodename = Ids.isPlain(nodename) ? nodename : "";
+        nodename = NodeIds.isSafeText(nodename) ? nodename : "";
     }
 
     /** Updates {@code node} as a ping from it would. */
     public void applyTo(KnownNode node) {
-        node.called(hostname, nodename);
-        node.noFailover(noFailover);
+        node.setNames(hostname, nodename);
+        node.setNoFailover(noFailover);
     }
 }

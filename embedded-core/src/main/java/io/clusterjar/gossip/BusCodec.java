@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class BusCodec {
     /** Length of the header, which is also the minimum packet length. */
     public static final int HEADER_BYTES = 2256;
+
     static final int GOSSIP_BYTES = 104;
     static final int ID_BYTES = 40;
     static final int IP_BYTES = 46;
@@ -50,7 +51,7 @@ public final class BusCodec {
         putShort(out, 8, VERSION);
         putShort(out, 10, packet.tls ? packet.tlsPort : packet.port);
         putShort(out, 12, packet.type.ordinal());
-        putShort(out, 14, packet.type.isPing() ? packet.gossip.size() + packet.gossipOf.size() : 0);
+        putShort(out, 14, packet.type.isPing() ? packet.gossip.size() + packet.gossipNodes.size() : 0);
         putLong(out, 16, packet.currentEpoch);
         putLong(out, 24, packet.configEpoch);
         putLong(out, 32, packet.offset);
@@ -65,11 +66,11 @@ public final class BusCodec {
         out[2253] = (byte) packet.messageFlags;
         switch (packet.type) {
             case PING, PONG, MEET -> encodePing(out, packet);
-            case FAIL -> putText(out, HEADER_BYTES, packet.about, ID_BYTES);
+            case FAIL -> putText(out, HEADER_BYTES, packet.subject, ID_BYTES);
             case UPDATE -> {
-                putLong(out, HEADER_BYTES, packet.aboutEpoch);
-                putText(out, HEADER_BYTES + 8, packet.about, ID_BYTES);
-                packet.aboutSlots.writeTo(out, HEADER_BYTES + 48);
+                putLong(out, HEADER_BYTES, packet.subjectEpoch);
+                putText(out, HEADER_BYTES + 8, packet.subject, ID_BYTES);
+                packet.subjectSlots.writeTo(out, HEADER_BYTES + 48);
             }
             case PUBLISH, PUBLISHSHARD -> {
                 putInt(out, HEADER_BYTES, packet.channel.length);
@@ -87,7 +88,7 @@ public final class BusCodec {
         return HEADER_BYTES
                 + switch (packet.type) {
                     case PING, PONG, MEET ->
-                        (packet.gossip.size() + packet.gossipOf.size()) * GOSSIP_BYTES + extensionBytes(packet);
+                        (packet.gossip.size() + packet.gossipNodes.size()) * GOSSIP_BYTES + extensionBytes(packet);
                     case FAIL -> ID_BYTES;
                     case UPDATE -> 8 + ID_BYTES + SlotSet.LENGTH_BYTES;
                     case PUBLISH, PUBLISHSHARD -> 8 + packet.channel.length + packet.message.length;
@@ -127,8 +128,8 @@ public final class BusCodec {
             putShort(out, at + 100, packet.tls ? entry.port() : entry.tlsPort());
             at += GOSSIP_BYTES;
         }
-        for (int i = 0; i < packet.gossipOf.size(); i++) {
-            putGossip(out, at, packet.gossipOf.get(i), packet.tls);
+        for (int i = 0; i < packet.gossipNodes.size(); i++) {
+            putGossip(out, at, packet.gossipNodes.get(i), packet.tls);
             at += GOSSIP_BYTES;
         }
         int extensions = 0;
@@ -213,7 +214,7 @@ public final class BusCodec {
                 ID_BYTES,
                 from == null || from.master() == null ? "" : from.master().id());
         packet.ip = getText(in, offset + 2168, IP_BYTES, from == null ? "" : from.ip());
-        packet.likelyShardId = from == null ? "" : from.shardId();
+        packet.expectedShardId = from == null ? "" : from.shardId();
         packet.tlsPort = getShort(in, offset + (tls ? 10 : 2246));
         packet.busPort = getShort(in, offset + 2248);
         packet.flags = getShort(in, offset + 2250);
@@ -233,15 +234,15 @@ public final class BusCodec {
                 if (payload != ID_BYTES) {
                     return false;
                 }
-                packet.about = getText(in, at, ID_BYTES);
+                packet.subject = getText(in, at, ID_BYTES);
             }
             case UPDATE -> {
                 if (payload != 8 + ID_BYTES + SlotSet.LENGTH_BYTES) {
                     return false;
                 }
-                packet.aboutEpoch = getLong(in, at);
-                packet.about = getText(in, at + 8, ID_BYTES);
-                packet.aboutSlots = SlotSet.fromBytes(in, at + 48);
+                packet.subjectEpoch = getLong(in, at);
+                packet.subject = getText(in, at + 8, ID_BYTES);
+                packet.subjectSlots = SlotSet.fromBytes(in, at + 48);
             }
             case PUBLISH, PUBLISHSHARD -> {
                 if (payload < 8) {
@@ -277,7 +278,7 @@ public final class BusCodec {
             return false;
         }
         if (inPlace) {
-            packet.gossipAt = at;
+            packet.gossipOffset = at;
             packet.gossipCount = count;
             at += count * GOSSIP_BYTES;
         } else {
@@ -354,7 +355,7 @@ public final class BusCodec {
                 if (bytes < ID_BYTES) {
                     return false;
                 }
-                packet.shardId = getText(in, at, ID_BYTES, packet.likelyShardId);
+                packet.shardId = getText(in, at, ID_BYTES, packet.expectedShardId);
             }
             default -> {} // unknown extensions are skipped
         }
@@ -394,17 +395,17 @@ public final class BusCodec {
     }
 
     /** Decodes a string, returning {@code expected} instead of a new string if they are equal. */
-    private static String getText(byte[] in, int at, int limit, String likely) {
-        int length = likely.length();
+    private static String getText(byte[] in, int at, int limit, String expected) {
+        int length = expected.length();
         if (length > limit || length < limit && in[at + length] != 0) {
             return getText(in, at, limit);
         }
         for (int i = 0; i < length; i++) {
-            if (likely.charAt(i) != (in[at + i] & 0xff)) {
+            if (expected.charAt(i) != (in[at + i] & 0xff)) {
                 return getText(in, at, limit);
             }
         }
-        return likely;
+        return expected;
     }
 
     private static String getText(byte[] in, int at, int limit) {

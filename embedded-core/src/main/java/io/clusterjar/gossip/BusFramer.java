@@ -9,11 +9,11 @@ public final class BusFramer {
 
     private static final int PREFIX_BYTES = 8;
 
-    private static final int MAX_KEPT_BYTES = 1 << 16;
+    private static final int MAX_RETAINED_BYTES = 1 << 16;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
-    private byte[] held = NOTHING;
+    private byte[] buffer = EMPTY;
     private int length;
 
     /** A consumer of complete packets. */
@@ -33,8 +33,8 @@ public final class BusFramer {
         int at = offset;
         int end = offset + count;
         if (length > 0) {
-            hold(bytes, offset, count);
-            from = held;
+            append(bytes, offset, count);
+            from = buffer;
             at = 0;
             end = length;
         }
@@ -54,29 +54,29 @@ public final class BusFramer {
             }
             at += (int) total;
         }
-        keep(from, at, end - at);
+        retainRemainder(from, at, end - at);
         return true;
     }
 
-    private void hold(byte[] bytes, int offset, int count) {
-        if (held.length - length < count) {
-            held = Arrays.copyOf(held, Math.max(held.length * 2, length + count));
+    private void append(byte[] bytes, int offset, int count) {
+        if (buffer.length - length < count) {
+            buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, length + count));
         }
-        System.arraycopy(bytes, offset, held, length, count);
+        System.arraycopy(bytes, offset, buffer, length, count);
         length += count;
     }
 
-    private void keep(byte[] from, int at, int count) {
-        if (from == held) {
-            if (at > 0 && held.length > MAX_KEPT_BYTES) { // release the buffer of a large packet
-                held = Arrays.copyOfRange(held, at, at + count);
+    private void retainRemainder(byte[] from, int at, int count) {
+        if (from == buffer) {
+            if (at > 0 && buffer.length > MAX_RETAINED_BYTES) { // release the buffer of a large packet
+                buffer = Arrays.copyOfRange(buffer, at, at + count);
             } else if (at > 0) {
-                System.arraycopy(held, at, held, 0, count);
+                System.arraycopy(buffer, at, buffer, 0, count);
             }
             length = count;
         } else if (count > 0) {
             length = 0;
-            hold(from, at, count);
+            append(from, at, count);
         }
     }
 }

@@ -36,6 +36,7 @@ public final class BusPacket {
     public int port;
     /** The sender's TLS client port, or 0. */
     public int tlsPort;
+
     public int busPort;
     /** Bits of {@link NodeFlag}. */
     public int flags;
@@ -47,9 +48,9 @@ public final class BusPacket {
     /** Ping: the decoded gossip entries. */
     public final List<GossipEntry> gossip = new ArrayList<>(0);
     /** Ping: the nodes to write as gossip entries, with their state at encoding time. */
-    final List<KnownNode> gossipOf;
+    final List<KnownNode> gossipNodes;
     /** Ping: the offset of the gossip entries in the input, if decoded in place. */
-    int gossipAt;
+    int gossipOffset;
     /** Ping: the number of gossip entries, if decoded in place. */
     int gossipCount;
     /** Ping: the hostname extension, or null. */
@@ -59,15 +60,16 @@ public final class BusPacket {
     /** Ping: the shard ID extension, or null. */
     public @Nullable String shardId;
     /** Ping: the sender's known shard ID, reused to avoid allocating a string. */
-    String likelyShardId = "";
+    String expectedShardId = "";
     /** Ping: the sender's blacklist. */
     public final List<Forgotten> forgotten = new ArrayList<>(0);
     /** FAIL and UPDATE: the ID of the node that the packet describes. */
-    public String about = "";
+    public String subject = "";
     /** UPDATE: that node's config epoch. */
-    public long aboutEpoch;
+    public long subjectEpoch;
     /** UPDATE: that node's slots. */
-    public SlotSet aboutSlots = new SlotSet();
+    public SlotSet subjectSlots = new SlotSet();
+
     public byte[] channel = {};
     /** PUBLISH: the message. MODULE: the entire payload. */
     public byte[] message = {};
@@ -79,8 +81,8 @@ public final class BusPacket {
         this(type, List.of());
     }
 
-    BusPacket(BusType type, List<KnownNode> gossipOf) {
+    BusPacket(BusType type, List<KnownNode> gossipNodes) {
         this.type = type;
-        this.gossipOf = gossipOf;
+        this.gossipNodes = gossipNodes;
     }
 }

@@ -10,42 +10,46 @@ import org.jspecify.annotations.Nullable;
 final class BusSender {
     private static final int MIN_GOSSIP = 3;
     /** A larger buffer, which only a published message needs, is released after use. */
-    private static final int MAX_KEPT_BYTES = 1 << 16;
+    private static final int MAX_RETAINED_BYTES = 1 << 16;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final ClusterState state;
     private final GossipSettings settings;
-    private final LocalFacts facts;
+    private final LocalNodeView local;
     private final RandomSource random;
     private final BusCounters counters;
     /** The gossip section of the ping being built. */
-    private final List<KnownNode> spokenOf = new ArrayList<>();
+    private final List<KnownNode> gossipNodes = new ArrayList<>();
 
-    private byte[] bytes = NOTHING;
+    private byte[] bytes = EMPTY;
     private long pings;
 
     BusSender(
-            ClusterState state, GossipSettings settings, LocalFacts facts, RandomSource random, BusCounters counters) {
+            ClusterState state,
+            GossipSettings settings,
+            LocalNodeView local,
+            RandomSource random,
+            BusCounters counters) {
         this.state = state;
         this.settings = settings;
-        this.facts = facts;
+        this.local = local;
         this.random = random;
         this.counters = counters;
     }
 
-    BusPacket packet(BusType type) {
-        return packet(type, List.of());
+    BusPacket newPacket(BusType type) {
+        return newPacket(type, List.of());
     }
 
-    private BusPacket packet(BusType type, List<KnownNode> gossipOf) {
+    private BusPacket newPacket(BusType type, List<KnownNode> gossiped) {
         KnownNode myself = state.myself();
         KnownNode owner = myself.isReplica() && myself.master() != null ? myself.master() : myself;
-        BusPacket packet = new BusPacket(type, gossipOf);
+        BusPacket packet = new BusPacket(type, gossiped);
         packet.sender = myself.id();
         packet.currentEpoch = state.currentEpoch;
         packet.configEpoch = owner.configEpoch();
-        packet.offset = facts.replicationOffset();
+        packet.offset = local.replicationOffset();
         packet.slots = owner.slots();
         packet.master = myself.master() == null ? "" : myself.master().id();
         packet.ip = settings.announcedIp();
@@ -55,72 +59,75 @@ final class BusSender {
         packet.busPort = settings.announcedBusPort();
         packet.flags = myself.flags() & ~NodeFlag.EXTENSIONS;
         packet.down = !state.ok;
-        if (myself.isMaster() && facts.manualFailover()) {
+        if (myself.isMaster() && local.isManualFailoverActive()) {
             packet.messageFlags |= BusPacket.PAUSED;
         }
         return packet;
     }
 
-    void ping(Link link, BusType type, long nowMs) {
+    void sendPing(BusLink link, BusType type, long nowMs) {
         @Nullable KnownNode receiver = link.node();
-        spokenOf.clear();
-        BusPacket packet = packet(type, spokenOf);
+        gossipNodes.clear();
+        BusPacket packet = newPacket(type, gossipNodes);
         packet.messageFlags |= BusPacket.EXT_DATA;
-        if (receiver != null && receiver.is(NodeFlag.EXTENSIONS)) {
-            extend(packet, nowMs);
+        if (receiver != null && receiver.hasFlag(NodeFlag.EXTENSIONS)) {
+            addExtensions(packet, nowMs);
         }
         if (receiver != null && !link.inbound() && type == BusType.PING) {
-            receiver.pinged(nowMs);
+            receiver.setPingSentMs(nowMs);
         }
-        gossip(receiver);
+        selectGossipNodes(receiver);
         send(link, packet);
     }
 
-    private void extend(BusPacket packet, long nowMs) {
+    private void addExtensions(BusPacket packet, long nowMs) {
         packet.hostname = settings.announcedHostname().isEmpty() ? null : settings.announcedHostname();
         packet.nodename = settings.announcedNodename().isEmpty() ? null : settings.announcedNodename();
         packet.shardId = state.myself().shardId();
-        state.forgotten().leftS(nowMs).forEach((id, ttlS) -> packet.forgotten.add(new BusPacket.Forgotten(id, ttlS)));
+        state.blacklist()
+                .remainingTtlsS(nowMs)
+                .forEach((id, ttlS) -> packet.forgotten.add(new BusPacket.Forgotten(id, ttlS)));
     }
 
-    private void gossip(@Nullable KnownNode receiver) {
+    private void selectGossipNodes(@Nullable KnownNode receiver) {
         List<KnownNode> nodes = state.nodes();
         pings++;
         int fresh = nodes.size() - 2;
         int wanted = Math.min(fresh, Math.max(MIN_GOSSIP, nodes.size() / 10));
         int attempts = wanted * 3;
-        while (fresh > 0 && spokenOf.size() < wanted && attempts-- > 0) {
+        while (fresh > 0 && gossipNodes.size() < wanted && attempts-- > 0) {
             KnownNode node = nodes.get(random.nextInt(nodes.size()));
-            if (node.isMyself() || node == receiver || node.is(NodeFlag.PFAIL)) {
+            if (node.isMyself() || node == receiver || node.hasFlag(NodeFlag.PFAIL)) {
                 continue;
             }
-            if (node.is(NodeFlag.HANDSHAKE | NodeFlag.NOADDR)
+            if (node.hasFlag(NodeFlag.HANDSHAKE | NodeFlag.NOADDR)
                     || node.link() == null && node.slots().count() == 0) {
                 fresh--;
                 continue;
             }
-            if (node.speakOf(pings)) {
-                spokenOf.add(node);
+            if (node.markGossiped(pings)) {
+                gossipNodes.add(node);
                 fresh--;
             }
         }
-        for (int i = 0; i < nodes.size() && state.suspects > 0; i++) {
+        for (int i = 0; i < nodes.size() && state.pfailCount > 0; i++) {
             KnownNode node = nodes.get(i);
-            if (node.is(NodeFlag.PFAIL) && !node.is(NodeFlag.HANDSHAKE | NodeFlag.NOADDR)) {
-                spokenOf.add(node); // PFAIL nodes are always included, so that failure reports reach a quorum in time
+            if (node.hasFlag(NodeFlag.PFAIL) && !node.hasFlag(NodeFlag.HANDSHAKE | NodeFlag.NOADDR)) {
+                gossipNodes.add(
+                        node); // PFAIL nodes are always included, so that failure reports reach a quorum in time
             }
         }
     }
 
-    void update(Link link, KnownNode about) {
-        BusPacket packet = packet(BusType.UPDATE);
-        packet.about = about.id();
-        packet.aboutEpoch = about.configEpoch();
-        packet.aboutSlots = state.claimedSlots(about);
+    void sendUpdate(BusLink link, KnownNode subject) {
+        BusPacket packet = newPacket(BusType.UPDATE);
+        packet.subject = subject.id();
+        packet.subjectEpoch = subject.configEpoch();
+        packet.subjectSlots = state.claimedSlots(subject);
         send(link, packet);
     }
 
-    void send(Link link, BusPacket packet) {
+    void send(BusLink link, BusPacket packet) {
         if (!link.closed()) {
             counters.countSent(packet.type);
             int length = write(packet);
@@ -130,8 +137,8 @@ final class BusSender {
     }
 
     private void trim() {
-        if (bytes.length > MAX_KEPT_BYTES) {
-            bytes = NOTHING;
+        if (bytes.length > MAX_RETAINED_BYTES) {
+            bytes = EMPTY;
         }
     }
 
@@ -146,11 +153,11 @@ final class BusSender {
     }
 
     /** Sends a packet to all connected nodes that match {@code filter}. */
-    void broadcast(BusPacket packet, Predicate<KnownNode> to) {
+    void broadcast(BusPacket packet, Predicate<KnownNode> filter) {
         int length = write(packet);
         for (KnownNode node : state.snapshot()) {
-            Link link = node.link();
-            if (link != null && !node.isMyself() && !node.inHandshake() && to.test(node)) {
+            BusLink link = node.link();
+            if (link != null && !node.isMyself() && !node.inHandshake() && filter.test(node)) {
                 counters.countSent(packet.type);
                 link.send(bytes, length, packet.type);
             }
@@ -158,11 +165,11 @@ final class BusSender {
         trim();
     }
 
-    void pong(Predicate<KnownNode> to, long nowMs) {
+    void broadcastPong(Predicate<KnownNode> filter, long nowMs) {
         for (KnownNode node : state.snapshot()) {
-            Link link = node.link();
-            if (link != null && !node.isMyself() && !node.inHandshake() && to.test(node)) {
-                ping(link, BusType.PONG, nowMs);
+            BusLink link = node.link();
+            if (link != null && !node.isMyself() && !node.inHandshake() && filter.test(node)) {
+                sendPing(link, BusType.PONG, nowMs);
             }
         }
     }

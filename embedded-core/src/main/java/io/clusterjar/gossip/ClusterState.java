@@ -20,36 +20,36 @@ public final class ClusterState {
     private final @Nullable KnownNode[] owners = new KnownNode[Slots.COUNT];
     private final OpenSlots open = new OpenSlots();
     private final SlotSet notClaimed = new SlotSet();
-    private long takenEpoch;
-    private final ForgottenNodes forgotten = new ForgottenNodes();
+    private long bumpedEpoch;
+    private final NodeBlacklist blacklist = new NodeBlacklist();
     private final SlotListener listener;
-    private final IdIndex index = new IdIndex();
-    final Attention attention = new Attention();
-    private long members;
+    private final NodeIdIndex index = new NodeIdIndex();
+    final NodeCheckSchedule schedule = new NodeCheckSchedule();
+    private long nodesVersion;
     private @Nullable KnownNode[] found = {};
     private List<KnownNode> snapshot = List.of();
-    private long snapshotOf = -1;
-    private long indexed = -1;
+    private long snapshotVersion = -1;
+    private long indexVersion = -1;
     private KnownNode myself;
-    private int todo;
+    private int deferredTasks;
     long currentEpoch;
     long lastVoteEpoch;
     boolean ok;
     int size;
-    int suspects;
+    int pfailCount;
     long generation;
-    private long rewrites;
+    private long configChanges;
 
     /** Notified when a slot is unassigned, even if it is reassigned immediately afterwards. */
     @FunctionalInterface
     public interface SlotListener {
-        void unbound(int slot, KnownNode formerOwner);
+        void onUnassigned(int slot, KnownNode formerOwner);
     }
 
     /** Creates the state of a master that knows no other nodes. */
     public ClusterState(String id, String shardId, long nowMs, SlotListener listener) {
         this.listener = listener;
-        myself = new KnownNode(id, shardId, NodeFlag.MYSELF | NodeFlag.MASTER, nowMs, attention);
+        myself = new KnownNode(id, shardId, NodeFlag.MYSELF | NodeFlag.MASTER, nowMs, schedule);
         add(myself);
     }
 
@@ -66,15 +66,15 @@ public final class ClusterState {
 
     /** Returns a copy of the node list that is safe to iterate while nodes are added or removed. */
     List<KnownNode> snapshot() {
-        if (snapshotOf != members) {
+        if (snapshotVersion != nodesVersion) {
             snapshot = List.copyOf(nodes);
-            snapshotOf = members;
+            snapshotVersion = nodesVersion;
         }
         return snapshot;
     }
 
-    public ForgottenNodes forgotten() {
-        return forgotten;
+    public NodeBlacklist blacklist() {
+        return blacklist;
     }
 
     public @Nullable KnownNode lookup(String id) {
@@ -86,9 +86,9 @@ public final class ClusterState {
      */
     @Nullable
     KnownNode[] lookupAll(byte[] bytes, int at, int count) {
-        if (indexed != members) {
-            index.fill(nodes);
-            indexed = members;
+        if (indexVersion != nodesVersion) {
+            index.rebuild(nodes);
+            indexVersion = nodesVersion;
         }
         if (found.length < count) {
             found = new KnownNode[count];
@@ -98,7 +98,7 @@ public final class ClusterState {
     }
 
     KnownNode create(String id, String shardId, int flags, long nowMs) {
-        KnownNode node = new KnownNode(id, shardId, flags, nowMs, attention);
+        KnownNode node = new KnownNode(id, shardId, flags, nowMs, schedule);
         add(node);
         return node;
     }
@@ -106,7 +106,7 @@ public final class ClusterState {
     private void add(KnownNode node) {
         byId.put(node.id(), node);
         nodes.add(node);
-        members++;
+        nodesVersion++;
         generation++;
     }
 
@@ -115,32 +115,32 @@ public final class ClusterState {
         byId.remove(node.id());
         node.id(id);
         byId.put(id, node);
-        members++;
+        nodesVersion++;
         generation++;
     }
 
     /** Replaces the placeholder for this node with the node read from {@code nodes.conf}. */
-    void becomeMyself(KnownNode self) {
+    void setMyself(KnownNode self) {
         KnownNode old = myself;
         if (old != self) {
             byId.remove(old.id(), old);
             nodes.remove(old);
-            members++;
+            nodesVersion++;
             myself = self;
         }
     }
 
     /** Removes a node and all references to it, and closes its links. */
     public void remove(KnownNode node) {
-        open.forget(node);
-        unbindAll(node);
+        open.removeNode(node);
+        unassignSlots(node);
         for (KnownNode other : nodes) {
-            other.withdrawReport(node);
+            other.removeFailureReport(node);
         }
-        node.removeFamily();
+        node.detachMasterAndReplicas();
         byId.remove(node.id());
         nodes.remove(node);
-        members++;
+        nodesVersion++;
         generation++;
         node.closeLinks();
     }
@@ -153,11 +153,11 @@ public final class ClusterState {
         if (node.master() != null) {
             node.master().removeReplica(node);
             if (node != myself) {
-                node.welcomesReplicas();
+                node.markMigrationTarget();
             }
         }
         node.becomeMaster();
-        todo(Todo.SAVE | Todo.STATE);
+        defer(ClusterTodo.SAVE | ClusterTodo.STATE);
     }
 
     /** Makes this node, which must own no slots, a replica of {@code master}. */
@@ -181,16 +181,16 @@ public final class ClusterState {
             for (KnownNode replica : node == myself ? node.replicas() : List.<KnownNode>of()) {
                 replica.shardId(shardId);
             }
-            todo(Todo.SAVE);
+            defer(ClusterTodo.SAVE);
         }
         if (node == myself.master() && !myself.shardId().equals(shardId)) {
             myself.shardId(shardId); // replication started before the master announced its shard ID
-            todo(Todo.SAVE);
+            defer(ClusterTodo.SAVE);
         }
     }
 
     /** Replaces this node's ID and shard ID, as for {@code CLUSTER RESET HARD}. */
-    public void newIdentity(String id, String shardId) {
+    public void resetIds(String id, String shardId) {
         rename(myself, id);
         myself.shardId(shardId);
     }
@@ -225,7 +225,7 @@ public final class ClusterState {
     }
 
     /** Returns true if every assigned slot is still claimed by its owner. */
-    boolean allAreClaimed() {
+    boolean allSlotsClaimed() {
         return notClaimed.isEmpty();
     }
 
@@ -237,11 +237,11 @@ public final class ClusterState {
     }
 
     /** Returns true if {@code slot} is unassigned or its owner no longer claims it. */
-    public boolean unclaimed(int slot) {
+    public boolean isUnclaimed(int slot) {
         return owners[slot] == null || notClaimed.get(slot);
     }
 
-    void claimed(int slot, boolean claimed) {
+    void setClaimed(int slot, boolean claimed) {
         if (claimed) {
             notClaimed.clear(slot);
         } else {
@@ -250,12 +250,12 @@ public final class ClusterState {
     }
 
     /** Assigns a slot. Returns false if it is already assigned. */
-    public boolean bind(int slot, KnownNode owner) {
+    public boolean assignSlot(int slot, KnownNode owner) {
         if (owners[slot] != null) {
             return false;
         }
         if (owner.slots().set(slot) && owner.slots().count() == 1 && mastersHaveReplicas()) {
-            owner.welcomesReplicas();
+            owner.markMigrationTarget();
         }
         owners[slot] = owner;
         generation++;
@@ -263,26 +263,26 @@ public final class ClusterState {
     }
 
     /** Assigns the unassigned slots from {@code first} to {@code last}, inclusive. */
-    void bindAll(int first, int last, KnownNode owner) {
+    void assignSlots(int first, int last, KnownNode owner) {
         boolean free = true;
         for (KnownNode node : nodes) {
             int taken = node.slots().next(first);
             free &= taken < 0 || taken > last;
         }
         if (free && first < last) {
-            bind(first, owner);
+            assignSlot(first, owner);
             Arrays.fill(owners, first + 1, last + 1, owner);
             owner.slots().set(first + 1, last);
             generation++;
             return;
         }
         for (int slot = first; slot <= last; slot++) {
-            bind(slot, owner);
+            assignSlot(slot, owner);
         }
     }
 
     /** Unassigns a slot. Returns false if it was not assigned. */
-    public boolean unbind(int slot) {
+    public boolean unassignSlot(int slot) {
         KnownNode owner = owners[slot];
         if (owner == null) {
             return false;
@@ -291,15 +291,15 @@ public final class ClusterState {
         owners[slot] = null;
         notClaimed.clear(slot);
         generation++;
-        listener.unbound(slot, owner);
+        listener.onUnassigned(slot, owner);
         return true;
     }
 
     /** Unassigns all slots of {@code node} and returns their number. */
-    public int unbindAll(KnownNode node) {
+    public int unassignSlots(KnownNode node) {
         int freed = node.slots().count();
         for (int slot = node.slots().next(0); slot >= 0; slot = node.slots().next(slot + 1)) {
-            unbind(slot);
+            unassignSlot(slot);
         }
         return freed;
     }
@@ -357,22 +357,22 @@ public final class ClusterState {
     /** Takes a new config epoch without an election. Returns false if this node already has the greatest. */
     public boolean bumpEpochWithoutConsensus() {
         if (myself.configEpoch() == 0 || myself.configEpoch() != maxEpoch()) {
-            takeEpoch();
-            todo(Todo.SAVE | Todo.FSYNC);
+            bumpEpoch();
+            defer(ClusterTodo.SAVE | ClusterTodo.FSYNC);
             return true;
         }
         return false;
     }
 
     /** Takes a new config epoch without an election, so it may collide with another node's. */
-    void takeEpoch() {
-        takenEpoch = nextEpoch();
-        myself.configEpoch(takenEpoch);
+    void bumpEpoch() {
+        bumpedEpoch = nextEpoch();
+        myself.configEpoch(bumpedEpoch);
     }
 
     /** Returns the last epoch taken without an election since this node started, or 0. */
-    public long takenEpoch() {
-        return takenEpoch;
+    public long bumpedEpoch() {
+        return bumpedEpoch;
     }
 
     // ---- state
@@ -397,22 +397,22 @@ public final class ClusterState {
     }
 
     /** Returns a counter that changes with anything that affects {@code nodes.conf} or the cluster state. */
-    long changes() {
-        return generation + rewrites;
+    long changeCount() {
+        return generation + configChanges;
     }
 
-    /** Schedules the given {@link Todo} flags. */
-    public void todo(int bits) {
-        if ((bits & (Todo.SAVE | Todo.STATE)) != 0) {
-            rewrites++;
+    /** Schedules the given {@link ClusterTodo} flags. */
+    public void defer(int bits) {
+        if ((bits & (ClusterTodo.SAVE | ClusterTodo.STATE)) != 0) {
+            configChanges++;
         }
-        todo |= bits;
+        deferredTasks |= bits;
     }
 
-    /** Returns and clears the scheduled {@link Todo} flags. */
-    public int takeTodo() {
-        int taken = todo;
-        todo = 0;
+    /** Returns and clears the scheduled {@link ClusterTodo} flags. */
+    public int takeDeferred() {
+        int taken = deferredTasks;
+        deferredTasks = 0;
         return taken;
     }
 }

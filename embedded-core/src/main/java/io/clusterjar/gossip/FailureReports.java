@@ -26,18 +26,18 @@ final class FailureReports {
     /** Discards reports older than {@code ttlMs} and returns the number that remain. */
     int count(long nowMs, long ttlMs) {
         if (!times.isEmpty() && nowMs - oldestMs > ttlMs) {
-            forgetUntil(nowMs - ttlMs);
+            removeBefore(nowMs - ttlMs);
         }
         return times.size();
     }
 
-    private void forgetUntil(long earliestMs) {
+    private void removeBefore(long earliestMs) {
         oldestMs = Long.MAX_VALUE;
-        Object2LongHashMap<KnownNode>.ValueIterator at = times.values().iterator();
-        while (at.hasNext()) {
-            long reportedMs = at.nextLong();
+        Object2LongHashMap<KnownNode>.ValueIterator iterator = times.values().iterator();
+        while (iterator.hasNext()) {
+            long reportedMs = iterator.nextLong();
             if (reportedMs < earliestMs) {
-                at.remove();
+                iterator.remove();
             } else {
                 oldestMs = Math.min(oldestMs, reportedMs);
             }

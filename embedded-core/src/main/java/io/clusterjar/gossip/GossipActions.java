@@ -3,7 +3,7 @@ package io.clusterjar.gossip;
 /** The actions that {@link Membership} requests. Called on the node's thread, in execution order. */
 public interface GossipActions {
     /** Opens an outbound link. The outcome is reported to {@link Membership}. */
-    Link connect(KnownNode node, String ip, int busPort, long nowMs);
+    BusLink connect(KnownNode node, String ip, int busPort, long nowMs);
 
     /** Writes {@code nodes.conf} immediately. */
     void saveConfig(boolean fsync);
@@ -27,5 +27,5 @@ public interface GossipActions {
     /** Handles the replication offset of a master that has paused for a manual failover. */
     void onPausedMasterOffset(long offset);
 
-    void endManualFailover();
+    void resetManualFailover();
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.gossip;
 
-import io.clusterjar.config.Flaw;
+import io.clusterjar.config.InjectedBug;
 
 /** The configuration that {@link Membership} reads. Values may change at any time. */
 public interface GossipSettings {
@@ -47,7 +47,7 @@ public interface GossipSettings {
     String announcedNodename();
 
     /** Returns true if a test has injected this bug. */
-    default boolean has(Flaw flaw) {
+    default boolean has(InjectedBug bug) {
         return false;
     }
 }

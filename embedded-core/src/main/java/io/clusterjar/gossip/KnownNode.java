@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * An entry in the node table ({@code clusterNode}). {@link Membership} decides the transitions; this class applies them
  * to its flags and fields.
  */
-public final class KnownNode extends Contact {
+public final class KnownNode extends PeerState {
     private final long createdMs;
     private String id;
     private String shardId;
@@ -29,10 +29,10 @@ public final class KnownNode extends Contact {
     private long votedMs = Long.MIN_VALUE / 4;
     private long orphanedMs;
     private long offset;
-    private @Nullable Identity identity;
+    private @Nullable NodeIdentity identity;
 
-    KnownNode(String id, String shardId, int flags, long createdMs, Attention attention) {
-        super(attention);
+    KnownNode(String id, String shardId, int flags, long createdMs, NodeCheckSchedule schedule) {
+        super(schedule);
         this.id = id;
         this.shardId = shardId;
         this.flags = flags;
@@ -68,46 +68,46 @@ public final class KnownNode extends Contact {
     }
 
     /** Returns true if any of the given flags is set. */
-    public boolean is(int flag) {
+    public boolean hasFlag(int flag) {
         return (flags & flag) != 0;
     }
 
     public boolean isMaster() {
-        return is(NodeFlag.MASTER);
+        return hasFlag(NodeFlag.MASTER);
     }
 
     public boolean isReplica() {
-        return is(NodeFlag.REPLICA);
+        return hasFlag(NodeFlag.REPLICA);
     }
 
     /** Returns true if the node is marked as FAIL; PFAIL does not count. */
     public boolean isFailed() {
-        return is(NodeFlag.FAIL);
+        return hasFlag(NodeFlag.FAIL);
     }
 
     public boolean isMyself() {
-        return is(NodeFlag.MYSELF);
+        return hasFlag(NodeFlag.MYSELF);
     }
 
     public boolean inHandshake() {
-        return is(NodeFlag.HANDSHAKE);
+        return hasFlag(NodeFlag.HANDSHAKE);
     }
 
     /** Replaces the ID and address strings with equal shared instances, so that a JVM holds one copy for all nodes. */
-    public void share(Identity same, String sameShardId) {
-        if (same.is(id, ip) && shardId.equals(sameShardId)) {
-            identity = same;
-            id = same.id();
-            ip = same.ip();
-            shardId = sameShardId;
+    public void intern(NodeIdentity shared, String sharedShardId) {
+        if (shared.matches(id, ip) && shardId.equals(sharedShardId)) {
+            identity = shared;
+            id = shared.id();
+            ip = shared.ip();
+            shardId = sharedShardId;
         }
     }
 
     /** Returns the ID and address in encoded form. */
-    Identity identity() {
-        Identity known = identity;
-        if (known == null || !known.is(id, ip)) {
-            known = new Identity(id, ip);
+    NodeIdentity identity() {
+        NodeIdentity known = identity;
+        if (known == null || !known.matches(id, ip)) {
+            known = new NodeIdentity(id, ip);
             identity = known;
         }
         return known;
@@ -126,18 +126,18 @@ public final class KnownNode extends Contact {
     }
 
     /** Makes this master eligible as a target of replica migration. */
-    void welcomesReplicas() {
+    void markMigrationTarget() {
         flags |= NodeFlag.MIGRATE_TO;
     }
 
-    void noFailover(boolean never) {
-        flags = never ? flags | NodeFlag.NOFAILOVER : flags & ~NodeFlag.NOFAILOVER;
+    void setNoFailover(boolean enabled) {
+        flags = enabled ? flags | NodeFlag.NOFAILOVER : flags & ~NodeFlag.NOFAILOVER;
     }
 
     void addReplica(KnownNode replica) {
         if (!replicas.contains(replica)) {
             replicas.add(replica);
-            welcomesReplicas();
+            markMigrationTarget();
         }
         replica.master = this;
     }
@@ -152,7 +152,7 @@ public final class KnownNode extends Contact {
     }
 
     /** Detaches the node from its master and its replicas. */
-    void removeFamily() {
+    void detachMasterAndReplicas() {
         for (KnownNode replica : replicas) {
             replica.master = null;
         }
@@ -189,7 +189,7 @@ public final class KnownNode extends Contact {
     }
 
     /** Sets or clears the orphaned state, keeping the time at which it began. */
-    void orphaned(boolean orphaned, long nowMs) {
+    void setOrphaned(boolean orphaned, long nowMs) {
         if (!orphaned) {
             orphanedMs = 0;
         } else if (orphanedMs == 0) {
@@ -218,7 +218,7 @@ public final class KnownNode extends Contact {
     }
 
     /** Copies the master's config epoch, as the replica's first packet would. A replica is loaded with epoch 0. */
-    public void takeEpochOfMaster() {
+    public void copyMasterEpoch() {
         configEpoch = effectiveEpoch();
     }
 
@@ -264,7 +264,7 @@ public final class KnownNode extends Contact {
     }
 
     /** Sets a new address and closes the link to the old one. */
-    void movedTo(String newIp, int newPort, int newTlsPort, int newBusPort) {
+    void updateAddress(String newIp, int newPort, int newTlsPort, int newBusPort) {
         ip = newIp;
         port = newPort;
         tlsPort = newTlsPort;
@@ -274,13 +274,13 @@ public final class KnownNode extends Contact {
     }
 
     /** Sets an address that was not learned from the bus. There must be no link yet. */
-    public void isAt(String newIp, int newPort, int newTlsPort, int newBusPort) {
+    public void setAddress(String newIp, int newPort, int newTlsPort, int newBusPort) {
         ip(newIp);
         ports(newPort, newTlsPort, newBusPort);
     }
 
     /** Sets NOADDR, because another node answers at this address. */
-    void lostAddress() {
+    void clearAddress() {
         ip = "";
         port = 0;
         tlsPort = 0;
@@ -288,8 +288,8 @@ public final class KnownNode extends Contact {
         flags |= NodeFlag.NOADDR;
     }
 
-    void ip(String seenIp) {
-        ip = seenIp;
+    void ip(String newIp) {
+        ip = newIp;
     }
 
     void ports(int newPort, int newTlsPort, int newBusPort) {
@@ -299,7 +299,7 @@ public final class KnownNode extends Contact {
     }
 
     /** Sets the hostname and node name. Returns true if either changed. */
-    boolean called(String newHostname, String newNodename) {
+    boolean setNames(String newHostname, String newNodename) {
         if (hostname.equals(newHostname) && nodename.equals(newNodename)) {
             return false;
         }
@@ -310,7 +310,7 @@ public final class KnownNode extends Contact {
 
     // ---- state learned from packets
 
-    void knowsExtensions() {
+    void markExtensionsSupported() {
         flags |= NodeFlag.EXTENSIONS;
     }
 
@@ -334,17 +334,17 @@ public final class KnownNode extends Contact {
 
     // ---- handshake
 
-    void greeted() {
+    void clearMeet() {
         flags &= ~NodeFlag.MEET;
     }
 
     /** Clears HANDSHAKE and sets {@code role}, which is the master or the replica flag. */
-    void introduced(int role) {
+    void completeHandshake(int role) {
         flags = flags & ~NodeFlag.HANDSHAKE | role;
     }
 
     /** Applies the flags read from {@code nodes.conf}. */
-    void restored(int savedFlags, long nowMs) {
+    void restoreFlags(int savedFlags, long nowMs) {
         flags |= savedFlags;
         if (isFailed()) {
             failMs = nowMs;
@@ -353,15 +353,15 @@ public final class KnownNode extends Contact {
 
     // ---- failure detection
 
-    void suspected() {
+    void markPfail() {
         flags |= NodeFlag.PFAIL;
     }
 
-    void trusted() {
+    void clearPfail() {
         flags &= ~NodeFlag.PFAIL;
     }
 
-    void failed(long nowMs) {
+    void markFail(long nowMs) {
         flags = flags & ~NodeFlag.PFAIL | NodeFlag.FAIL;
         failMs = nowMs;
     }
@@ -370,14 +370,14 @@ public final class KnownNode extends Contact {
         return failMs;
     }
 
-    void recovered() {
+    void clearFail() {
         flags &= ~NodeFlag.FAIL;
     }
 
     /** Clears all failure flags and gives a replica a non-zero offset, so that it is listed to clients. */
-    public void isBack() {
-        trusted();
-        recovered();
+    public void markAvailable() {
+        clearPfail();
+        clearFail();
         flags &= ~NodeFlag.NOADDR;
         offset(isReplica() ? 1 : 0);
     }

@@ -19,17 +19,17 @@ public final class Membership {
 
     private final ClusterState state;
     private final GossipSettings settings;
-    private final LocalFacts facts;
+    private final LocalNodeView local;
     private final GossipActions actions;
     private final MembershipTrace trace;
     private final RandomSource random;
-    private final Attention attention;
+    private final NodeCheckSchedule schedule;
     private final BusCounters counters = new BusCounters();
     private final BusSender sender;
-    private final SlotRule slots;
-    private final HealthRule health;
+    private final SlotClaims slots;
+    private final ClusterHealth health;
     private final ReplicaMigration migration;
-    private final PacketRule packets;
+    private final PacketProcessor packets;
     private long ticks;
     /** The value of {@code cluster-announce-ip} at the last refresh, or empty. */
     private String announcedIp = "";
@@ -37,22 +37,22 @@ public final class Membership {
     public Membership(
             ClusterState state,
             GossipSettings settings,
-            LocalFacts facts,
+            LocalNodeView local,
             GossipActions actions,
             MembershipTrace trace,
             RandomSource random) {
         this.state = state;
         this.settings = settings;
-        this.facts = facts;
+        this.local = local;
         this.actions = actions;
         this.trace = trace;
         this.random = random;
-        attention = state.attention;
-        sender = new BusSender(state, settings, facts, random, counters);
-        slots = new SlotRule(state, settings, facts, actions, trace);
-        health = new HealthRule(state, settings, trace);
+        schedule = state.schedule;
+        sender = new BusSender(state, settings, local, random, counters);
+        slots = new SlotClaims(state, settings, local, actions, trace);
+        health = new ClusterHealth(state, settings, trace);
         migration = new ReplicaMigration(state, settings, slots);
-        packets = new PacketRule(this, state, settings, actions, trace, random, sender, slots, counters);
+        packets = new PacketProcessor(this, state, settings, actions, trace, random, sender, slots, counters);
         refreshMyself();
     }
 
@@ -63,58 +63,59 @@ public final class Membership {
     // ---- events
 
     /** Handles the establishment of a link opened by {@link GossipActions#connect}. */
-    public void onConnected(Link link, long nowMs) {
+    public void onConnected(BusLink link, long nowMs) {
         KnownNode node = link.node();
         if (link.closed() || node == null) {
             return;
         }
-        if (node.skipsGreeting()) {
+        if (node.takeSkipInitialPing()) {
             return;
         }
         long pendingMs = node.pingSentMs();
-        sender.ping(link, node.is(NodeFlag.MEET) ? BusType.MEET : BusType.PING, nowMs);
+        sender.sendPing(link, node.hasFlag(NodeFlag.MEET) ? BusType.MEET : BusType.PING, nowMs);
         if (pendingMs != 0) {
-            node.pinged(pendingMs); // a reconnect must not reset the failure detection timer
+            node.setPingSentMs(pendingMs); // a reconnect must not reset the failure detection timer
         }
-        node.greeted();
+        node.clearMeet();
     }
 
     /** Handles a failed connection attempt or a broken link. */
-    public void onClosed(Link link, long nowMs) {
+    public void onClosed(BusLink link, long nowMs) {
         KnownNode node = link.node();
         boolean current = node != null && node.link() == link;
         link.detach();
         if (current && node != null && node.pingSentMs() == 0) {
-            node.pinged(nowMs); // start failure detection even if no ping can be sent
+            node.setPingSentMs(nowMs); // start failure detection even if no ping can be sent
         }
     }
 
     /** Handles a complete packet. Returns true if the link is still open. */
-    public boolean onPacket(Link link, byte[] bytes, int offset, int length, long nowMs) {
+    public boolean onPacket(BusLink link, byte[] bytes, int offset, int length, long nowMs) {
         packets.handle(link, bytes, offset, length, nowMs);
         return !link.closed();
     }
 
-    public void onGarbage(Link link) {
+    public void onProtocolError(BusLink link) {
         link.close();
     }
 
     /** Performs the periodic work of {@code clusterCron}. */
     public void onCron(long nowMs) {
         refreshMyself();
-        String pausedFor = state.myself().isMaster() ? facts.manualFailoverReplica() : null;
+        String failoverReplicaId = state.myself().isMaster() ? local.manualFailoverReplica() : null;
         long sendLimitBytes = settings.linkSendBufferLimitBytes();
-        attention.begin(state.snapshot(), settings.nodeTimeoutMs(), nowMs, sendLimitBytes != 0 || pausedFor != null);
+        schedule.startRound(
+                state.snapshot(), settings.nodeTimeoutMs(), nowMs, sendLimitBytes != 0 || failoverReplicaId != null);
         connect(sendLimitBytes, nowMs);
         if (ticks++ % TICKS_PER_RANDOM_PING == 0) {
-            pingSomebody(nowMs);
+            pingRandomNode(nowMs);
         }
-        boolean suspected = watch(pausedFor, nowMs);
+        boolean suspected = checkNodes(failoverReplicaId, nowMs);
         KnownNode myself = state.myself();
         KnownNode master = myself.master();
         if (master != null
-                && !facts.replicating()
-                && !master.is(NodeFlag.NOADDR)
+                && !local.isReplicating()
+                && !master.hasFlag(NodeFlag.NOADDR)
                 && !master.ip().isEmpty()) {
             actions.replicate(master);
         }
@@ -135,31 +136,31 @@ public final class Membership {
      * times. Otherwise all nodes would ping each other in lockstep every half node timeout, which is a million
      * simultaneous pings with 1,000 nodes.
      */
-    public void startAcquainted(long nowMs) {
+    public void startConverged(long nowMs) {
         health.skipStartDelay();
         health.update(nowMs);
         for (KnownNode node : state.nodes()) {
             if (!node.isMyself()) {
-                acquaint(node, nowMs);
+                markConverged(node, nowMs);
             }
         }
         connectAll(nowMs);
     }
 
     /** Treats {@code node} as an established peer whose first link needs no initial ping. */
-    public void acquaint(KnownNode node, long nowMs) {
-        node.knowsExtensions();
-        int longestMs = (int) Math.min(settings.nodeTimeoutMs() / 2, Integer.MAX_VALUE - 1);
-        node.knownFromTheStart(nowMs - random.nextInt(longestMs + 1));
+    public void markConverged(KnownNode node, long nowMs) {
+        node.markExtensionsSupported();
+        int maxAgeMs = (int) Math.min(settings.nodeTimeoutMs() / 2, Integer.MAX_VALUE - 1);
+        node.markConverged(nowMs - random.nextInt(maxAgeMs + 1));
     }
 
     /** Lets a master serve immediately. The caller must know that it has not been failed over. */
-    public void serveAtOnce() {
+    public void skipStartDelay() {
         health.skipStartDelay();
     }
 
     /** Re-reads the announced address and names from the configuration. */
-    public void announceAnew() {
+    public void refreshAnnouncement() {
         refreshMyself();
     }
 
@@ -173,55 +174,55 @@ public final class Membership {
             myself.ip(""); // learned again from the next ping
         }
         announcedIp = ip;
-        if (myself.called(settings.announcedHostname(), settings.announcedNodename())) {
-            state.todo(Todo.SAVE);
+        if (myself.setNames(settings.announcedHostname(), settings.announcedNodename())) {
+            state.defer(ClusterTodo.SAVE);
         }
-        myself.noFailover(settings.replicaNoFailover());
+        myself.setNoFailover(settings.replicaNoFailover());
     }
 
     /** Opens all missing links. */
     public void connectAll(long nowMs) {
-        attention.begin(state.snapshot(), settings.nodeTimeoutMs(), nowMs, true);
+        schedule.startRound(state.snapshot(), settings.nodeTimeoutMs(), nowMs, true);
         connect(settings.linkSendBufferLimitBytes(), nowMs);
     }
 
     private void connect(long sendLimitBytes, long nowMs) {
         long handshakeTimeoutMs = Math.max(MIN_HANDSHAKE_TIMEOUT_MS, settings.nodeTimeoutMs());
-        int suspects = 0;
-        for (int i = attention.next(0); i >= 0; i = attention.next(i + 1)) {
-            KnownNode node = attention.node(i);
+        int pfailCount = 0;
+        for (int i = schedule.nextDue(0); i >= 0; i = schedule.nextDue(i + 1)) {
+            KnownNode node = schedule.node(i);
             if (sendLimitBytes != 0) {
-                dropOverfull(node.link(), sendLimitBytes);
-                dropOverfull(node.inboundLink(), sendLimitBytes);
+                closeIfOverLimit(node.link(), sendLimitBytes);
+                closeIfOverLimit(node.inboundLink(), sendLimitBytes);
             }
-            if (node.is(NodeFlag.MYSELF | NodeFlag.NOADDR)) {
+            if (node.hasFlag(NodeFlag.MYSELF | NodeFlag.NOADDR)) {
                 continue;
             }
-            if (node.is(NodeFlag.PFAIL)) {
-                suspects++;
+            if (node.hasFlag(NodeFlag.PFAIL)) {
+                pfailCount++;
             }
             if (node.inHandshake() && nowMs - node.createdMs() > handshakeTimeoutMs) {
                 state.remove(node);
             } else if (node.link() == null) {
-                node.connected(actions.connect(node, node.ip(), node.busPort(), nowMs));
+                node.setLink(actions.connect(node, node.ip(), node.busPort(), nowMs));
             }
         }
-        state.suspects = suspects;
+        state.pfailCount = pfailCount;
     }
 
-    private void dropOverfull(@Nullable Link link, long limitBytes) {
+    private void closeIfOverLimit(@Nullable BusLink link, long limitBytes) {
         if (link != null && link.queuedBytes() > limitBytes) {
             counters.bufferLimitExceeded++;
             link.close();
         }
     }
 
-    private void pingSomebody(long nowMs) {
+    private void pingRandomNode(long nowMs) {
         List<KnownNode> nodes = state.nodes();
         KnownNode oldest = null;
         for (int i = 0; i < RANDOM_PING_SAMPLE; i++) {
             KnownNode node = nodes.get(random.nextInt(nodes.size()));
-            if (node.link() == null || node.pingSentMs() != 0 || node.is(NodeFlag.MYSELF | NodeFlag.HANDSHAKE)) {
+            if (node.link() == null || node.pingSentMs() != 0 || node.hasFlag(NodeFlag.MYSELF | NodeFlag.HANDSHAKE)) {
                 continue;
             }
             if (oldest == null || oldest.pongReceivedMs() > node.pongReceivedMs()) {
@@ -229,28 +230,28 @@ public final class Membership {
             }
         }
         if (oldest != null && oldest.link() != null) {
-            sender.ping(oldest.link(), BusType.PING, nowMs);
+            sender.sendPing(oldest.link(), BusType.PING, nowMs);
         }
     }
 
-    private boolean watch(@Nullable String pausedFor, long nowMs) {
+    private boolean checkNodes(@Nullable String failoverReplicaId, long nowMs) {
         boolean suspected = false;
-        for (int i = attention.next(0); i >= 0; i = attention.next(i + 1)) {
-            KnownNode node = attention.node(i);
-            if (!node.is(NodeFlag.MYSELF | NodeFlag.NOADDR | NodeFlag.HANDSHAKE)) {
-                suspected |= watch(node, pausedFor, nowMs);
+        for (int i = schedule.nextDue(0); i >= 0; i = schedule.nextDue(i + 1)) {
+            KnownNode node = schedule.node(i);
+            if (!node.hasFlag(NodeFlag.MYSELF | NodeFlag.NOADDR | NodeFlag.HANDSHAKE)) {
+                suspected |= checkNode(node, failoverReplicaId, nowMs);
             }
-            attention.settle(i);
+            schedule.reschedule(i);
         }
         return suspected;
     }
 
     /** Reconnects, pings or flags one node as needed. Returns true if it was newly marked as PFAIL. */
-    private boolean watch(KnownNode node, @Nullable String pausedFor, long nowMs) {
+    private boolean checkNode(KnownNode node, @Nullable String failoverReplicaId, long nowMs) {
         long timeoutMs = settings.nodeTimeoutMs();
         long pingDelayMs = nowMs - node.pingSentMs();
         long dataDelayMs = nowMs - node.dataReceivedMs();
-        Link link = node.link();
+        BusLink link = node.link();
         if (link != null
                 && nowMs - link.createdMs() > timeoutMs
                 && node.pingSentMs() != 0
@@ -260,45 +261,45 @@ public final class Membership {
         }
         link = node.link();
         if (link != null && node.pingSentMs() == 0 && nowMs - node.pongReceivedMs() > timeoutMs / 2) {
-            sender.ping(link, BusType.PING, nowMs);
+            sender.sendPing(link, BusType.PING, nowMs);
             return false;
         }
-        if (link != null && pausedFor != null && node.id().equals(pausedFor)) {
-            sender.ping(link, BusType.PING, nowMs);
+        if (link != null && failoverReplicaId != null && node.id().equals(failoverReplicaId)) {
+            sender.sendPing(link, BusType.PING, nowMs);
             return false;
         }
         if (node.pingSentMs() == 0) {
             return false;
         }
-        if (Math.min(pingDelayMs, dataDelayMs) > timeoutMs && !node.is(NodeFlag.PFAIL | NodeFlag.FAIL)) {
-            node.suspected();
+        if (Math.min(pingDelayMs, dataDelayMs) > timeoutMs && !node.hasFlag(NodeFlag.PFAIL | NodeFlag.FAIL)) {
+            node.markPfail();
             trace.onSuspected(node);
             if (state.myself().isMaster() && state.size() == 1) {
-                markFailedIfAgreed(node, nowMs); // there is no other master to confirm the failure
+                markFailedIfQuorum(node, nowMs); // there is no other master to confirm the failure
             }
             return true;
         }
         return false;
     }
 
-    void markFailedIfAgreed(KnownNode node, long nowMs) {
-        if (!node.is(NodeFlag.PFAIL) || node.isFailed()) {
+    void markFailedIfQuorum(KnownNode node, long nowMs) {
+        if (!node.hasFlag(NodeFlag.PFAIL) || node.isFailed()) {
             return;
         }
-        int failures = node.failureReports(nowMs, settings.nodeTimeoutMs() * 2);
+        int failures = node.countFailureReports(nowMs, settings.nodeTimeoutMs() * 2);
         if (state.myself().isMaster()) {
             failures++;
         }
         if (failures < state.quorum()) {
             return;
         }
-        node.failed(nowMs);
+        node.markFail(nowMs);
         trace.onFailed(node, true);
         trace.log("Marking node " + node.id() + " (" + node.nodename() + ") as failing (quorum reached).");
-        BusPacket packet = sender.packet(BusType.FAIL);
-        packet.about = node.id();
+        BusPacket packet = sender.newPacket(BusType.FAIL);
+        packet.subject = node.id();
         sender.broadcast(packet, any -> true);
-        state.todo(Todo.STATE | Todo.SAVE);
+        state.defer(ClusterTodo.STATE | ClusterTodo.SAVE);
     }
 
     // ---- operations for commands and elections
@@ -316,17 +317,17 @@ public final class Membership {
             }
         }
         KnownNode node =
-                state.create(Ids.random(random), Ids.random(random), NodeFlag.HANDSHAKE | NodeFlag.MEET, nowMs);
+                state.create(NodeIds.random(random), NodeIds.random(random), NodeFlag.HANDSHAKE | NodeFlag.MEET, nowMs);
         boolean tls = settings.tlsCluster();
-        node.movedTo(ip, tls ? 0 : port, tls ? port : 0, busPort);
+        node.updateAddress(ip, tls ? 0 : port, tls ? port : 0, busPort);
         return true;
     }
 
     /** Removes a node and blacklists it for a minute. Pings propagate the blacklist. */
     public void forget(KnownNode node, long nowMs) {
-        state.forgotten().add(node.id(), nowMs, ForgottenNodes.TTL_MS);
+        state.blacklist().add(node.id(), nowMs, NodeBlacklist.TTL_MS);
         state.remove(node);
-        state.todo(Todo.STATE | Todo.SAVE);
+        state.defer(ClusterTodo.STATE | ClusterTodo.SAVE);
     }
 
     /** Makes this node, which must own no slots, a replica of {@code master}. */
@@ -336,27 +337,27 @@ public final class Membership {
 
     /** Broadcasts a Pub/Sub message to all nodes, or to the nodes of this shard. */
     public void publish(byte[] channel, byte[] message, boolean shard) {
-        BusPacket packet = sender.packet(shard ? BusType.PUBLISHSHARD : BusType.PUBLISH);
+        BusPacket packet = sender.newPacket(shard ? BusType.PUBLISHSHARD : BusType.PUBLISH);
         packet.channel = channel.clone();
         packet.message = message.clone();
-        String own = state.myself().shardId();
-        sender.broadcast(packet, node -> !shard || node.shardId().equals(own));
+        String myShardId = state.myself().shardId();
+        sender.broadcast(packet, node -> !shard || node.shardId().equals(myShardId));
     }
 
     /** Broadcasts this node's configuration immediately. */
-    public void announce(long nowMs) {
-        sender.pong(node -> true, nowMs);
+    public void broadcastPong(long nowMs) {
+        sender.broadcastPong(node -> true, nowMs);
     }
 
     /** Sends this node's state to the other replicas of its master. */
-    public void announceToSiblings(long nowMs) {
+    public void pongSiblings(long nowMs) {
         KnownNode myself = state.myself();
-        sender.pong(
+        sender.broadcastPong(
                 node -> node.master() != null && (node.master() == myself || node.master() == myself.master()), nowMs);
     }
 
     public void requestVotes(boolean force) {
-        BusPacket packet = sender.packet(BusType.AUTH_REQUEST);
+        BusPacket packet = sender.newPacket(BusType.AUTH_REQUEST);
         if (force) {
             packet.messageFlags |= BusPacket.FORCE_ACK;
         }
@@ -374,7 +375,7 @@ public final class Membership {
 
     private void sendTo(KnownNode node, BusType type) {
         if (node.link() != null) {
-            sender.send(node.link(), sender.packet(type));
+            sender.send(node.link(), sender.newPacket(type));
         }
     }
 
@@ -389,12 +390,12 @@ public final class Membership {
         state.makeMaster(myself);
         for (int slot = 0; slot < Slots.COUNT; slot++) {
             if (state.owner(slot) == old) {
-                state.unbind(slot);
-                state.bind(slot, myself);
+                state.unassignSlot(slot);
+                state.assignSlot(slot, myself);
             }
         }
         health.update(nowMs);
         actions.saveConfig(true);
-        announce(nowMs);
+        broadcastPong(nowMs);
     }
 }

@@ -8,6 +8,7 @@ public final class NodeFlag {
     public static final int PFAIL = 4;
     /** Unreachable according to a majority of masters. */
     public static final int FAIL = 8;
+
     public static final int MYSELF = 16;
     /** The real ID is not known yet. */
     public static final int HANDSHAKE = 32;
@@ -38,12 +39,12 @@ public final class NodeFlag {
         return text.length() == 0 ? "noflags" : text.toString();
     }
 
-    private static void add(StringBuilder text, int flags, int flag, String word) {
+    private static void add(StringBuilder text, int flags, int flag, String name) {
         if ((flags & flag) != 0) {
             if (text.length() > 0) {
                 text.append(',');
             }
-            text.append(word);
+            text.append(name);
         }
     }
 }

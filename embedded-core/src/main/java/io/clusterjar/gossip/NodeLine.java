@@ -9,7 +9,7 @@ public final class NodeLine {
     private NodeLine() {}
 
     /** Returns the {@code CLUSTER NODES} line, without a terminator, using the address that the client sees. */
-    public static String shown(ClusterState state, KnownNode node, String ip, int port, int busPort) {
+    public static String format(ClusterState state, KnownNode node, String ip, int port, int busPort) {
         StringBuilder line = new StringBuilder(160);
         line.append(node.id())
                 .append(' ')
@@ -21,40 +21,40 @@ public final class NodeLine {
         if (!node.hostname().isEmpty()) {
             line.append(',').append(node.hostname());
         }
-        return rest(line, state, node).toString();
+        return appendState(line, state, node).toString();
     }
 
     /** Appends the {@code nodes.conf} line, without a terminator. */
-    static void save(StringBuilder line, ClusterState state, KnownNode node) {
-        begin(line, node);
-        rest(line, state, node);
+    static void appendSaved(StringBuilder line, ClusterState state, KnownNode node) {
+        appendAddress(line, node);
+        appendState(line, state, node);
     }
 
     /** Appends the line for another node's {@code nodes.conf}, without MYSELF, PFAIL or a pending ping. */
-    static void saveForAnother(StringBuilder line, KnownNode node) {
-        begin(line, node);
-        rest(line, node, node.flags() & ~(NodeFlag.MYSELF | NodeFlag.PFAIL), 0);
+    static void appendSavedForPeer(StringBuilder line, KnownNode node) {
+        appendAddress(line, node);
+        appendState(line, node, node.flags() & ~(NodeFlag.MYSELF | NodeFlag.PFAIL), 0);
     }
 
-    private static void begin(StringBuilder line, KnownNode node) {
+    private static void appendAddress(StringBuilder line, KnownNode node) {
         line.append(node.id()).append(' ').append(node.ip()).append(':').append(node.port());
         line.append('@').append(node.busPort()).append(',').append(node.hostname());
         line.append(",tls-port=").append(node.tlsPort());
-        if (!node.nodename().isEmpty() && Ids.isPlain(node.nodename())) { // other names could not be parsed back
+        if (!node.nodename().isEmpty() && NodeIds.isSafeText(node.nodename())) { // other names could not be parsed back
             line.append(",nodename=").append(node.nodename());
         }
         line.append(",shard-id=").append(node.shardId());
     }
 
-    private static StringBuilder rest(StringBuilder line, ClusterState state, KnownNode node) {
-        rest(line, node, node.flags(), node.pingSentMs());
+    private static StringBuilder appendState(StringBuilder line, ClusterState state, KnownNode node) {
+        appendState(line, node, node.flags(), node.pingSentMs());
         if (node.isMyself()) {
-            openSlots(line, state);
+            appendOpenSlots(line, state);
         }
         return line;
     }
 
-    private static void rest(StringBuilder line, KnownNode node, int flags, long pingSentMs) {
+    private static void appendState(StringBuilder line, KnownNode node, int flags, long pingSentMs) {
         line.append(' ').append(NodeFlag.describe(flags)).append(' ');
         line.append(node.master() == null ? "-" : node.master().id());
         line.append(' ')
@@ -64,10 +64,10 @@ public final class NodeLine {
                 .append(' ');
         line.append(node.effectiveEpoch()).append(' ');
         line.append(node.link() != null || node.isMyself() ? "connected" : "disconnected");
-        slots(line, node);
+        appendSlots(line, node);
     }
 
-    private static void slots(StringBuilder line, KnownNode node) {
+    private static void appendSlots(StringBuilder line, KnownNode node) {
         if (!node.slots().isEmpty()) {
             for (SlotSpan range : node.slots().ranges()) {
                 line.append(' ').append(range);
@@ -75,7 +75,7 @@ public final class NodeLine {
         }
     }
 
-    private static void openSlots(StringBuilder line, ClusterState state) {
+    private static void appendOpenSlots(StringBuilder line, ClusterState state) {
         SlotSet open = state.openSlots();
         for (int slot = open.next(0); slot >= 0; slot = open.next(slot + 1)) {
             @Nullable KnownNode target = state.migratingTo(slot);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Parser and formatter for {@code nodes.conf}: one line per node, followed by the epochs. */
 public final class NodesFile {
     private static final int MIN_FIELDS = 8;
-    private static final int LIKELY_LINE_CHARS = 200;
+    private static final int ESTIMATED_LINE_CHARS = 200;
     private static final String FORBIDDEN = "!#$%&()*+:;<>?@[]^{|}~";
 
     private final ClusterState state;
@@ -35,10 +35,10 @@ public final class NodesFile {
     /** Formats the file with a different {@code lastVoteEpoch}. */
     public static byte[] write(ClusterState state, long lastVoteEpoch) {
         List<KnownNode> nodes = state.nodes();
-        StringBuilder text = new StringBuilder((nodes.size() + 1) * LIKELY_LINE_CHARS);
+        StringBuilder text = new StringBuilder((nodes.size() + 1) * ESTIMATED_LINE_CHARS);
         for (KnownNode node : nodes) {
             if (!node.inHandshake()) {
-                NodeLine.save(text, state, node);
+                NodeLine.appendSaved(text, state, node);
                 text.append('\n');
             }
         }
@@ -48,11 +48,11 @@ public final class NodesFile {
     }
 
     /** Formats this node's view as the file of a joining node, without the joining node's own line. */
-    public static String forNewcomer(ClusterState state) {
-        StringBuilder text = new StringBuilder((state.nodes().size() + 1) * LIKELY_LINE_CHARS);
+    public static String writeForNewNode(ClusterState state) {
+        StringBuilder text = new StringBuilder((state.nodes().size() + 1) * ESTIMATED_LINE_CHARS);
         for (KnownNode node : state.nodes()) {
             if (!node.inHandshake()) {
-                NodeLine.saveForAnother(text, node);
+                NodeLine.appendSavedForPeer(text, node);
                 text.append('\n');
             }
         }
@@ -74,7 +74,7 @@ public final class NodesFile {
      * @throws NodesFileException if the content is invalid; the message gives the file, line and byte offset
      */
     public static ClusterState read(byte[] content, String file, long nowMs, ClusterState.SlotListener listener) {
-        ClusterState state = new ClusterState("?".repeat(Ids.LENGTH), "?".repeat(Ids.LENGTH), nowMs, listener);
+        ClusterState state = new ClusterState("?".repeat(NodeIds.LENGTH), "?".repeat(NodeIds.LENGTH), nowMs, listener);
         new NodesFile(state, file, nowMs).read(content);
         return state;
     }
@@ -96,13 +96,13 @@ public final class NodesFile {
             at = end + 1;
         }
         if (self == null) {
-            throw wrong("no node is flagged myself");
+            throw parseError("no node is flagged myself");
         }
         finish(self);
     }
 
-    private void finish(KnownNode me) {
-        state.becomeMyself(me);
+    private void finish(KnownNode myself) {
+        state.setMyself(myself);
         for (KnownNode node : state.nodes()) {
             if (node.shardId().isEmpty()) {
                 node.shardId(node.id()); // a stable placeholder until the node announces its shard
@@ -114,7 +114,7 @@ public final class NodesFile {
             }
         }
         state.currentEpoch = Math.max(state.currentEpoch, state.maxEpoch());
-        state.takeTodo();
+        state.takeDeferred();
     }
 
     private void readLine(String[] fields) {
@@ -123,7 +123,7 @@ public final class NodesFile {
             return;
         }
         if (fields.length < MIN_FIELDS) {
-            throw wrong("expected at least " + MIN_FIELDS + " fields, found " + fields.length);
+            throw parseError("expected at least " + MIN_FIELDS + " fields, found " + fields.length);
         }
         KnownNode node = nodeOf(fields[0]);
         readAddress(node, fields[1]);
@@ -131,17 +131,17 @@ public final class NodesFile {
         for (String flag : fields[2].split(",")) {
             flags |= flagOf(node, flag);
         }
-        node.restored(flags, nowMs);
+        node.restoreFlags(flags, nowMs);
         if (!fields[3].startsWith("-")) {
             KnownNode master = nodeOf(fields[3]);
             if (!node.isReplica()) {
-                throw wrong("a node flagged master also has a master ID");
+                throw parseError("a node flagged master also has a master ID");
             }
             master.addReplica(node);
         }
         long pingedMs = number(fields[4]) == 0 ? 0 : nowMs;
-        node.ponged(number(fields[5]) == 0 ? 0 : nowMs);
-        node.pinged(pingedMs);
+        node.onPong(number(fields[5]) == 0 ? 0 : nowMs);
+        node.setPingSentMs(pingedMs);
         node.configEpoch(node.isReplica() ? 0 : number(fields[6]));
         for (int i = MIN_FIELDS; i < fields.length; i++) {
             readSlots(node, fields[i]);
@@ -151,7 +151,7 @@ public final class NodesFile {
     private void readVars(String[] fields) {
         for (int i = 1; i < fields.length; i += 2) {
             if (i + 1 == fields.length) {
-                throw wrong("vars has a name without a value");
+                throw parseError("vars has a name without a value");
             }
             if (fields[i].equals("currentEpoch")) {
                 state.currentEpoch = number(fields[i + 1]);
@@ -162,8 +162,8 @@ public final class NodesFile {
     }
 
     private KnownNode nodeOf(String id) {
-        if (!Ids.valid(id)) {
-            throw wrong("invalid node ID: " + id);
+        if (!NodeIds.isValid(id)) {
+            throw parseError("invalid node ID: " + id);
         }
         KnownNode node = state.lookup(id);
         return node == null ? state.create(id, "", 0, nowMs) : node;
@@ -176,13 +176,13 @@ public final class NodesFile {
         String client = busAt < 0 ? address : address.substring(0, busAt);
         int colon = client.lastIndexOf(':');
         if (colon < 0) {
-            throw wrong("invalid address: " + field);
+            throw parseError("invalid address: " + field);
         }
         node.ip(client.substring(0, colon));
         int port = port(client.substring(colon + 1));
-        node.ports(port, 0, busAt < 0 ? assumedBusPort(port) : port(address.substring(busAt + 1)));
+        node.ports(port, 0, busAt < 0 ? defaultBusPort(port) : port(address.substring(busAt + 1)));
         if (parts.length > 1) {
-            node.called(parts[1], node.nodename());
+            node.setNames(parts[1], node.nodename());
         }
         boolean shard = false;
         for (int i = 2; i < parts.length; i++) {
@@ -194,7 +194,7 @@ public final class NodesFile {
     }
 
     /** Returns the default bus port for old files that omit it, or 0 if that would be out of range. */
-    private static int assumedBusPort(int port) {
+    private static int defaultBusPort(int port) {
         return port + Address.BUS_PORT_OFFSET <= Address.MAX_PORT ? port + Address.BUS_PORT_OFFSET : 0;
     }
 
@@ -204,21 +204,21 @@ public final class NodesFile {
         String value = equals < 0 ? "" : aux.substring(equals + 1);
         for (int i = 0; i < value.length(); i++) {
             if (FORBIDDEN.indexOf(value.charAt(i)) >= 0) {
-                throw wrong("character not allowed in " + aux);
+                throw parseError("character not allowed in " + aux);
             }
         }
         switch (name) {
             case "shard-id" -> {
-                if (!Ids.valid(value)) {
-                    throw wrong("invalid shard ID: " + value);
+                if (!NodeIds.isValid(value)) {
+                    throw parseError("invalid shard ID: " + value);
                 }
                 node.shardId(value);
                 return true;
             }
-            case "nodename" -> node.called(node.hostname(), value);
+            case "nodename" -> node.setNames(node.hostname(), value);
             case "tcp-port" -> node.ports(port(value), node.tlsPort(), node.busPort());
             case "tls-port" -> node.ports(node.port(), port(value), node.busPort());
-            default -> throw wrong("unknown field " + aux);
+            default -> throw parseError("unknown field " + aux);
         }
         return false;
     }
@@ -227,7 +227,7 @@ public final class NodesFile {
         return switch (flag) {
             case "myself" -> {
                 if (self != null) {
-                    throw wrong("a second node is flagged myself");
+                    throw parseError("a second node is flagged myself");
                 }
                 self = node;
                 yield NodeFlag.MYSELF;
@@ -240,7 +240,7 @@ public final class NodesFile {
             case "noaddr" -> NodeFlag.NOADDR;
             case "nofailover" -> NodeFlag.NOFAILOVER;
             case "noflags" -> 0;
-            default -> throw wrong("unknown flag " + flag);
+            default -> throw parseError("unknown flag " + flag);
         };
     }
 
@@ -252,7 +252,7 @@ public final class NodesFile {
                 arrow = field.indexOf("-<-");
             }
             if (arrow < 0 || !field.endsWith("]")) {
-                throw wrong("invalid migrating or importing slot: " + field);
+                throw parseError("invalid migrating or importing slot: " + field);
             }
             int slot = slot(field.substring(1, arrow));
             KnownNode other = nodeOf(field.substring(arrow + 3, field.length() - 1));
@@ -266,13 +266,13 @@ public final class NodesFile {
         int dash = field.indexOf('-');
         int first = slot(dash < 0 ? field : field.substring(0, dash));
         int last = dash < 0 ? first : slot(field.substring(dash + 1));
-        state.bindAll(first, last, node);
+        state.assignSlots(first, last, node);
     }
 
     private int slot(String text) {
         long slot = number(text);
         if (slot < 0 || slot >= Slots.COUNT) {
-            throw wrong("invalid slot: " + text);
+            throw parseError("invalid slot: " + text);
         }
         return (int) slot;
     }
@@ -280,7 +280,7 @@ public final class NodesFile {
     private int port(String text) {
         long port = number(text);
         if (port < 0 || port > 65535) {
-            throw wrong("invalid port: " + text);
+            throw parseError("invalid port: " + text);
         }
         return (int) port;
     }
@@ -289,11 +289,11 @@ public final class NodesFile {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw wrong("invalid number: " + text);
+            throw parseError("invalid number: " + text);
         }
     }
 
-    private NodesFileException wrong(String why) {
-        return new NodesFileException(file, lineNumber, offsetBytes, why);
+    private NodesFileException parseError(String reason) {
+        return new NodesFileException(file, lineNumber, offsetBytes, reason);
     }
 }

@@ -4,7 +4,7 @@ package io.clusterjar.gossip;
 public final class NodesFileException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    NodesFileException(String file, int line, int offsetBytes, String why) {
-        super("corrupted cluster config file " + file + ", line " + line + " at byte " + offsetBytes + ": " + why);
+    NodesFileException(String file, int line, int offsetBytes, String reason) {
+        super("corrupted cluster config file " + file + ", line " + line + " at byte " + offsetBytes + ": " + reason);
     }
 }

@@ -49,7 +49,7 @@ final class OpenSlots {
     }
 
     /** Clears all migrations to or from {@code node}. */
-    void forget(KnownNode node) {
+    void removeNode(KnownNode node) {
         for (int slot = all.next(0); slot >= 0; slot = all.next(slot + 1)) {
             if (targets.get(slot) == node) {
                 target(slot, null);

@@ -11,11 +11,13 @@ final class ReplicaMigration {
 
     private final ClusterState state;
     private final GossipSettings settings;
-    private final SlotRule slots;
-    /** The value of {@link ClusterState#changes} when no master was orphaned. The scan is skipped until it changes. */
-    private long calmAt = -1;
+    private final SlotClaims slots;
+    /**
+     * The value of {@link ClusterState#changeCount} when no master was orphaned. The scan is skipped until it changes.
+     */
+    private long noOrphansAt = -1;
 
-    ReplicaMigration(ClusterState state, GossipSettings settings, SlotRule slots) {
+    ReplicaMigration(ClusterState state, GossipSettings settings, SlotClaims slots) {
         this.state = state;
         this.settings = settings;
         this.slots = slots;
@@ -23,35 +25,35 @@ final class ReplicaMigration {
 
     /** Runs on every cron tick of a replica. */
     void cron(long nowMs) {
-        if (state.changes() == calmAt) {
+        if (state.changeCount() == noOrphansAt) {
             return;
         }
         KnownNode myself = state.myself();
         int orphans = 0;
-        int most = 0;
-        int ours = 0;
+        int maxReplicas = 0;
+        int myMasterReplicas = 0;
         for (KnownNode node : state.nodes()) {
-            if (node.is(NodeFlag.NOADDR | NodeFlag.HANDSHAKE | NodeFlag.MYSELF)
+            if (node.hasFlag(NodeFlag.NOADDR | NodeFlag.HANDSHAKE | NodeFlag.MYSELF)
                     || !node.isMaster()
                     || node.isFailed()) {
                 continue;
             }
             int ok = node.okReplicas();
-            if (ok == 0 && node.slots().count() > 0 && node.is(NodeFlag.MIGRATE_TO)) {
+            if (ok == 0 && node.slots().count() > 0 && node.hasFlag(NodeFlag.MIGRATE_TO)) {
                 orphans++;
             }
-            most = Math.max(most, ok);
+            maxReplicas = Math.max(maxReplicas, ok);
             if (myself.master() == node) {
-                ours = ok;
+                myMasterReplicas = ok;
             }
         }
-        calmAt = orphans == 0 ? state.changes() : -1;
-        if (orphans > 0 && most >= 2 && ours == most && settings.allowReplicaMigration()) {
-            consider(most, nowMs);
+        noOrphansAt = orphans == 0 ? state.changeCount() : -1;
+        if (orphans > 0 && maxReplicas >= 2 && myMasterReplicas == maxReplicas && settings.allowReplicaMigration()) {
+            migrateIfCandidate(maxReplicas, nowMs);
         }
     }
 
-    private void consider(int most, long nowMs) {
+    private void migrateIfCandidate(int maxReplicas, long nowMs) {
         KnownNode myself = state.myself();
         KnownNode master = myself.master();
         if (!state.ok || master == null) {
@@ -59,7 +61,7 @@ final class ReplicaMigration {
         }
         int reachable = 0;
         for (KnownNode replica : master.replicas()) {
-            if (!replica.is(NodeFlag.FAIL | NodeFlag.PFAIL)) {
+            if (!replica.hasFlag(NodeFlag.FAIL | NodeFlag.PFAIL)) {
                 reachable++;
             }
         }
@@ -70,12 +72,12 @@ final class ReplicaMigration {
         KnownNode candidate = myself;
         for (KnownNode node : state.nodes()) {
             int ok = node.isMaster() ? node.okReplicas() : 0;
-            boolean orphan = !node.isReplica() && !node.isFailed() && node.is(NodeFlag.MIGRATE_TO) && ok == 0;
-            node.orphaned(orphan, nowMs);
+            boolean orphan = !node.isReplica() && !node.isFailed() && node.hasFlag(NodeFlag.MIGRATE_TO) && ok == 0;
+            node.setOrphaned(orphan, nowMs);
             if (orphan && target == null && node.slots().count() > 0) {
                 target = node;
             }
-            if (ok == most) {
+            if (ok == maxReplicas) {
                 for (KnownNode replica : node.replicas()) {
                     if (replica.id().compareTo(candidate.id()) < 0) {
                         candidate = replica;

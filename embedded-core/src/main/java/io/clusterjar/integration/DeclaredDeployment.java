@@ -23,7 +23,7 @@ public sealed interface DeclaredDeployment {
      *
      * @throws IllegalArgumentException if an attribute is invalid; the message names it
      */
-    void check();
+    void validate();
 
     DeclaredNodes nodes();
 
@@ -42,15 +42,15 @@ public sealed interface DeclaredDeployment {
      *
      * @throws IllegalArgumentException if an attribute is invalid; the message names it
      */
-    RedisDeployment start(Maker maker);
+    RedisDeployment start(CustomizerFactory factory);
 
     /**
      * Instantiates customizers with their no-argument constructors. Each framework has its own access to non-public
      * classes.
      */
     @FunctionalInterface
-    interface Maker {
-        <T> T make(Class<T> type);
+    interface CustomizerFactory {
+        <T> T create(Class<T> type);
     }
 
     /**
@@ -68,7 +68,7 @@ public sealed interface DeclaredDeployment {
             implements DeclaredDeployment {
         /**
          * Parses annotation attributes. {@code nodeTimeout} is empty or in the format of
-         * {@link AttributeText#duration}.
+         * {@link AnnotationAttributes#duration}.
          */
         public static Cluster of(
                 int masters,
@@ -76,12 +76,12 @@ public sealed interface DeclaredDeployment {
                 String nodeTimeout,
                 DeclaredNodes nodes,
                 Class<? extends DeploymentCustomizer<EmbeddedClusterBuilder>>[] customizers) {
-            Duration timeout = nodeTimeout.isBlank() ? null : AttributeText.duration("nodeTimeout", nodeTimeout);
+            Duration timeout = nodeTimeout.isBlank() ? null : AnnotationAttributes.duration("nodeTimeout", nodeTimeout);
             return new Cluster(masters, replicas, timeout, nodes, List.of(customizers));
         }
 
         /** Returns the builder before customizers are applied. */
-        private EmbeddedClusterBuilder plain() {
+        private EmbeddedClusterBuilder baseBuilder() {
             checkReplicas(replicas);
             EmbeddedClusterBuilder builder =
                     EmbeddedCluster.builder().masters(masters).replicas(replicas);
@@ -90,18 +90,18 @@ public sealed interface DeclaredDeployment {
         }
 
         @Override
-        public void check() {
-            plain();
+        public void validate() {
+            baseBuilder();
         }
 
         /** Returns the builder with customizers applied. */
-        public EmbeddedClusterBuilder builder(Maker maker) {
-            return customized(plain(), customizers, maker);
+        public EmbeddedClusterBuilder builder(CustomizerFactory factory) {
+            return customized(baseBuilder(), customizers, factory);
         }
 
         @Override
-        public EmbeddedCluster start(Maker maker) {
-            return builder(maker).start();
+        public EmbeddedCluster start(CustomizerFactory factory) {
+            return builder(factory).start();
         }
     }
 
@@ -118,7 +118,7 @@ public sealed interface DeclaredDeployment {
             return new Standalone(replicas, nodes, List.of(customizers));
         }
 
-        private EmbeddedRedisBuilder plain() {
+        private EmbeddedRedisBuilder baseBuilder() {
             checkReplicas(replicas);
             EmbeddedRedisBuilder builder = EmbeddedRedis.builder().replicas(replicas);
             nodes.applyTo(builder);
@@ -126,13 +126,13 @@ public sealed interface DeclaredDeployment {
         }
 
         @Override
-        public void check() {
-            plain();
+        public void validate() {
+            baseBuilder();
         }
 
         @Override
-        public EmbeddedRedis start(Maker maker) {
-            return customized(plain(), customizers, maker).start();
+        public EmbeddedRedis start(CustomizerFactory factory) {
+            return customized(baseBuilder(), customizers, factory).start();
         }
     }
 
@@ -154,7 +154,7 @@ public sealed interface DeclaredDeployment {
             return sentinels.port() == 0 && DeclaredDeployment.super.isIndependent();
         }
 
-        private EmbeddedSentinelBuilder plain() {
+        private EmbeddedSentinelBuilder baseBuilder() {
             EmbeddedSentinelBuilder builder = EmbeddedSentinel.builder();
             sentinels.applyTo(builder);
             nodes.applyTo(builder);
@@ -162,13 +162,13 @@ public sealed interface DeclaredDeployment {
         }
 
         @Override
-        public void check() {
-            plain().spec();
+        public void validate() {
+            baseBuilder().spec();
         }
 
         @Override
-        public EmbeddedSentinel start(Maker maker) {
-            return customized(plain(), customizers, maker).start();
+        public EmbeddedSentinel start(CustomizerFactory factory) {
+            return customized(baseBuilder(), customizers, factory).start();
         }
     }
 
@@ -179,10 +179,10 @@ public sealed interface DeclaredDeployment {
     }
 
     private static <B extends DeploymentBuilder<B>> B customized(
-            B builder, List<Class<? extends DeploymentCustomizer<B>>> customizers, Maker maker) {
+            B builder, List<Class<? extends DeploymentCustomizer<B>>> customizers, CustomizerFactory factory) {
         for (Class<? extends DeploymentCustomizer<B>> type : customizers) {
             try {
-                maker.make(type).customize(builder);
+                factory.create(type).customize(builder);
             } catch (RuntimeException e) {
                 throw new IllegalArgumentException("customizer " + type.getName() + ": " + e.getMessage(), e);
             }

@@ -27,7 +27,7 @@ public record DeclaredNodes(
         @Nullable NodeEngine engine) {
     private static final String PASSWORD = "requirepass";
 
-    public static final DeclaredNodes PLAIN = new DeclaredNodes(0, Map.of(), "", List.of(), false, false, null);
+    public static final DeclaredNodes DEFAULTS = new DeclaredNodes(0, Map.of(), "", List.of(), false, false, null);
 
     /**
      * Parses annotation attributes.
@@ -35,7 +35,7 @@ public record DeclaredNodes(
      * @throws IllegalArgumentException if {@code config} is malformed, or both it and {@code password} set a password
      */
     public static DeclaredNodes of(int minReplicasToWrite, String[] config, String password, int[] ports) {
-        Map<String, String> parameters = AttributeText.parameters("config", config);
+        Map<String, String> parameters = AnnotationAttributes.parameters("config", config);
         if (!password.isEmpty() && parameters.containsKey(PASSWORD)) {
             throw new IllegalArgumentException("password and " + PASSWORD + " in config are both set; remove one");
         }
@@ -49,12 +49,12 @@ public record DeclaredNodes(
                 null);
     }
 
-    public DeclaredNodes journal(boolean isKept) {
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, isKept, tls, engine);
+    public DeclaredNodes journal(boolean enabled) {
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, enabled, tls, engine);
     }
 
-    public DeclaredNodes tls(boolean isWanted) {
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, isWanted, engine);
+    public DeclaredNodes tls(boolean enabled) {
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, enabled, engine);
     }
 
     /**
@@ -62,13 +62,13 @@ public record DeclaredNodes(
      *
      * @throws IllegalArgumentException if several are given
      */
-    public DeclaredNodes engine(NodeEngine... wanted) {
-        if (wanted.length > 1) {
+    public DeclaredNodes engine(NodeEngine... engines) {
+        if (engines.length > 1) {
             throw new IllegalArgumentException(
-                    "engine=" + Arrays.toString(wanted) + " must contain at most one engine");
+                    "engine=" + Arrays.toString(engines) + " must contain at most one engine");
         }
-        NodeEngine one = wanted.length == 0 ? null : wanted[0];
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, one);
+        NodeEngine selected = engines.length == 0 ? null : engines[0];
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, selected);
     }
 
     boolean areExternal() {

@@ -24,7 +24,10 @@ public record DeclaredSentinels(
         @Nullable Duration downAfter,
         Map<String, String> config,
         int port) {
-    /** Parses annotation attributes. {@code downAfter} is empty or in the format of {@link AttributeText#duration}. */
+    /**
+     * Parses annotation attributes. {@code downAfter} is empty or in the format of
+     * {@link AnnotationAttributes#duration}.
+     */
     public static DeclaredSentinels of(
             String[] masters, int replicas, int sentinels, int quorum, String downAfter, String[] config, int port) {
         return new DeclaredSentinels(
@@ -32,8 +35,8 @@ public record DeclaredSentinels(
                 replicas,
                 sentinels,
                 quorum,
-                downAfter.isBlank() ? null : AttributeText.duration("downAfter", downAfter),
-                AttributeText.parameters("sentinelConfig", config),
+                downAfter.isBlank() ? null : AnnotationAttributes.duration("downAfter", downAfter),
+                AnnotationAttributes.parameters("sentinelConfig", config),
                 port);
     }
 

@@ -24,7 +24,7 @@ public final class DeploymentState extends RuntimeException {
     }
 
     /** Returns true if the failure already includes the state, in its message or as a suppressed exception. */
-    public static boolean isToldBy(Throwable failure) {
+    public static boolean isIncludedIn(Throwable failure) {
         return String.valueOf(failure.getMessage()).contains(TITLE)
                 || Arrays.stream(failure.getSuppressed()).anyMatch(DeploymentState.class::isInstance);
     }

@@ -22,24 +22,26 @@ public record FailedTest(@Nullable Class<?> type, String name, String file) {
      * @param directory the report directory, {@link Timeline#NOWHERE}, or empty for
      *     {@link Timeline#reportDirectory(Class)}
      */
-    public String story(Timeline timeline, Throwable failure, String directory) {
+    public String report(Timeline timeline, Throwable failure, String directory) {
         String mark = name + ": " + failure;
         timeline.violation(mark.length() <= MAX_MARK_CHARS ? mark : mark.substring(0, MAX_MARK_CHARS) + "...");
         if (directory.strip().equals(Timeline.NOWHERE)) {
             return timeline.ascii(Timeline.DEFAULT_WIDTH);
         }
-        Path base = directory.isBlank() ? byDefault() : Path.of(directory.strip());
+        Path base = directory.isBlank() ? defaultDirectory() : Path.of(directory.strip());
         return timeline.report(
-                base.resolve(type == null ? "tests" : type.getName()).resolve(safe(file)));
+                base.resolve(type == null ? "tests" : type.getName()).resolve(sanitise(file)));
     }
 
-    private Path byDefault() {
+    private Path defaultDirectory() {
         return type == null ? Timeline.reportDirectory() : Timeline.reportDirectory(type);
     }
 
-    private static String safe(String name) {
+    private static String sanitise(String name) {
         String safe = name.replaceAll("[^\\p{Alnum}_$.-]", "_");
-        String kept = safe.length() <= MAX_NAME_CHARS ? safe : safe.substring(0, MAX_NAME_CHARS);
-        return kept.equals(name.replace(' ', '_')) ? kept : kept + "-" + Integer.toHexString(name.hashCode());
+        String truncated = safe.length() <= MAX_NAME_CHARS ? safe : safe.substring(0, MAX_NAME_CHARS);
+        return truncated.equals(name.replace(' ', '_'))
+                ? truncated
+                : truncated + "-" + Integer.toHexString(name.hashCode());
     }
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.launch;
 
-import io.clusterjar.runtime.World;
+import io.clusterjar.runtime.NodeRuntime;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -17,44 +17,44 @@ public final class DelayedStarts {
 
     private static final long PAUSED_RETRY_MS = 100;
 
-    private final World world;
-    private final Consumer<Member> resume;
-    private final Set<Member> scheduled = new HashSet<>();
+    private final NodeRuntime runtime;
+    private final Consumer<ManagedNode> resume;
+    private final Set<ManagedNode> scheduled = new HashSet<>();
 
     /** Creates the scheduler. {@code resume} continues the start of a node and may call {@link #schedule} again. */
-    DelayedStarts(World world, Consumer<Member> resume) {
-        this.world = world;
+    DelayedStarts(NodeRuntime runtime, Consumer<ManagedNode> resume) {
+        this.runtime = runtime;
         this.resume = resume;
     }
 
     /** Schedules the next step of a node's start. Returns false if its load is not delayed. */
-    boolean schedule(Member member) {
-        long waitMs = member.resident().loadDelayMs();
+    boolean schedule(ManagedNode node) {
+        long waitMs = node.instance().loadDelayMs();
         if (waitMs > 0) {
-            schedule(member, waitMs);
+            schedule(node, waitMs);
         }
         return waitMs > 0;
     }
 
-    private void schedule(Member member, long waitMs) {
-        if (scheduled.add(member)) {
-            world.after(Duration.ofMillis(waitMs), () -> world.ifOpen(() -> step(member)));
+    private void schedule(ManagedNode node, long waitMs) {
+        if (scheduled.add(node)) {
+            runtime.after(Duration.ofMillis(waitMs), () -> runtime.ifOpen(() -> step(node)));
         }
     }
 
-    private void step(Member member) {
-        scheduled.remove(member);
-        if (member.state() == Member.State.PAUSED && member.isLoading()) {
-            schedule(member, PAUSED_RETRY_MS);
+    private void step(ManagedNode node) {
+        scheduled.remove(node);
+        if (node.state() == ManagedNode.State.PAUSED && node.isLoading()) {
+            schedule(node, PAUSED_RETRY_MS);
         } else {
-            resume.accept(member);
+            resume.accept(node);
         }
     }
 
     /** Waits until a node has started. Returns immediately if only the caller can advance the clock. */
-    public void await(Member member) {
-        if (world.mayWait() && !world.query(() -> needsNoWait(member))) {
-            world.await(() -> needsNoWait(member), MAX_WAIT, Duration.ZERO);
+    public void await(ManagedNode node) {
+        if (runtime.canBlock() && !runtime.query(() -> needsNoWait(node))) {
+            runtime.await(() -> needsNoWait(node), MAX_WAIT, Duration.ZERO);
         }
     }
 
@@ -62,11 +62,11 @@ public final class DelayedStarts {
      * Continues the loads of a deployment that is starting. Nodes read their data one after the other, but their delays
      * run concurrently. Returns true when all have finished.
      */
-    static boolean load(List<Member> members) {
+    static boolean load(List<ManagedNode> nodes) {
         boolean finished = true;
-        for (Member member : members) {
-            if (!member.isDown() && !member.resident().load()) {
-                if (member.resident().loadDelayMs() == 0) {
+        for (ManagedNode node : nodes) {
+            if (!node.isDown() && !node.instance().load()) {
+                if (node.instance().loadDelayMs() == 0) {
                     return false;
                 }
                 finished = false;
@@ -76,21 +76,21 @@ public final class DelayedStarts {
     }
 
     /** Waits for the shortest delay among {@code nodes}, while the deployment starts. */
-    void sleepWhileDelayed(List<Member> members) {
-        long waitMs = world.query(() -> members.stream()
-                .filter(Member::isLoading)
-                .mapToLong(member -> member.resident().loadDelayMs())
+    void sleepWhileDelayed(List<ManagedNode> nodes) {
+        long waitMs = runtime.query(() -> nodes.stream()
+                .filter(ManagedNode::isLoading)
+                .mapToLong(node -> node.instance().loadDelayMs())
                 .filter(delayMs -> delayMs > 0)
                 .min()
                 .orElse(0));
         if (waitMs > 0) {
-            world.await(() -> false, Duration.ofMillis(waitMs), Duration.ZERO);
+            runtime.await(() -> false, Duration.ofMillis(waitMs), Duration.ZERO);
         }
     }
 
-    private boolean needsNoWait(Member member) {
-        return !member.isLoading()
-                || member.state() == Member.State.PAUSED
-                || world.time().isFrozen();
+    private boolean needsNoWait(ManagedNode node) {
+        return !node.isLoading()
+                || node.state() == ManagedNode.State.PAUSED
+                || runtime.time().isFrozen();
     }
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.launch;
 
-import io.clusterjar.launch.DeploymentRecord.Part;
+import io.clusterjar.launch.DeploymentRecord.SavedRole;
 import io.clusterjar.net.Address;
 import io.clusterjar.node.RedisNode;
 import io.clusterjar.persistence.Disk;
@@ -20,29 +20,29 @@ import org.jspecify.annotations.Nullable;
  * written by the thread that runs its node, so nodes never wait for each other.
  */
 final class DeploymentFiles {
-    private static final String TITLE = "deployment.conf";
+    private static final String DEPLOYMENT_FILE = "deployment.conf";
     private static final String PRESENT = "present ";
 
     private final Disk disk;
-    private final Roster roster;
-    private final Formation formation;
-    private final DeploymentRecord before;
+    private final NodeRoster roster;
+    private final DeploymentLayout layout;
+    private final DeploymentRecord previous;
     /** The current content of {@code deployment.conf}. */
     private String written = "";
     /** True once the files describe this deployment instead of the previous one. */
-    private boolean begun;
+    private boolean started;
 
     /** Reads the previous record. Takes ownership of {@code disk}. */
-    DeploymentFiles(Disk disk, Roster roster, Formation formation) {
+    DeploymentFiles(Disk disk, NodeRoster roster, DeploymentLayout layout) {
         this.disk = disk;
         this.roster = roster;
-        this.formation = formation;
+        this.layout = layout;
         try {
-            String content = read(TITLE);
+            String content = read(DEPLOYMENT_FILE);
             written = content == null ? "" : content;
             String[] lines = written.split("\n");
-            before = new DeploymentRecord(
-                    disk.path(), lines[0], lines.length > 1 ? readPresent(lines[1]) : List.of(), readParts());
+            previous = new DeploymentRecord(
+                    disk.path(), lines[0], lines.length > 1 ? readPresent(lines[1]) : List.of(), readRoles());
         } catch (RuntimeException e) {
             disk.close();
             throw e;
@@ -55,16 +55,16 @@ final class DeploymentFiles {
                 .toList();
     }
 
-    private List<Part> readParts() {
-        List<Part> parts = new ArrayList<>();
-        for (String text = read(nameOf(0)); text != null; text = read(nameOf(parts.size()))) {
-            parts.add(Part.read(text));
+    private List<SavedRole> readRoles() {
+        List<SavedRole> roles = new ArrayList<>();
+        for (String text = read(nameOf(0)); text != null; text = read(nameOf(roles.size()))) {
+            roles.add(SavedRole.parse(text));
         }
-        return parts;
+        return roles;
     }
 
     private static String nameOf(int index) {
-        return Place.nameOf(index) + ".conf";
+        return NodeDefinition.nameOf(index) + ".conf";
     }
 
     private @Nullable String read(String name) {
@@ -77,58 +77,59 @@ final class DeploymentFiles {
     }
 
     /** Returns the record found at start-up. */
-    DeploymentRecord before() {
-        return before;
+    DeploymentRecord previous() {
+        return previous;
     }
 
     /** Deletes obsolete role files and writes the membership. Called once all nodes have started. */
-    void begin() {
-        begun = true;
-        int former = before.parts().size();
-        for (int i = formation.mustRememberRoles() ? roster.present().size() : 0; i < former; i++) {
+    void start() {
+        started = true;
+        int former = previous.roles().size();
+        for (int i = layout.persistsRoles() ? roster.present().size() : 0; i < former; i++) {
             disk.delete(nameOf(i));
         }
-        noteWhoIsThere();
+        saveMembership();
     }
 
     /** Rewrites {@code deployment.conf} if the membership has changed. */
-    void noteWhoIsThere() {
-        String text = formation.title();
-        if (!formation.mustRememberRoles() && !roster.isAsAtFirst()) {
+    void saveMembership() {
+        String text = layout.description();
+        if (!layout.persistsRoles() && !roster.isUnchanged()) {
             text += roster.present().stream()
-                    .map(member -> Integer.toString(member.index()))
+                    .map(managedNode -> Integer.toString(managedNode.index()))
                     .collect(Collectors.joining(" ", "\n" + PRESENT, ""));
         }
         if (!text.equals(written)) {
-            write(TITLE, text);
+            write(DEPLOYMENT_FILE, text);
             written = text;
         }
     }
 
     /** Records that a node is down. */
-    void ended(Member member) {
-        Part part = member.notedPart();
-        if (part != null) {
-            part(member, new Part(part.master(), part.steppedBack(), true, part.address()));
+    void onNodeDown(ManagedNode managedNode) {
+        SavedRole role = managedNode.savedRole();
+        if (role != null) {
+            saveRole(managedNode, new SavedRole(role.master(), role.demoted(), true, role.address()));
         }
     }
 
-    private void part(Member member, Part part) {
-        if (!part.equals(written(member))) {
-            write(nameOf(member.index()), part.toString());
+    private void saveRole(ManagedNode managedNode, SavedRole role) {
+        if (!role.equals(savedRole(managedNode))) {
+            write(nameOf(managedNode.index()), role.toString());
         }
-        member.notedPart(part);
+        managedNode.setSavedRole(role);
     }
 
     /**
      * Returns the role in the node's file. Skipping an identical write matters, because it takes longer than a node's
      * start.
      */
-    private @Nullable Part written(Member member) {
-        Part noted = member.notedPart();
-        boolean asBefore =
-                noted == null && !begun && member.index() < before.parts().size();
-        return asBefore ? before.parts().get(member.index()) : noted;
+    private @Nullable SavedRole savedRole(ManagedNode managedNode) {
+        SavedRole saved = managedNode.savedRole();
+        boolean fromPrevious = saved == null
+                && !started
+                && managedNode.index() < previous.roles().size();
+        return fromPrevious ? previous.roles().get(managedNode.index()) : saved;
     }
 
     void close() {
@@ -136,48 +137,49 @@ final class DeploymentFiles {
     }
 
     /** Adds role persistence to {@code monitor}, if the topology needs it. */
-    Watch watch(Member member, RedisNode node, Watch watch) {
-        return formation.mustRememberRoles() ? new PartWatch(member, node, watch) : watch;
+    StateMonitor decorate(ManagedNode managedNode, RedisNode node, StateMonitor monitor) {
+        return layout.persistsRoles() ? new RoleFileMonitor(managedNode, node, monitor) : monitor;
     }
 
-    private final class PartWatch implements Watch {
-        private final Member member;
+    private final class RoleFileMonitor implements StateMonitor {
+        private final ManagedNode managedNode;
         private final RedisNode node;
-        private final Watch inner;
+        private final StateMonitor inner;
         private @Nullable Address master;
-        private boolean steppedBack;
+        private boolean demoted;
 
-        PartWatch(Member member, RedisNode node, Watch inner) {
-            this.member = member;
+        RoleFileMonitor(ManagedNode managedNode, RedisNode node, StateMonitor inner) {
+            this.managedNode = managedNode;
             this.node = node;
             this.inner = inner;
         }
 
         @Override
-        public void look() {
-            inner.look();
-            if (!Objects.equals(node.master(), master) || node.hasSteppedBack() != steppedBack) {
-                tell();
+        public void recordChanges() {
+            inner.recordChanges();
+            if (!Objects.equals(node.master(), master) || node.isDemotedForFailover() != demoted) {
+                save();
             }
         }
 
         @Override
-        public void tellAll() {
-            inner.tellAll();
-            tell();
+        public void recordState() {
+            inner.recordState();
+            save();
         }
 
-        private void tell() {
+        private void save() {
             master = node.master();
-            steppedBack = node.hasSteppedBack();
-            String place = formation.mustRememberAddresses() ? member.address().toString() : "";
-            part(member, new Part(nameOf(master), steppedBack, false, place));
+            demoted = node.isDemotedForFailover();
+            String savedAddress =
+                    layout.persistsAddresses() ? managedNode.address().toString() : "";
+            saveRole(managedNode, new SavedRole(nameOf(master), demoted, false, savedAddress));
         }
 
         private @Nullable String nameOf(@Nullable Address address) {
-            for (Member member : roster.present()) {
-                if (member.isAt(address)) {
-                    return member.name();
+            for (ManagedNode managedNode : roster.present()) {
+                if (managedNode.isAt(address)) {
+                    return managedNode.name();
                 }
             }
             return address == null ? null : address.toString();

@@ -37,10 +37,10 @@ public interface DeploymentListener {
     default void onSentinelEvent(String node, String event, String message) {}
 
     /** Called with the path and arguments of a sentinel's script, even if script execution is disabled. */
-    default void onScript(String node, List<String> words) {}
+    default void onScript(String node, List<String> args) {}
 
     /** Returns true if this listener is no longer needed and can be removed. */
-    default boolean isGone() {
+    default boolean isExpired() {
         return false;
     }
 

@@ -6,69 +6,66 @@ import org.jspecify.annotations.Nullable;
 /**
  * The metadata that a previous deployment left in its directory, in addition to the nodes' own files.
  *
- * @param title its {@link Formation#title}, or empty if there is no record
+ * @param description its {@link DeploymentLayout#description}, or empty if there is no record
  * @param present the indexes of its nodes, or empty if the membership never changed
- * @param parts the role of each node by index, or empty if nodes persist their own roles
+ * @param roles the role of each node by index, or empty if nodes persist their own roles
  */
-public record DeploymentRecord(String directory, String title, List<Integer> present, List<Part> parts) {
+public record DeploymentRecord(String directory, String description, List<Integer> present, List<SavedRole> roles) {
     public DeploymentRecord {
         present = List.copyOf(present);
-        parts = List.copyOf(parts);
+        roles = List.copyOf(roles);
     }
 
     /**
      * The persisted role of a node.
      *
      * @param master the master's node name, or its address if it is external; null for a master
-     * @param steppedBack true if {@code FAILOVER} had demoted the node, but had not yet promoted its target
+     * @param demoted true if {@code FAILOVER} had demoted the node, but had not yet promoted its target
      * @param down true if the node was not running
      * @param address the node's {@code host:port}, or empty if it is not needed
      */
-    public record Part(@Nullable String master, boolean steppedBack, boolean down, String address) {
-        private static final String FOLLOWS = "replicaof ";
+    public record SavedRole(@Nullable String master, boolean demoted, boolean down, String address) {
+        private static final String REPLICA_OF = "replicaof ";
         private static final String AT = " at ";
-        private static final String STEPPED_BACK = " stepped-back";
+        private static final String DEMOTED = " stepped-back";
         private static final String DOWN = " down";
 
-        Part(@Nullable String master, boolean down) {
+        SavedRole(@Nullable String master, boolean down) {
             this(master, false, down, "");
         }
 
-        static Part read(String text) {
+        static SavedRole parse(String text) {
             boolean down = text.endsWith(DOWN);
             String rest = down ? text.substring(0, text.length() - DOWN.length()) : text;
-            boolean steppedBack = rest.endsWith(STEPPED_BACK);
-            rest = steppedBack ? rest.substring(0, rest.length() - STEPPED_BACK.length()) : rest;
+            boolean demoted = rest.endsWith(DEMOTED);
+            rest = demoted ? rest.substring(0, rest.length() - DEMOTED.length()) : rest;
             int at = rest.indexOf(AT);
             String role = at < 0 ? rest : rest.substring(0, at);
-            return new Part(
-                    role.startsWith(FOLLOWS) ? role.substring(FOLLOWS.length()) : null,
-                    steppedBack,
+            return new SavedRole(
+                    role.startsWith(REPLICA_OF) ? role.substring(REPLICA_OF.length()) : null,
+                    demoted,
                     down,
                     at < 0 ? "" : rest.substring(at + AT.length()));
         }
 
         @Override
         public String toString() {
-            String role = master == null ? "master" : FOLLOWS + master;
-            return role
-                    + (address.isEmpty() ? "" : AT + address)
-                    + (steppedBack ? STEPPED_BACK : "")
-                    + (down ? DOWN : "");
+            String role = master == null ? "master" : REPLICA_OF + master;
+            return role + (address.isEmpty() ? "" : AT + address) + (demoted ? DEMOTED : "") + (down ? DOWN : "");
         }
     }
 
     boolean isEmpty() {
-        return title.isEmpty();
+        return description.isEmpty();
     }
 
     /** Returns the exception for a requested topology that does not match the directory. */
-    IllegalArgumentException refusal(String wanted) {
-        return refusal(title, wanted);
+    IllegalArgumentException mismatch(String requested) {
+        return mismatch(description, requested);
     }
 
-    IllegalArgumentException refusal(String found, String wanted) {
+    IllegalArgumentException mismatch(String found, String requested) {
         return new IllegalArgumentException("directory=" + directory + " contains " + found
-                + ", but the builder requests " + wanted + ". Configure the same topology or use another directory");
+                + ", but the builder requests " + requested + ". Configure the same topology or use another directory");
     }
 }

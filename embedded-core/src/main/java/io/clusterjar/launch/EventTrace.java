@@ -2,11 +2,11 @@ package io.clusterjar.launch;
 
 import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.NodeLog;
-import io.clusterjar.election.Ballot;
+import io.clusterjar.election.VoteDecision;
 import io.clusterjar.gossip.KnownNode;
 import io.clusterjar.timeline.EventKind;
-import io.clusterjar.timeline.Recorder;
 import io.clusterjar.timeline.TimelineLane;
+import io.clusterjar.timeline.TimelineRecorder;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Forwards the events of a node or sentinel to the timeline and the listener, and its log lines to the logger. */
-final class EventTrace implements ResidentTrace {
+final class EventTrace implements InstanceTrace {
     private static final Logger LOG = LazyLogger.of("io.clusterjar.node");
 
     /** Compiles the pattern lazily, because manual failovers are rare. */
@@ -23,58 +23,58 @@ final class EventTrace implements ResidentTrace {
         static final Pattern PATTERN = Pattern.compile("[0-9a-f]{40}");
     }
 
-    private final Recorder recorder;
+    private final TimelineRecorder recorder;
     private final TimelineLane node;
     private final Supplier<DeploymentListener> listener;
 
-    EventTrace(Recorder recorder, TimelineLane node, Supplier<DeploymentListener> listener) {
+    EventTrace(TimelineRecorder recorder, TimelineLane node, Supplier<DeploymentListener> listener) {
         this.recorder = recorder;
         this.node = node;
         this.listener = listener;
     }
 
-    private void tell(String event) {
+    private void notifyEvent(String event) {
         listener.get().onEvent(node.name(), event);
     }
 
-    private TimelineLane at(KnownNode other) {
+    private TimelineLane laneOf(KnownNode other) {
         return recorder.laneAt(other.ip() + ":" + other.anyPort());
     }
 
     @Override
     public void onSuspected(KnownNode other) {
-        tell("suspected");
-        recorder.record(EventKind.SUSPECTED, node, at(other), "");
+        notifyEvent("suspected");
+        recorder.record(EventKind.SUSPECTED, node, laneOf(other), "");
     }
 
     @Override
     public void onFailed(KnownNode other, boolean byQuorum) {
-        tell(byQuorum ? "failed-by-quorum" : "failed-as-told");
-        recorder.record(EventKind.FAIL, node, at(other), byQuorum ? 1 : 0, 0, 0);
+        notifyEvent(byQuorum ? "failed-by-quorum" : "failed-as-told");
+        recorder.record(EventKind.FAIL, node, laneOf(other), byQuorum ? 1 : 0, 0, 0);
     }
 
     @Override
     public void onRecovered(KnownNode other) {
-        tell("recovered");
-        recorder.record(EventKind.RECOVERED, node, at(other), "");
+        notifyEvent("recovered");
+        recorder.record(EventKind.RECOVERED, node, laneOf(other), "");
     }
 
     @Override
     public void onState(boolean ok) {
-        tell(ok ? "cluster-ok" : "cluster-fail");
+        notifyEvent(ok ? "cluster-ok" : "cluster-fail");
         recorder.record(EventKind.STATE, node, null, ok ? 1 : 0, 0, 0);
     }
 
     @Override
     public void onReplicaOf(KnownNode master) {
-        tell("became-replica");
-        recorder.record(EventKind.REPLICA_OF, node, at(master), "");
+        notifyEvent("became-replica");
+        recorder.record(EventKind.REPLICA_OF, node, laneOf(master), "");
     }
 
     @Override
     public void onSlots(KnownNode owner, int count, long epoch) {
-        tell("slots-moved");
-        recorder.record(EventKind.SLOTS_SEEN, node, at(owner), count, epoch, 0);
+        notifyEvent("slots-moved");
+        recorder.record(EventKind.SLOTS_SEEN, node, laneOf(owner), count, epoch, 0);
     }
 
     @Override
@@ -101,54 +101,54 @@ final class EventTrace implements ResidentTrace {
 
     @Override
     public void onElectionScheduled(long delayMs, int rank, long offset) {
-        tell("election-scheduled");
+        notifyEvent("election-scheduled");
         recorder.record(EventKind.ELECTION_SCHEDULED, node, null, delayMs, rank, offset);
     }
 
     @Override
     public void onElectionStarted(long epoch, int rank, long offset) {
-        tell("election-started");
+        notifyEvent("election-started");
         listener.get().onElectionStarted(node.name(), epoch, rank);
         recorder.record(EventKind.ELECTION_ASKED, node, null, epoch, rank, offset);
     }
 
     @Override
     public void onElected(long epoch, int votes) {
-        tell("elected");
+        notifyEvent("elected");
         listener.get().onElected(node.name(), epoch, votes);
         recorder.record(EventKind.ELECTED, node, null, epoch, votes, 0);
     }
 
     @Override
-    public void onElectionBarred(String reason) {
-        tell("election-barred");
+    public void onElectionBlocked(String reason) {
+        notifyEvent("election-barred");
         recorder.record(EventKind.ELECTION_BARRED, node, null, reason);
     }
 
     @Override
     public void onVoteGranted(String candidate, long epoch) {
-        tell("vote-granted");
+        notifyEvent("vote-granted");
         listener.get().onVote(node.name(), candidate, epoch);
         recorder.record(EventKind.VOTE_GRANTED, node, recorder.laneOfId(candidate), epoch, 0, 0);
     }
 
     @Override
-    public void onVoteRefused(String candidate, long epoch, Ballot refused) {
-        tell("vote-denied-" + refused.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    public void onVoteRefused(String candidate, long epoch, VoteDecision refused) {
+        notifyEvent("vote-denied-" + refused.name().toLowerCase(Locale.ROOT).replace('_', '-'));
         recorder.record(EventKind.VOTE_REFUSED, node, recorder.laneOfId(candidate), epoch, 0, 0, refused.toString());
     }
 
     @Override
     public void onManualFailover(String step) {
-        tell("manual-failover");
+        notifyEvent("manual-failover");
         String named = NodeIds.PATTERN.matcher(step).replaceAll(id -> recorder.laneOfId(id.group())
                 .name());
         recorder.record(EventKind.MANUAL_FAILOVER, node, null, named);
     }
 
     @Override
-    public void onTakenOver() {
-        tell("taken-over");
+    public void onTakeover() {
+        notifyEvent("taken-over");
         recorder.record(EventKind.MANUAL_FAILOVER, node, null, "taken over");
     }
 
@@ -161,21 +161,21 @@ final class EventTrace implements ResidentTrace {
 
     @Override
     public void onSentinelEvent(String type, String message) {
-        tell(type);
+        notifyEvent(type);
         listener.get().onSentinelEvent(node.name(), type, message);
         listener.get().onChange(node.name());
         recorder.record(EventKind.SENTINEL, node, null, type + " " + message);
     }
 
     @Override
-    public void onNotSaved(String logLine) {
+    public void onSaveFailed(String logLine) {
         log(Severity.WARNING, logLine);
-        tell("config-not-saved");
+        notifyEvent("config-not-saved");
     }
 
     @Override
-    public void onScript(List<String> words) {
-        listener.get().onScript(node.name(), words);
+    public void onScript(List<String> args) {
+        listener.get().onScript(node.name(), args);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.clusterjar.launch;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.persistence.Disk;
-import io.clusterjar.runtime.Disks;
+import io.clusterjar.runtime.DiskFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ public final class HostFiles {
     private final Path workingDirectory = Path.of("").toAbsolutePath();
 
     /** Creates the lookup for a deployment that stores its files on {@code disks}. */
-    public HostFiles(Disks disks) {
+    public HostFiles(DiskFactory disks) {
         this(disks.directory());
     }
 
@@ -46,7 +46,7 @@ public final class HostFiles {
     }
 
     /** Creates the lookup for a node, whose directory is a child of the deployment's directory. */
-    static HostFiles around(Disk node) {
+    static HostFiles forNode(Disk node) {
         return new HostFiles(
                 node.isInMemory()
                         ? Optional.empty()
@@ -64,13 +64,15 @@ public final class HostFiles {
     }
 
     /** Reads the ACL file that a node will start with. Returns null if there is none. */
-    public byte @Nullable [] readAclFile(Place place) {
-        return findAclFile(place).map(ConfigFiles::readBytes).orElse(null);
+    public byte @Nullable [] readAclFile(NodeDefinition definition) {
+        return findAclFile(definition).map(ConfigFiles::readBytes).orElse(null);
     }
 
-    private Optional<Path> findAclFile(Place place) {
-        String name = place.config().text(ConfigKey.ACLFILE);
-        return directory.flatMap(root -> find(root.resolve(place.name()), name)).or(() -> findShared(name));
+    private Optional<Path> findAclFile(NodeDefinition definition) {
+        String name = definition.config().text(ConfigKey.ACLFILE);
+        return directory
+                .flatMap(root -> find(root.resolve(definition.name()), name))
+                .or(() -> findShared(name));
     }
 
     private Optional<Path> findShared(String name) {
@@ -88,24 +90,24 @@ public final class HostFiles {
     }
 
     /** Returns a message for each file that the user probably expects to be loaded, but that no node will load. */
-    public List<String> warnings(List<Place> places) {
+    public List<String> warnings(List<NodeDefinition> definitions) {
         List<String> warnings = new ArrayList<>();
         Set<String> aclFiles = new LinkedHashSet<>();
-        for (Place place : places) {
-            String name = place.config().text(ConfigKey.ACLFILE);
-            if (!name.isEmpty() && aclFiles.add(name) && findAclFile(place).isEmpty()) {
+        for (NodeDefinition definition : definitions) {
+            String name = definition.config().text(ConfigKey.ACLFILE);
+            if (!name.isEmpty() && aclFiles.add(name) && findAclFile(definition).isEmpty()) {
                 warnings.add("aclfile=" + name + " was not found in " + workingDirectory
-                        + directory.map(root -> " or " + root).orElse("") + ". " + place.name()
+                        + directory.map(root -> " or " + root).orElse("") + ". " + definition.name()
                         + " starts with only the default user. ACL SAVE creates the file.");
             }
         }
-        Place first = places.get(0);
+        NodeDefinition first = definitions.get(0);
         directory.ifPresent(root -> warnings.addAll(misplacedIn(root, first, aclFiles)));
         warnings.addAll(misplacedInWorkingDirectory(first));
         return warnings;
     }
 
-    private static List<String> misplacedIn(Path root, Place first, Set<String> aclFiles) {
+    private static List<String> misplacedIn(Path root, NodeDefinition first, Set<String> aclFiles) {
         List<String> warnings = new ArrayList<>();
         for (String name : list(root)) {
             String ignored = root.resolve(name) + " is ignored. ";
@@ -144,11 +146,11 @@ public final class HostFiles {
     }
 
     /** Checks configured names only, because a local redis-server often leaves a dump.rdb in a project. */
-    private List<String> misplacedInWorkingDirectory(Place first) {
+    private List<String> misplacedInWorkingDirectory(NodeDefinition first) {
         List<String> warnings = new ArrayList<>();
         for (ConfigKey key : DATA_FILES) {
             String name = first.config().text(key);
-            if (!name.equals(key.preset())) {
+            if (!name.equals(key.defaultValue())) {
                 find(workingDirectory, name)
                         .ifPresent(file -> warnings.add(key.configName() + "=" + name + " does not refer to " + file
                                 + ". To load that file, call directory(path) and copy it to path/" + first.name()

@@ -1,85 +1,85 @@
 package io.clusterjar.launch;
 
-import io.clusterjar.base.Steps;
-import io.clusterjar.runtime.World;
+import io.clusterjar.base.CleanupSteps;
+import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.timeline.EventKind;
-import io.clusterjar.timeline.PacketWatch;
-import io.clusterjar.timeline.Recorder;
+import io.clusterjar.timeline.NetworkRecorder;
+import io.clusterjar.timeline.TimelineRecorder;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the nodes of a deployment in one runtime, and adds, removes, restarts and resets them. {@link Lives} has the
- * other lifecycle operations. Callable from any thread except a node's own.
+ * Starts the nodes of a deployment in one runtime, and adds, removes, restarts and resets them. {@link NodeLifecycle}
+ * has the other lifecycle operations. Callable from any thread except a node's own.
  */
 public final class Launcher implements AutoCloseable {
     /** Shorter advances are not recorded, because they would flood the timeline. */
-    private static final long MIN_NOTED_ADVANCE_MS = 1000;
+    private static final long MIN_RECORDED_ADVANCE_MS = 1000;
 
     private final LaunchSpec spec;
-    private final World world;
-    private final Recorder recorder;
-    private final Roster roster = new Roster();
-    private final Machines machines = new Machines(this);
-    private final RequestWatch requests;
-    private final Formation formation;
+    private final NodeRuntime runtime;
+    private final TimelineRecorder recorder;
+    private final NodeRoster roster = new NodeRoster();
+    private final MachineFaults machineFaults = new MachineFaults(this);
+    private final RequestRuleRegistry requests;
+    private final DeploymentLayout layout;
     /** Null unless the deployment has a persistent directory. */
     private @Nullable DeploymentFiles files;
 
-    private final Lives lives;
+    private final NodeLifecycle lifecycle;
     private final Proxies proxies;
     private final DelayedStarts delayedStarts;
-    private volatile boolean whole = true;
+    private volatile boolean complete = true;
     private volatile boolean replayable;
 
-    private Launcher(LaunchSpec spec, World world, Formation formation) {
+    private Launcher(LaunchSpec spec, NodeRuntime runtime, DeploymentLayout layout) {
         this.spec = spec;
-        this.world = world;
-        this.formation = formation;
-        recorder = new Recorder(spec.name(), world.seed(), world.time()::nowNs, world.time()::epochNs);
-        requests = new RequestWatch(this, spec.journal());
-        lives = new Lives(this, world, recorder, formation);
-        delayedStarts = new DelayedStarts(world, this::hasStarted);
-        proxies = new Proxies(world, lives);
-        world.network().observe(new PacketWatch(recorder));
-        world.atEnd(this::leave);
+        this.runtime = runtime;
+        this.layout = layout;
+        recorder = new TimelineRecorder(spec.name(), runtime.seed(), runtime.time()::nowNs, runtime.time()::epochNs);
+        requests = new RequestRuleRegistry(this, spec.journal());
+        lifecycle = new NodeLifecycle(this, runtime, recorder, layout);
+        delayedStarts = new DelayedStarts(runtime, this::continueStart);
+        proxies = new Proxies(runtime, lifecycle);
+        runtime.network().setObserver(new NetworkRecorder(recorder));
+        runtime.onClose(this::onRuntimeClose);
         if (spec.openBus()) {
-            world.openBus();
+            runtime.openBus();
         }
     }
 
     /**
      * Starts all nodes.
      *
-     * @param world the runtime, which is closed with the deployment
+     * @param runtime the runtime, which is closed with the deployment
      * @throws java.io.UncheckedIOException if a port or file is unavailable; nothing is left running
      */
-    public static Launcher start(LaunchSpec spec, World world, Formation formation) {
-        Launcher launcher = new Launcher(spec, world, formation);
+    public static Launcher start(LaunchSpec spec, NodeRuntime runtime, DeploymentLayout layout) {
+        Launcher launcher = new Launcher(spec, runtime, layout);
         try {
             launcher.files = spec.disks()
-                    .ownDisk()
-                    .map(disk -> new DeploymentFiles(disk, launcher.roster, formation))
+                    .deploymentDisk()
+                    .map(disk -> new DeploymentFiles(disk, launcher.roster, layout))
                     .orElse(null);
             if (launcher.files != null) {
-                launcher.lives.files(launcher.files);
-                formation.requireFits(launcher.files.before());
+                launcher.lifecycle.setFiles(launcher.files);
+                layout.requireCompatible(launcher.files.previous());
             }
-            for (Place place : spec.places()) {
-                launcher.roster.addFirst(launcher.settle(launcher.roster.nextIndex(), place));
+            for (NodeDefinition definition : spec.definitions()) {
+                launcher.roster.addInitial(launcher.createNode(launcher.roster.nextIndex(), definition));
             }
             boolean[] started = new boolean[1];
-            launcher.world.atSafepoint(() -> {
-                launcher.bringThoseWhoWereThere();
-                launcher.members().forEach(launcher.lives::bring);
-                launcher.join();
-                started[0] = launcher.startThoseWhoHaveLoaded();
+            launcher.runtime.atSafepoint(() -> {
+                launcher.restoreMembership();
+                launcher.nodes().forEach(launcher.lifecycle::launch);
+                launcher.formTopology();
+                started[0] = launcher.startIfAllLoaded();
             });
             while (!started[0]) {
-                launcher.delayedStarts.sleepWhileDelayed(launcher.members());
-                launcher.world.atSafepoint(() -> started[0] = launcher.startThoseWhoHaveLoaded());
+                launcher.delayedStarts.sleepWhileDelayed(launcher.nodes());
+                launcher.runtime.atSafepoint(() -> started[0] = launcher.startIfAllLoaded());
             }
             return launcher;
         } catch (RuntimeException | Error e) {
@@ -92,46 +92,46 @@ public final class Launcher implements AutoCloseable {
      * Continues loading, and starts all nodes together once all have loaded, so that a slow one is not marked as
      * failed. Returns true once they have started.
      */
-    private boolean startThoseWhoHaveLoaded() {
-        if (!DelayedStarts.load(members())) {
+    private boolean startIfAllLoaded() {
+        if (!DelayedStarts.load(nodes())) {
             return false;
         }
-        members().stream().filter(Member::isLoading).forEach(Member::start); // a client may have stopped one meanwhile
-        members().forEach(Member::tellAll);
+        nodes().stream()
+                .filter(ManagedNode::isLoading)
+                .forEach(ManagedNode::start); // a client may have stopped one meanwhile
+        nodes().forEach(ManagedNode::recordState);
         if (files != null) {
-            files.begin();
+            files.start();
         }
         return true;
     }
 
     /** Creates a stopped node and opens its disk. */
-    private Member settle(int index, Place place) {
-        return new Member(index, place, spec.disks().disk(place.name(), world.memory()));
+    private ManagedNode createNode(int index, NodeDefinition definition) {
+        return new ManagedNode(index, definition, spec.disks().disk(definition.name(), runtime.memory()));
     }
 
-    private Member settleLater(int index) {
-        return settle(index, Place.ofRedis(index, spec.parametersOfOthers(), 0));
+    private ManagedNode createAddedNode(int index) {
+        return createNode(index, NodeDefinition.ofRedis(index, spec.configForAddedNodes(), 0));
     }
 
     /** Restores the node additions and removals of the previous deployment in this directory. */
-    private void bringThoseWhoWereThere() {
-        List<Integer> before = files == null ? List.of() : files.before().present();
-        if (!before.isEmpty()) {
-            members().stream()
-                    .filter(member -> !before.contains(member.index()))
-                    .forEach(roster::remove);
-            before.stream()
-                    .filter(index -> index >= spec.places().size())
-                    .forEach(index -> roster.add(settleLater(index)));
+    private void restoreMembership() {
+        List<Integer> previous = files == null ? List.of() : files.previous().present();
+        if (!previous.isEmpty()) {
+            nodes().stream().filter(node -> !previous.contains(node.index())).forEach(roster::remove);
+            previous.stream()
+                    .filter(index -> index >= spec.definitions().size())
+                    .forEach(index -> roster.add(createAddedNode(index)));
         }
     }
 
-    private void join() {
+    private void formTopology() {
         if (files == null) {
-            formation.form(members());
-            whole = formation.makesWhole();
+            layout.form(nodes());
+            complete = layout.isComplete();
         } else {
-            whole = formation.formAgain(members(), files.before());
+            complete = layout.restore(nodes(), files.previous());
         }
     }
 
@@ -143,15 +143,15 @@ public final class Launcher implements AutoCloseable {
 
     /** Returns the first node's initial password, or an empty string. */
     public String password() {
-        return spec.places().get(0).config().password();
+        return spec.definitions().get(0).config().password();
     }
 
-    public World world() {
-        return world;
+    public NodeRuntime runtime() {
+        return runtime;
     }
 
     /** Returns all nodes in the order in which they were added. */
-    public List<Member> members() {
+    public List<ManagedNode> nodes() {
         return roster.present();
     }
 
@@ -164,31 +164,31 @@ public final class Launcher implements AutoCloseable {
         return delayedStarts;
     }
 
-    public Lives lives() {
-        return lives;
+    public NodeLifecycle lifecycle() {
+        return lifecycle;
     }
 
-    public Machines machines() {
-        return machines;
+    public MachineFaults machineFaults() {
+        return machineFaults;
     }
 
-    public RequestWatch requests() {
+    public RequestRuleRegistry requests() {
         return requests;
     }
 
-    public Recorder recorder() {
+    public TimelineRecorder recorder() {
         return recorder;
     }
 
     /**
      * Returns true if the deployment started with a complete topology. One restored from a directory may be degraded.
      */
-    public boolean isWhole() {
-        return whole;
+    public boolean isComplete() {
+        return complete;
     }
 
     public boolean isClosed() {
-        return world.isClosed();
+        return runtime.isClosed();
     }
 
     // ---- lifecycle
@@ -196,26 +196,26 @@ public final class Launcher implements AutoCloseable {
     /**
      * Restarts a node, stopping it first if necessary.
      *
-     * @return true if it has started; otherwise it is still loading, and the caller must poll {@link #hasStarted}
+     * @return true if it has started; otherwise it is still loading, and the caller must poll {@link #continueStart}
      */
-    public boolean restart(Member member, boolean withoutData) {
+    public boolean restart(ManagedNode node, boolean withoutData) {
         boolean[] started = new boolean[1];
-        world.atSafepoint(() -> {
-            if (!roster.has(member) && !proxies.present().contains(member)) {
-                throw new IllegalStateException(member.name() + " was removed from " + name());
+        runtime.atSafepoint(() -> {
+            if (!roster.contains(node) && !proxies.present().contains(node)) {
+                throw new IllegalStateException(node.name() + " was removed from " + name());
             }
-            lives.stop(member);
+            lifecycle.stop(node);
             if (withoutData) {
-                member.wipe();
+                node.deleteFiles();
             }
-            lives.bring(member);
+            lifecycle.launch(node);
             try {
-                member.followAgain();
+                node.applyInitialRole();
             } catch (RuntimeException | Error e) {
-                lives.crash(member);
+                lifecycle.crash(node);
                 throw e;
             }
-            started[0] = hasStarted(member);
+            started[0] = continueStart(node);
         });
         return started[0];
     }
@@ -225,25 +225,25 @@ public final class Launcher implements AutoCloseable {
      *
      * @return true if it has started or stopped, or if a timer will start it: see {@link DelayedStarts#await}
      */
-    public boolean hasStarted(Member member) {
-        boolean[] over = new boolean[1];
-        world.atSafepoint(() -> {
-            over[0] = member.isDown() || member.hasStarted() || startWhenLoaded(member);
+    public boolean continueStart(ManagedNode node) {
+        boolean[] done = new boolean[1];
+        runtime.atSafepoint(() -> {
+            done[0] = node.isDown() || node.hasStarted() || startWhenLoaded(node);
         });
-        return over[0];
+        return done[0];
     }
 
-    private boolean startWhenLoaded(Member member) {
+    private boolean startWhenLoaded(ManagedNode node) {
         try {
-            if (!member.resident().load()) {
-                return delayedStarts.schedule(member);
+            if (!node.instance().load()) {
+                return delayedStarts.schedule(node);
             }
-            member.start();
+            node.start();
         } catch (RuntimeException | Error e) {
-            lives.crash(member);
+            lifecycle.crash(node);
             throw e;
         }
-        member.tellAll();
+        node.recordState();
         return true;
     }
 
@@ -253,31 +253,31 @@ public final class Launcher implements AutoCloseable {
      * @param master the node to replicate from, or null for a master
      * @throws IllegalStateException if there is no running node to join
      */
-    public Member add(@Nullable Member master) {
-        Member[] added = new Member[1];
-        world.atSafepoint(() -> {
-            Member member = settleLater(roster.nextIndex());
+    public ManagedNode add(@Nullable ManagedNode master) {
+        ManagedNode[] added = new ManagedNode[1];
+        runtime.atSafepoint(() -> {
+            ManagedNode node = createAddedNode(roster.nextIndex());
             try {
-                member.wipe(); // a previous deployment may have left files under this name
-                lives.bring(member);
+                node.deleteFiles(); // a previous deployment may have left files under this name
+                lifecycle.launch(node);
                 if (master != null) {
-                    LinkAccess.verifyReplica(member, master);
+                    LinkVerifier.verifyReplica(node, master);
                 }
-                formation.join(members(), member, master);
-                member.start();
+                layout.join(nodes(), node, master);
+                node.start();
             } catch (RuntimeException | Error e) {
-                lives.crash(member);
-                member.disk().close();
-                world.releasePorts(member.name());
+                lifecycle.crash(node);
+                node.disk().close();
+                runtime.releasePorts(node.name());
                 throw e;
             }
             if (!replayable) {
-                formation.connect(members());
+                layout.connect(nodes());
             }
-            roster.add(member);
-            noteWhoIsThere();
-            member.tellAll();
-            added[0] = member;
+            roster.add(node);
+            saveMembership();
+            node.recordState();
+            added[0] = node;
         });
         return added[0];
     }
@@ -292,29 +292,29 @@ public final class Launcher implements AutoCloseable {
     }
 
     /** Shuts a node down, makes the others forget it, and deletes its files. */
-    public void remove(Member member) {
-        world.atSafepoint(() -> {
-            if (roster.has(member)) {
-                lives.stop(member, roster.isFirst(member));
-                roster.remove(member);
-                formation.leave(members(), member);
-                noteWhoIsThere();
-                leaveForGood(member);
+    public void remove(ManagedNode node) {
+        runtime.atSafepoint(() -> {
+            if (roster.contains(node)) {
+                lifecycle.stop(node, roster.isInitial(node));
+                roster.remove(node);
+                layout.leave(nodes(), node);
+                saveMembership();
+                dispose(node);
             }
         });
     }
 
-    private void leaveForGood(Member member) {
-        member.wipe();
-        if (!roster.isFirst(member)) {
-            member.disk().close();
-            world.releasePorts(member.name());
+    private void dispose(ManagedNode node) {
+        node.deleteFiles();
+        if (!roster.isInitial(node)) {
+            node.disk().close();
+            runtime.releasePorts(node.name());
         }
     }
 
-    private void noteWhoIsThere() {
+    private void saveMembership() {
         if (files != null) {
-            files.noteWhoIsThere();
+            files.saveMembership();
         }
     }
 
@@ -323,61 +323,61 @@ public final class Launcher implements AutoCloseable {
      * of running nodes stay connected, except to masters that sentinels had promoted.
      */
     public void reset() {
-        world.atSafepoint(() -> {
-            for (Member late : roster.beginAnew()) {
-                lives.stop(late, false);
-                leaveForGood(late);
+        runtime.atSafepoint(() -> {
+            for (ManagedNode addedNode : roster.reset()) {
+                lifecycle.stop(addedNode, false);
+                dispose(addedNode);
             }
-            noteWhoIsThere();
+            saveMembership();
             recorder.clear();
-            requests.beginAnew();
-            Leaders leaders = Leaders.among(members());
-            members().stream().filter(member -> !member.isDown()).forEach(member -> member.resident()
+            requests.pruneJournals();
+            MastersBeforeReset masters = MastersBeforeReset.of(nodes());
+            nodes().stream().filter(node -> !node.isDown()).forEach(node -> node.instance()
                     .releaseMovedPorts());
-            for (Member member : members()) {
-                if (member.isAsleep()) {
-                    lives.crash(member); // a sleeping node would not process the reset
+            for (ManagedNode node : nodes()) {
+                if (node.isAsleep()) {
+                    lifecycle.crash(node); // a sleeping node would not process the reset
                 }
-                member.clock().forgetDrift();
-                if (member.isDown()) {
-                    lives.bring(member);
+                node.clock().resetDrift();
+                if (node.isDown()) {
+                    lifecycle.launch(node);
                 }
-                member.resident().beginAnew(member.place().config());
-                lives.recordMove(member);
+                node.instance().reset(node.definition().config());
+                lifecycle.recordMove(node);
             }
-            formation.form(members());
-            whole = formation.makesWhole();
-            members().forEach(Member::start);
-            leaders.sendClientsAway();
-            members().forEach(Member::tellAll);
-            proxies.beginAnew();
+            layout.form(nodes());
+            complete = layout.isComplete();
+            nodes().forEach(ManagedNode::start);
+            masters.disconnectClientsOfDemoted();
+            nodes().forEach(ManagedNode::recordState);
+            proxies.reset();
         });
     }
 
     /** Makes every node announce its current state to the others. */
     public void announce() {
-        world.atSafepoint(() -> members().forEach(Member::announce));
+        runtime.atSafepoint(() -> nodes().forEach(ManagedNode::announce));
     }
 
     /** Clears the timeline, then records {@code reason} and the current state of each node. */
-    public void forgetEvents(String why) {
-        world.atSafepoint(() -> {
+    public void clearTimeline(String reason) {
+        runtime.atSafepoint(() -> {
             recorder.clear();
-            recorder.record(EventKind.DEPLOYMENT, null, null, why);
-            members().stream().filter(member -> !member.isDown()).forEach(Member::tellAll);
+            recorder.record(EventKind.DEPLOYMENT, null, null, reason);
+            nodes().stream().filter(node -> !node.isDown()).forEach(ManagedNode::recordState);
         });
     }
 
     /** Records that the caller is about to advance the clock. */
-    public void noteAdvance(Duration duration) {
-        if (duration.toMillis() >= MIN_NOTED_ADVANCE_MS) {
+    public void recordAdvance(Duration duration) {
+        if (duration.toMillis() >= MIN_RECORDED_ADVANCE_MS) {
             recorder.record(EventKind.CLOCK_ADVANCED, null, null, duration.toMillis(), 0, 0);
         }
     }
 
     /** Runs {@code task} after {@code delay} of cluster time. */
     public void after(Duration delay, Runnable task) {
-        world.atSafepoint(() -> world.after(delay, task));
+        runtime.atSafepoint(() -> runtime.after(delay, task));
     }
 
     /**
@@ -386,17 +386,17 @@ public final class Launcher implements AutoCloseable {
      * @throws IllegalStateException if the deployment is closed
      */
     public void atSafepoint(Runnable action) {
-        world.atSafepoint(action);
+        runtime.atSafepoint(action);
     }
 
     /** Runs {@code action} at a safepoint. Returns false instead if the deployment is closed. */
     public boolean ifOpen(Runnable action) {
-        return world.ifOpen(action);
+        return runtime.ifOpen(action);
     }
 
     /** Runs a query while all loops are stopped. Reads the final state if the deployment is closed. */
-    public <T extends @Nullable Object> T query(Supplier<T> question) {
-        return world.query(question);
+    public <T extends @Nullable Object> T query(Supplier<T> action) {
+        return runtime.query(action);
     }
 
     /**
@@ -406,25 +406,25 @@ public final class Launcher implements AutoCloseable {
      */
     @Override
     public void close() {
-        world.close();
+        runtime.close();
     }
 
     /** Shuts the nodes down and closes their disks when the runtime closes. */
-    private void leave() {
+    private void onRuntimeClose() {
         boolean filesRemain = spec.disks().directory().isPresent();
-        Steps steps = new Steps();
-        for (Member member : roster.everybody()) {
-            if (filesRemain && !member.isDown()) {
-                steps.take(member::leaveInOrder);
+        CleanupSteps steps = new CleanupSteps();
+        for (ManagedNode node : roster.includingRemoved()) {
+            if (filesRemain && !node.isDown()) {
+                steps.run(node::shutDownCleanly);
             }
-            steps.take(member::ended);
-            steps.take(member.disk()::close);
+            steps.run(node::onStopped);
+            steps.run(node.disk()::close);
         }
-        proxies.present().forEach(proxy -> steps.take(proxy::ended));
+        proxies.present().forEach(proxy -> steps.run(proxy::onStopped));
         if (files != null) {
-            steps.take(files::close);
+            steps.run(files::close);
         }
-        steps.take(spec.disks()::end);
-        steps.end();
+        steps.run(spec.disks()::cleanUp);
+        steps.rethrow();
     }
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.launch;
 
-import io.clusterjar.node.NodeLife;
+import io.clusterjar.node.ProcessControl;
 import io.clusterjar.persistence.FaultyDisk;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.timeline.EventKind;
@@ -8,54 +8,54 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The process operations of an embedded node: exiting, sleeping and waiting for its disk. */
-final class NodeProcess implements NodeLife, FaultyDisk.Owner {
+final class NodeProcess implements ProcessControl, FaultyDisk.Owner {
     private final Launcher launcher;
-    private final Member member;
+    private final ManagedNode managedNode;
     private final NodeHost host;
 
-    NodeProcess(Launcher launcher, Member member, NodeHost host) {
+    NodeProcess(Launcher launcher, ManagedNode managedNode, NodeHost host) {
         this.launcher = launcher;
-        this.member = member;
+        this.managedNode = managedNode;
         this.host = host;
     }
 
     /** Crashes the node after its current iteration. */
     @Override
     public void crash() {
-        host.soon(() -> launcher.lives().crash(member));
+        host.runSoon(() -> launcher.lifecycle().crash(managedNode));
     }
 
     @Override
     public void exit() {
-        host.soon(() -> launcher.lives().exit(member));
+        host.runSoon(() -> launcher.lifecycle().exit(managedNode));
     }
 
     @Override
     public void sleep(long durationMs) {
         if (!host.isAsleep() && durationMs > 0) {
-            tellIfRunning(EventKind.PAUSED, "asleep");
+            recordIfRunning(EventKind.PAUSED, "asleep");
         }
-        host.sleep(durationMs, () -> tellIfRunning(EventKind.RESUMED, "awake"));
+        host.sleep(durationMs, () -> recordIfRunning(EventKind.RESUMED, "awake"));
     }
 
-    private void tellIfRunning(EventKind event, String text) {
-        if (member.state() == Member.State.RUNNING) {
-            launcher.lives().tell(member, event, text);
+    private void recordIfRunning(EventKind event, String text) {
+        if (managedNode.state() == ManagedNode.State.RUNNING) {
+            launcher.lifecycle().recordEvent(managedNode, event, text);
         }
     }
 
     @Override
     public byte @Nullable [] readFile(String path) {
-        return HostFiles.around(member.disk()).readShared(path);
+        return HostFiles.forNode(managedNode.disk()).readShared(path);
     }
 
     @Override
-    public void waits(long durationMs) {
+    public void block(long durationMs) {
         sleep(durationMs);
     }
 
     @Override
-    public void aside(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> whenDone) {
-        host.aside(atLeastMs, work, whenDone);
+    public void runInBackground(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> onDone) {
+        host.runInBackground(atLeastMs, work, onDone);
     }
 }

@@ -1,24 +1,24 @@
 package io.clusterjar.launch;
 
 import io.clusterjar.persistence.MemoryDisk;
-import io.clusterjar.runtime.World;
+import io.clusterjar.runtime.NodeRuntime;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The proxies in front of a deployment's nodes. Callable from any thread except a node's own. */
 public final class Proxies {
-    private final World world;
-    private final Lives lives;
-    private final List<Member> present = new CopyOnWriteArrayList<>();
+    private final NodeRuntime runtime;
+    private final NodeLifecycle lifecycle;
+    private final List<ManagedNode> present = new CopyOnWriteArrayList<>();
 
-    Proxies(World world, Lives lives) {
-        this.world = world;
-        this.lives = lives;
+    Proxies(NodeRuntime runtime, NodeLifecycle lifecycle) {
+        this.runtime = runtime;
+        this.lifecycle = lifecycle;
     }
 
     /** Returns the proxies in the order in which they were opened. */
-    public List<Member> present() {
+    public List<ManagedNode> present() {
         return present;
     }
 
@@ -27,42 +27,43 @@ public final class Proxies {
      *
      * @throws UncheckedIOException if a port is in use; nothing is left running
      */
-    public Member open(Place place) {
-        Member member = new Member(Member.NOT_PLANNED, place, new MemoryDisk(place.name(), world.memory()));
-        world.atSafepoint(() -> {
-            lives.bring(member);
-            present.add(member);
-            member.start();
+    public ManagedNode open(NodeDefinition definition) {
+        ManagedNode node =
+                new ManagedNode(ManagedNode.NO_INDEX, definition, new MemoryDisk(definition.name(), runtime.memory()));
+        runtime.atSafepoint(() -> {
+            lifecycle.launch(node);
+            present.add(node);
+            node.start();
         });
-        return member;
+        return node;
     }
 
     /** Stops and removes a proxy. */
-    public void dismiss(Member proxy) {
-        world.atSafepoint(() -> {
+    public void remove(ManagedNode proxy) {
+        runtime.atSafepoint(() -> {
             if (present.remove(proxy)) {
-                lives.stop(proxy, false);
-                proxy.wipe();
+                lifecycle.stop(proxy, false);
+                proxy.deleteFiles();
                 proxy.disk().close();
             }
         });
     }
 
     /** Resets all proxies. Called at a safepoint. */
-    void beginAnew() {
-        present.forEach(this::beginAnew);
+    void reset() {
+        present.forEach(this::reset);
     }
 
-    private void beginAnew(Member proxy) {
-        proxy.clock().forgetDrift();
+    private void reset(ManagedNode proxy) {
+        proxy.clock().resetDrift();
         if (!proxy.isDown()) {
-            proxy.resident().beginAnew(proxy.place().config());
+            proxy.instance().reset(proxy.definition().config());
             return;
         }
         try {
-            lives.bring(proxy);
+            lifecycle.launch(proxy);
         } catch (UncheckedIOException e) { // its port was taken while it was down
-            dismiss(proxy);
+            remove(proxy);
             return;
         }
         proxy.start();

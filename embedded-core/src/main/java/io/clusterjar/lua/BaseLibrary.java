@@ -1,7 +1,7 @@
 package io.clusterjar.lua;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaFunction;
@@ -30,28 +30,28 @@ final class BaseLibrary {
 
     private static final int MAX_RADIX = 36;
 
-    private final Lua lua;
+    private final LuaVm lua;
 
     // The interpreter recognises these functions by identity and has fast paths for them.
-    final JavaFunction protectedCall = this::protectedCall;
-    final JavaFunction handledCall = this::handledCall;
+    final JavaFunction pcall = this::pcall;
+    final JavaFunction xpcall = this::xpcall;
     final JavaFunction next = BaseLibrary::next;
     final JavaFunction nextIndex = BaseLibrary::nextIndex;
 
-    BaseLibrary(Lua lua) {
+    BaseLibrary(LuaVm lua) {
         this.lua = lua;
     }
 
     LuaTable open() {
         LuaTable table = new LuaTable();
-        LateFunction.add(
+        LazyFunction.add(
                 table, this::function, "assert collectgarbage error gcinfo getmetatable ipairs load loadstring");
         table.set("next", next);
-        LateFunction.add(table, this::function, "pairs");
-        table.set("pcall", protectedCall);
-        LateFunction.add(
+        LazyFunction.add(table, this::function, "pairs");
+        table.set("pcall", pcall);
+        LazyFunction.add(
                 table, this::function, "rawequal rawget rawset select setmetatable tonumber tostring type unpack");
-        table.set("xpcall", handledCall);
+        table.set("xpcall", xpcall);
         return table;
     }
 
@@ -66,7 +66,7 @@ final class BaseLibrary {
             case "load" -> this::load;
             case "loadstring" -> this::loadString;
             case "pairs" -> call -> call.returns(next, call.table(1), null);
-            case "rawequal" -> call -> call.returns(Operations.rawEquals(call.any(1), call.any(2)));
+            case "rawequal" -> call -> call.returns(LuaOperations.rawEquals(call.any(1), call.any(2)));
             case "rawget" -> call -> call.returns(call.table(1).get(call.any(2)));
             case "rawset" -> BaseLibrary::rawSet;
             case "select" -> BaseLibrary::select;
@@ -79,11 +79,10 @@ final class BaseLibrary {
         };
     }
 
-
     private static void assertTrue(LuaCall call) {
-        if (!Operations.isTrue(call.any(1))) {
+        if (!LuaOperations.isTrue(call.any(1))) {
             throw call.error(
-                    VariableNames.untilZero(call.string(2, ASSERTION_FAILED).toString()));
+                    VariableName.truncateAtNul(call.string(2, ASSERTION_FAILED).toString()));
         }
         call.returns(arguments(call, 1));
     }
@@ -104,39 +103,39 @@ final class BaseLibrary {
         return LuaString.of(all);
     }
 
-    private void protectedCall(LuaCall call) {
-        Object function = call.count() == 0 && lua.hasOwnPcall() ? (Object) true : call.any(1);
-        protect(call, ErrorHandling.NOBODY, function, arguments(call, 2));
+    private void pcall(LuaCall call) {
+        Object function = call.count() == 0 && lua.hasCustomPcall() ? (Object) true : call.any(1);
+        protect(call, ErrorHandling.NO_HANDLER, function, arguments(call, 2));
     }
 
-    private void handledCall(LuaCall call) {
+    private void xpcall(LuaCall call) {
         call.any(2);
         protect(call, call.get(2), call.get(1));
     }
 
     private void protect(
             LuaCall call, @Nullable Object handler, @Nullable Object function, @Nullable Object... arguments) {
-        Coroutine on = lua.running();
-        Coroutine.Guard outer = on.guard;
-        int javaCalls = on.javaCalls;
-        on.guard = new Coroutine.Guard(handler, on.top, outer);
+        Coroutine thread = lua.running();
+        Coroutine.ProtectedCall outer = thread.protectedCall;
+        int javaCalls = thread.javaCalls;
+        thread.protectedCall = new Coroutine.ProtectedCall(handler, thread.top, outer);
         try {
             call.returns(prepend(true, call.invoke(function, arguments)));
         } catch (LuaError error) {
-            call.returns(caught(on, handler, error));
-        } catch (OutOfMemoryError full) {
-            call.returns(caught(on, handler, LuaError.noMemory()));
+            call.returns(errorResults(thread, handler, error));
+        } catch (OutOfMemoryError e) {
+            call.returns(errorResults(thread, handler, LuaError.noMemory()));
         } finally {
-            on.javaCalls = javaCalls;
-            on.guard = outer;
+            thread.javaCalls = javaCalls;
+            thread.protectedCall = outer;
         }
     }
 
-    private @Nullable Object[] caught(Coroutine on, @Nullable Object handler, LuaError error) {
-        on.nested++; // the failed call still counts towards the nesting limit
-        Object value = lua.errors().settle(on, error).value();
-        on.nested--;
-        return handler == ErrorHandling.NOBODY ? lua.caught(value) : new Object[] {false, value};
+    private @Nullable Object[] errorResults(Coroutine thread, @Nullable Object handler, LuaError error) {
+        thread.nested++; // the failed call still counts towards the nesting limit
+        Object value = lua.errors().applyHandler(thread, error).value();
+        thread.nested--;
+        return handler == ErrorHandling.NO_HANDLER ? lua.pcallResults(value) : new Object[] {false, value};
     }
 
     static @Nullable Object[] arguments(LuaCall call, int from) {
@@ -154,14 +153,13 @@ final class BaseLibrary {
         return all;
     }
 
-
     private static void next(LuaCall call) {
         LuaTable table = call.table(1);
-        int place = table.nextPlace(call.get(2));
-        if (place < 0) {
+        int slot = table.nextSlot(call.get(2));
+        if (slot < 0) {
             call.returns((Object) null);
         } else {
-            call.returns(table.keyAt(place), table.valueAt(place));
+            call.returns(table.keyAt(slot), table.valueAt(slot));
         }
     }
 
@@ -184,9 +182,9 @@ final class BaseLibrary {
         if (table.isReadOnly()) {
             throw readOnly();
         }
-        int before = table.places();
+        int before = table.slots();
         table.set(key, value);
-        call.claim(table.grownBytes(before));
+        call.trackAllocation(table.grownBytes(before));
         call.returns(table);
     }
 
@@ -196,8 +194,8 @@ final class BaseLibrary {
 
     private static void getMetatable(LuaCall call) {
         LuaTable metatable = call.metatable(call.any(1));
-        Object shown = protectedMetatable(metatable);
-        call.returns(shown == null ? metatable : shown);
+        Object visible = protectedMetatable(metatable);
+        call.returns(visible == null ? metatable : visible);
     }
 
     private static void setMetatable(LuaCall call) {
@@ -227,7 +225,7 @@ final class BaseLibrary {
         if (count + call.count() > MAX_UNPACKED) {
             throw call.error("too many results to unpack");
         }
-        call.claim(UNPACKED_BYTES * count);
+        call.trackAllocation(UNPACKED_BYTES * count);
         @Nullable Object[] values = new Object[(int) count];
         for (int i = 0; i < values.length; i++) {
             values[i] = table.get(from + i);
@@ -237,7 +235,7 @@ final class BaseLibrary {
 
     private static void select(LuaCall call) {
         int rest = call.count() - 1;
-        if (call.get(1) instanceof LuaString word && word.length() > 0 && word.byteAt(0) == '#') {
+        if (call.get(1) instanceof LuaString selector && selector.length() > 0 && selector.byteAt(0) == '#') {
             call.returns((double) rest);
             return;
         }
@@ -252,7 +250,6 @@ final class BaseLibrary {
         }
         call.returns(arguments(call, from + 1));
     }
-
 
     private static void toText(LuaCall call) {
         Object value = call.any(1);
@@ -269,7 +266,7 @@ final class BaseLibrary {
     private static void toNumber(LuaCall call) {
         int radix = (int) call.integer(2, 10);
         if (radix == 10) {
-            call.returns(Operations.number(call.any(1)));
+            call.returns(LuaOperations.number(call.any(1)));
             return;
         }
         LuaString text = call.string(1);
@@ -302,9 +299,9 @@ final class BaseLibrary {
         }
         int start = at;
         long value = 0;
-        boolean tooGreat = false;
+        boolean overflow = false;
         for (int digit = Character.digit(bytes[at], radix); digit >= 0; digit = Character.digit(bytes[at], radix)) {
-            tooGreat |= Long.compareUnsigned(value, Long.divideUnsigned(-1 - digit, radix)) > 0;
+            overflow |= Long.compareUnsigned(value, Long.divideUnsigned(-1 - digit, radix)) > 0;
             value = value * radix + digit;
             at++;
         }
@@ -317,7 +314,7 @@ final class BaseLibrary {
         if (bytes[at] != 0) {
             return null;
         }
-        return LuaNumbers.fromUnsigned(tooGreat ? -1 : minus ? -value : value);
+        return LuaNumbers.fromUnsigned(overflow ? -1 : minus ? -value : value);
     }
 
     private static long usedBytes() {
@@ -336,12 +333,11 @@ final class BaseLibrary {
         }
     }
 
-
     private void load(LuaCall call, Supplier<LuaFunction> compiler) {
         try {
             call.returns(compiler.get());
-        } catch (LuaError wrong) {
-            call.returns(null, lua.errors().settle(lua.running(), wrong).value());
+        } catch (LuaError e) {
+            call.returns(null, lua.errors().applyHandler(lua.running(), e).value());
         }
     }
 
@@ -354,10 +350,10 @@ final class BaseLibrary {
     private void load(LuaCall call) {
         LuaString name = call.string(2, LOAD_NAME);
         LuaFunction reader = call.function(1);
-        load(call, () -> lua.load(name, () -> piece(call, reader)));
+        load(call, () -> lua.load(name, () -> readPiece(call, reader)));
     }
 
-    private static LuaString piece(LuaCall call, LuaFunction reader) {
+    private static LuaString readPiece(LuaCall call, LuaFunction reader) {
         @Nullable Object[] results = call.invoke(reader);
         Object piece = results.length == 0 ? LuaString.EMPTY : results[0];
         if (piece instanceof LuaString text) {

@@ -5,12 +5,12 @@ import io.clusterjar.lua.value.LuaTable;
 
 /** A Lua function with its upvalues. */
 final class Closure extends LuaClosure {
-    final Code code;
+    final LinkedPrototype code;
     final Upvalue[] upvalues;
     /** The function's environment table. */
     LuaTable globals;
 
-    Closure(Code code, LuaTable globals) {
+    Closure(LinkedPrototype code, LuaTable globals) {
         this.code = code;
         this.globals = globals;
         upvalues = new Upvalue[code.prototype.upvalues().size()];

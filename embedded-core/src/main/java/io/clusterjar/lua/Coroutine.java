@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Coroutine extends LuaThread {
     /** Initial value of {@link #nested}. */
-    static final int NESTED = 1;
+    static final int INITIAL_NESTED = 1;
 
     enum Status {
         SUSPENDED,
@@ -24,35 +24,35 @@ final class Coroutine extends LuaThread {
     Object function;
     /** The innermost frame. */
     @Nullable
-    Frame top;
+    CallFrame top;
     /** Call depth, including Java functions that have called back into Lua. */
     int depth;
     /** Limit of {@link #depth}. Raised while a stack overflow is being handled. */
-    int maxDepth = Lua.MAX_DEPTH;
+    int maxDepth = LuaVm.MAX_DEPTH;
     /** Active calls made by Java functions or by the VM itself ({@code nCcalls}). */
-    int nested = NESTED;
+    int nested = INITIAL_NESTED;
     /** The {@link #nested} calls of the resuming coroutines, which count towards the same limit. */
     int nestedBelow;
     /** Active Java functions above {@link #top}, including those waiting for a callee. */
     int javaCalls;
     /** The innermost protected call made by a Java function. */
     @Nullable
-    Guard guard;
+    ProtectedCall protectedCall;
     /** The values last returned or yielded. */
     @Nullable
     Object[] results = {};
 
     /** A {@code pcall} or {@code xpcall} made by a Java function while {@code below} was the top frame. */
-    record Guard(
+    record ProtectedCall(
             @Nullable Object handler,
-            @Nullable Frame below,
-            @Nullable Guard outer) {}
+            @Nullable CallFrame below,
+            @Nullable ProtectedCall outer) {}
 
     Coroutine(@Nullable Object function) {
         this.function = function;
     }
 
-    int allNested() {
+    int totalNested() {
         return nestedBelow + nested;
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.lua;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaNumbers;
@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@code coroutine} library. */
 final class CoroutineLibrary {
-    private final Lua lua;
+    private final LuaVm lua;
     private final Coroutine main;
 
     /** The interpreter recognises this function by identity and suspends the coroutine with its results. */
-    final JavaFunction yield = this::leave;
+    final JavaFunction yield = this::doYield;
 
-    CoroutineLibrary(Lua lua, Coroutine main) {
+    CoroutineLibrary(LuaVm lua, Coroutine main) {
         this.lua = lua;
         this.main = main;
     }
 
     LuaTable open() {
         LuaTable table = new LuaTable();
-        LateFunction.add(table, this::function, "create resume running status wrap");
+        LazyFunction.add(table, this::function, "create resume running status wrap");
         table.set("yield", yield);
         return table;
     }
@@ -43,7 +43,7 @@ final class CoroutineLibrary {
 
     private static Coroutine create(LuaCall call) {
         if (call.get(1) instanceof Closure closure) {
-            call.claim(512);
+            call.trackAllocation(512);
             return new Coroutine(closure);
         }
         throw call.argumentError(1, "Lua function expected");
@@ -71,17 +71,17 @@ final class CoroutineLibrary {
 
     private void wrap(LuaCall call) {
         Coroutine coroutine = create(call);
-        call.returns((JavaFunction) again -> {
+        call.returns((JavaFunction) resumeCall -> {
             try {
-                again.returns(resume(coroutine, BaseLibrary.arguments(again, 1)));
+                resumeCall.returns(resume(coroutine, BaseLibrary.arguments(resumeCall, 1)));
             } catch (LuaError error) {
-                throw new LuaError(placed(error.value(), again));
+                throw new LuaError(withPosition(error.value(), resumeCall));
             }
         });
     }
 
     /** Prefixes a string or number error with the caller's position. */
-    private static @Nullable Object placed(@Nullable Object value, LuaCall call) {
+    private static @Nullable Object withPosition(@Nullable Object value, LuaCall call) {
         if (value instanceof Double number) {
             return BaseLibrary.join(call.where(1), LuaNumbers.text(number));
         }
@@ -93,11 +93,11 @@ final class CoroutineLibrary {
             throw new LuaError("cannot resume " + status(coroutine) + " coroutine");
         }
         Coroutine outer = lua.running();
-        if (outer.allNested() >= Lua.MAX_NESTED) {
+        if (outer.totalNested() >= LuaVm.MAX_NESTED) {
             coroutine.status = Coroutine.Status.DEAD;
             throw new LuaError("C stack overflow");
         }
-        coroutine.nestedBelow = outer.allNested();
+        coroutine.nestedBelow = outer.totalNested();
         outer.status = Coroutine.Status.NORMAL;
         coroutine.status = Coroutine.Status.RUNNING;
         lua.running(coroutine);
@@ -112,9 +112,9 @@ final class CoroutineLibrary {
         }
     }
 
-    private void leave(LuaCall call) {
+    private void doYield(LuaCall call) {
         Coroutine running = lua.running();
-        if (running == main || running.nested > Coroutine.NESTED) {
+        if (running == main || running.nested > Coroutine.INITIAL_NESTED) {
             throw new LuaError("attempt to yield across metamethod/C-call boundary");
         }
         call.returns(BaseLibrary.arguments(call, 1));

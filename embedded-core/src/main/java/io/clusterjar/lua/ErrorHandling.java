@@ -10,53 +10,53 @@ import org.jspecify.annotations.Nullable;
  */
 final class ErrorHandling {
     /** Marks a protected call without a message handler, such as {@code pcall}. */
-    static final Object NOBODY = new Object();
+    static final Object NO_HANDLER = new Object();
 
-    private final Lua lua;
+    private final LuaVm lua;
 
-    ErrorHandling(Lua lua) {
+    ErrorHandling(LuaVm lua) {
         this.lua = lua;
     }
 
     /** Applies the current message handler, if any, and returns the resulting error. */
-    LuaError settle(Coroutine on, LuaError error) {
-        Object handler = error.isSettled() ? NOBODY : handler(on);
-        if (handler == NOBODY) {
+    LuaError applyHandler(Coroutine thread, LuaError error) {
+        Object handler = error.isHandled() ? NO_HANDLER : findHandler(thread);
+        if (handler == NO_HANDLER) {
             return error;
         } else if (!(handler instanceof LuaFunction)) {
-            return LuaError.settled(Lua.ERROR_IN_HANDLING);
+            return LuaError.handled(LuaVm.ERROR_IN_HANDLING);
         }
-        int nested = on.nested;
+        int nested = thread.nested;
         try {
             @Nullable Object[] results = lua.invoke(handler, error.value());
-            return LuaError.settled(results.length == 0 ? null : results[0]);
-        } catch (LuaError again) {
-            on.nested = nested + 1;
-            return settle(on, again);
+            return LuaError.handled(results.length == 0 ? null : results[0]);
+        } catch (LuaError handlerError) {
+            thread.nested = nested + 1;
+            return applyHandler(thread, handlerError);
         } finally {
-            on.nested = nested;
+            thread.nested = nested;
         }
     }
 
-    private static @Nullable Object handler(Coroutine on) {
-        Coroutine.Guard guard = on.guard;
-        for (Frame frame = on.top; ; frame = frame.below) {
-            if (guard != null && guard.below() == frame) {
-                return guard.handler();
-            } else if (frame == null || frame.caller == Frame.Caller.PCALL) {
-                return NOBODY;
-            } else if (frame.caller == Frame.Caller.XPCALL) {
+    private static @Nullable Object findHandler(Coroutine thread) {
+        Coroutine.ProtectedCall protectedCall = thread.protectedCall;
+        for (CallFrame frame = thread.top; ; frame = frame.below) {
+            if (protectedCall != null && protectedCall.below() == frame) {
+                return protectedCall.handler();
+            } else if (frame == null || frame.origin == CallFrame.CallOrigin.PCALL) {
+                return NO_HANDLER;
+            } else if (frame.origin == CallFrame.CallOrigin.XPCALL) {
                 return frame.handler;
             }
         }
     }
 
     /** Returns the stack overflow error and raises the depth limit so that a handler can run. */
-    LuaError stackOverflow(Coroutine on) {
-        if (on.maxDepth > Lua.MAX_DEPTH) {
-            return LuaError.settled(Lua.ERROR_IN_HANDLING);
+    LuaError stackOverflow(Coroutine thread) {
+        if (thread.maxDepth > LuaVm.MAX_DEPTH) {
+            return LuaError.handled(LuaVm.ERROR_IN_HANDLING);
         }
-        on.maxDepth = 2 * Lua.MAX_DEPTH;
+        thread.maxDepth = 2 * LuaVm.MAX_DEPTH;
         return lua.operations().error("stack overflow");
     }
 }

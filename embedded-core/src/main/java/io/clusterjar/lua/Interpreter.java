@@ -1,6 +1,6 @@
 package io.clusterjar.lua;
 
-import static io.clusterjar.lua.Frame.NUMBER;
+import static io.clusterjar.lua.CallFrame.NUMBER;
 
 import io.clusterjar.lua.compiler.Opcode;
 import io.clusterjar.lua.value.JavaFunction;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The bytecode interpreter ({@code lvm.c}). {@link #execute} is one loop over all frames of a coroutine, so calls
- * between Lua functions, including {@code pcall}, do not use the Java stack. Slow paths are in {@link Operations}.
+ * between Lua functions, including {@code pcall}, do not use the Java stack. Slow paths are in {@link LuaOperations}.
  */
 final class Interpreter {
     /** Results of {@link #execute}. */
@@ -20,10 +20,10 @@ final class Interpreter {
     private static final int YIELDED = 1;
     private static final int PAUSED = 2;
 
-    private final Lua lua;
-    private final Operations operations;
+    private final LuaVm lua;
+    private final LuaOperations operations;
 
-    Interpreter(Lua lua) {
+    Interpreter(LuaVm lua) {
         this.lua = lua;
         operations = lua.operations();
     }
@@ -32,63 +32,64 @@ final class Interpreter {
 
     /** Calls a value on behalf of a Java function. The call cannot pause. */
     @Nullable
-    Object[] call(Coroutine on, @Nullable Object function, @Nullable Object[] arguments) {
+    Object[] call(Coroutine thread, @Nullable Object function, @Nullable Object[] arguments) {
         if (function instanceof JavaFunction java) {
             return lua.invokeJava(java, arguments);
         }
         if (!(function instanceof Closure closure)) {
-            Object handler = operations.callHandler(function, Operations.NOWHERE);
+            Object handler = operations.callHandler(function, LuaOperations.NO_REGISTER);
             @Nullable Object[] withSelf = new Object[arguments.length + 1];
             withSelf[0] = function;
             System.arraycopy(arguments, 0, withSelf, 1, arguments.length);
-            return call(on, handler, withSelf);
+            return call(thread, handler, withSelf);
         }
-        int javaCalls = on.javaCalls;
-        on.javaCalls = 0;
+        int javaCalls = thread.javaCalls;
+        thread.javaCalls = 0;
         lua.enter();
-        Frame below = on.top;
-        int depth = on.depth;
+        CallFrame below = thread.top;
+        int depth = thread.depth;
         try {
-            Frame frame = push(on, closure, javaCalls > 0 ? Frame.Caller.JAVA : Frame.Caller.MACHINE);
+            CallFrame frame =
+                    push(thread, closure, javaCalls > 0 ? CallFrame.CallOrigin.JAVA : CallFrame.CallOrigin.VM);
             frame.javaCalls = javaCalls;
-            pass(frame, arguments);
-            int how = run(on, frame);
-            assert how == ENDED;
-            return on.results;
-        } catch (OutOfMemoryError full) { // recovery did not run; restore the frame for whichever caller catches this
-            on.top = below;
-            on.depth = depth;
-            throw full;
+            passArguments(frame, arguments);
+            int outcome = run(thread, frame);
+            assert outcome == ENDED;
+            return thread.results;
+        } catch (OutOfMemoryError e) { // recovery did not run; restore the frame for whichever caller catches this
+            thread.top = below;
+            thread.depth = depth;
+            throw e;
         } finally {
             lua.leave();
-            on.javaCalls = javaCalls;
+            thread.javaCalls = javaCalls;
         }
     }
 
-    private static void pass(Frame frame, @Nullable Object[] arguments) {
+    private static void passArguments(CallFrame frame, @Nullable Object[] arguments) {
         @Nullable Object[] refs = new Object[arguments.length];
         double[] numbers = new double[arguments.length];
         for (int i = 0; i < arguments.length; i++) {
-            Frame.put(refs, numbers, i, arguments[i]);
+            CallFrame.put(refs, numbers, i, arguments[i]);
         }
-        frame.arguments(refs, numbers, 0, arguments.length);
+        frame.setArguments(refs, numbers, 0, arguments.length);
     }
 
     /** Starts a call that can pause. Returns true if it has ended. */
-    boolean begin(Coroutine on, Object function, @Nullable Object[] arguments) {
+    boolean start(Coroutine thread, Object function, @Nullable Object[] arguments) {
         if (!(function instanceof Closure closure)) {
-            on.results = call(on, function, arguments);
+            thread.results = call(thread, function, arguments);
             return true;
         }
-        pass(push(on, closure, Frame.Caller.JAVA), arguments);
-        return goOn(on);
+        passArguments(push(thread, closure, CallFrame.CallOrigin.JAVA), arguments);
+        return proceed(thread);
     }
 
     /** Continues a paused call. Returns true if it has ended. */
-    boolean goOn(Coroutine on) {
+    boolean proceed(Coroutine thread) {
         lua.enter();
         try {
-            return run(on, null) == ENDED;
+            return run(thread, null) == ENDED;
         } finally {
             lua.leave();
         }
@@ -103,13 +104,13 @@ final class Interpreter {
                 coroutine.results = call(coroutine, function, arguments);
                 return true;
             }
-            pass(push(coroutine, closure, Frame.Caller.JAVA), arguments);
+            passArguments(push(coroutine, closure, CallFrame.CallOrigin.JAVA), arguments);
         } else {
-            Frame top = coroutine.top;
+            CallFrame top = coroutine.top;
             assert top != null;
-            results(top, arguments);
+            storeResults(top, arguments);
         }
-        return goOn(coroutine);
+        return proceed(coroutine);
     }
 
     /**
@@ -121,63 +122,62 @@ final class Interpreter {
         return distance < 0 ? pc : pc + 1 + distance;
     }
 
-
-    private Frame push(Coroutine on, Closure closure, Frame.Caller caller) {
-        int depth = on.depth + (caller == Frame.Caller.CODE || caller == Frame.Caller.MACHINE ? 1 : 2);
-        if (depth > on.maxDepth) {
-            throw lua.errors().stackOverflow(on);
+    private CallFrame push(Coroutine thread, Closure closure, CallFrame.CallOrigin caller) {
+        int depth = thread.depth + (caller == CallFrame.CallOrigin.CODE || caller == CallFrame.CallOrigin.VM ? 1 : 2);
+        if (depth > thread.maxDepth) {
+            throw lua.errors().stackOverflow(thread);
         }
-        Frame frame = new Frame(closure, on.top, caller);
-        frame.depth = on.depth;
-        on.depth = depth;
-        frame.nested = on.nested;
-        on.top = frame;
+        CallFrame frame = new CallFrame(closure, thread.top, caller);
+        frame.depth = thread.depth;
+        thread.depth = depth;
+        frame.nested = thread.nested;
+        thread.top = frame;
         return frame;
     }
 
     /** Executes with error recovery. Errors unwind down to {@code entry}, or through all frames if it is null. */
-    private int run(Coroutine on, @Nullable Frame entry) {
+    private int run(Coroutine thread, @Nullable CallFrame entry) {
         while (true) {
             try {
-                return execute(on);
+                return execute(thread);
             } catch (LuaError error) {
-                recover(on, entry, error);
-            } catch (StackOverflowError deep) {
-                recover(on, entry, new LuaError("stack overflow"));
-            } catch (OutOfMemoryError full) {
-                recover(on, entry, LuaError.noMemory());
+                recover(thread, entry, error);
+            } catch (StackOverflowError e) {
+                recover(thread, entry, new LuaError("stack overflow"));
+            } catch (OutOfMemoryError e) {
+                recover(thread, entry, LuaError.noMemory());
             }
         }
     }
 
     /** Unwinds to the nearest protected call and sets its results. Rethrows the error if there is none. */
-    private void recover(Coroutine on, @Nullable Frame entry, LuaError raised) {
-        Frame frame = on.top;
-        if (frame != null && raised.place() == null) {
-            raised.happened(new LuaError.Place(frame.closure.code.source, frame.line()));
+    private void recover(Coroutine thread, @Nullable CallFrame entry, LuaError raised) {
+        CallFrame frame = thread.top;
+        if (frame != null && raised.position() == null) {
+            raised.initPosition(new LuaError.SourcePosition(frame.closure.code.source, frame.line()));
         }
-        LuaError error = lua.errors().settle(on, raised);
-        on.maxDepth = Lua.MAX_DEPTH;
-        on.javaCalls = 0;
+        LuaError error = lua.errors().applyHandler(thread, raised);
+        thread.maxDepth = LuaVm.MAX_DEPTH;
+        thread.javaCalls = 0;
         while (frame != null) {
-            frame.close(0);
-            on.top = frame.below;
-            on.depth = frame.depth;
-            on.nested = frame.nested;
-            if (frame.caller == Frame.Caller.PCALL || frame.caller == Frame.Caller.XPCALL) {
+            frame.closeUpvalues(0);
+            thread.top = frame.below;
+            thread.depth = frame.depth;
+            thread.nested = frame.nested;
+            if (frame.origin == CallFrame.CallOrigin.PCALL || frame.origin == CallFrame.CallOrigin.XPCALL) {
                 assert frame.below != null;
-                on.nested--;
+                thread.nested--;
                 Object value = error.value();
                 @Nullable Object[] values = {false, value};
-                if (frame.caller == Frame.Caller.PCALL) {
+                if (frame.origin == CallFrame.CallOrigin.PCALL) {
                     try {
-                        values = lua.caught(value);
-                    } catch (LuaError again) { // raised by a metamethod of the error value
-                        recover(on, entry, again);
+                        values = lua.pcallResults(value);
+                    } catch (LuaError handlerError) { // raised by a metamethod of the error value
+                        recover(thread, entry, handlerError);
                         return;
                     }
                 }
-                results(frame.below, values);
+                storeResults(frame.below, values);
                 return;
             }
             if (entry != null && frame.below == entry.below) { // the entry frame, or its replacement after a tail call
@@ -188,10 +188,9 @@ final class Interpreter {
         throw error;
     }
 
-
     /** Stores values as the results of the frame's current call instruction. */
-    private static void results(Frame frame, @Nullable Object[] values) {
-        int to = wanted(frame, values.length);
+    private static void storeResults(CallFrame frame, @Nullable Object[] values) {
+        int to = expectedResults(frame, values.length);
         int a = Opcode.a(frame.closure.code.instructions[frame.pc - 1]);
         for (int i = 0; i < to; i++) {
             frame.set(a + i, i < values.length ? values[i] : null);
@@ -199,11 +198,11 @@ final class Interpreter {
     }
 
     /** Returns the number of results that the frame's current call expects, and reserves registers for them. */
-    private static int wanted(Frame frame, int given) {
+    private static int expectedResults(CallFrame frame, int given) {
         int instruction = frame.closure.code.instructions[frame.pc - 1];
-        int wanted = Opcode.c(instruction) - 1;
-        if (wanted >= 0) {
-            return wanted;
+        int expected = Opcode.c(instruction) - 1;
+        if (expected >= 0) {
+            return expected;
         }
         int a = Opcode.a(instruction);
         frame.reserve(a + given);
@@ -211,52 +210,51 @@ final class Interpreter {
         return given;
     }
 
-    private static void results(Frame frame, @Nullable Object[] from, double[] numbers, int at, int count) {
-        int wanted = wanted(frame, count);
+    private static void storeResults(CallFrame frame, @Nullable Object[] from, double[] numbers, int at, int count) {
+        int expected = expectedResults(frame, count);
         int a = Opcode.a(frame.closure.code.instructions[frame.pc - 1]);
-        int given = Math.min(wanted, count);
+        int given = Math.min(expected, count);
         for (int i = 0; i < given; i++) {
             frame.refs[a + i] = from[at + i];
             frame.numbers[a + i] = numbers[at + i];
         }
-        for (int i = given; i < wanted; i++) {
+        for (int i = given; i < expected; i++) {
             frame.refs[a + i] = null;
         }
     }
 
     /** Pops a frame and passes its results to the caller. Returns true if the caller is Java code. */
-    private boolean returned(Coroutine on, Frame frame, int at, int count) {
-        if (frame.open != null) {
-            frame.close(0);
+    private boolean onReturn(Coroutine thread, CallFrame frame, int at, int count) {
+        if (frame.openUpvalues != null) {
+            frame.closeUpvalues(0);
         }
-        Frame below = frame.below;
-        on.top = below;
-        on.depth = frame.depth;
-        if (frame.caller == Frame.Caller.CODE) {
+        CallFrame below = frame.below;
+        thread.top = below;
+        thread.depth = frame.depth;
+        if (frame.origin == CallFrame.CallOrigin.CODE) {
             assert below != null;
-            results(below, frame.refs, frame.numbers, at, count);
+            storeResults(below, frame.refs, frame.numbers, at, count);
             return false;
         }
-        boolean caught = frame.caller == Frame.Caller.PCALL || frame.caller == Frame.Caller.XPCALL;
-        int first = caught ? 1 : 0;
+        boolean isProtected = frame.origin == CallFrame.CallOrigin.PCALL || frame.origin == CallFrame.CallOrigin.XPCALL;
+        int first = isProtected ? 1 : 0;
         @Nullable Object[] values = new Object[count + first];
         for (int i = 0; i < count; i++) {
             values[first + i] = frame.get(at + i);
         }
-        if (!caught) {
-            on.results = values;
+        if (!isProtected) {
+            thread.results = values;
             return true;
         }
         assert below != null;
         values[0] = true;
-        on.nested = frame.nested - 1;
-        results(below, values);
+        thread.nested = frame.nested - 1;
+        storeResults(below, values);
         return false;
     }
 
-
     /** Calls register {@code a}, which is not a Lua closure. Returns true if the call yields. */
-    private boolean callOther(Coroutine on, Frame frame, int a, int count) {
+    private boolean callOther(Coroutine thread, CallFrame frame, int a, int count) {
         Object function = frame.get(a);
         if (!(function instanceof JavaFunction java)) {
             Object handler = operations.callHandler(function, a);
@@ -268,89 +266,90 @@ final class Interpreter {
             frame.refs[a] = handler;
             if (handler instanceof Closure closure) {
                 if ((frame.closure.code.instructions[frame.pc - 1] & 0x3f) == Opcode.TAILCALL) {
-                    tailCall(on, frame, closure, a, count + 1);
+                    tailCall(thread, frame, closure, a, count + 1);
                 } else {
-                    push(on, closure, Frame.Caller.CODE).arguments(frame.refs, frame.numbers, a + 1, count + 1);
+                    push(thread, closure, CallFrame.CallOrigin.CODE)
+                            .setArguments(frame.refs, frame.numbers, a + 1, count + 1);
                 }
                 return false;
             }
-            return callOther(on, frame, a, count + 1);
+            return callOther(thread, frame, a, count + 1);
         }
         BaseLibrary base = lua.base();
-        boolean hasRoom =
-                on.allNested() + 1 < Lua.MAX_NESTED; // otherwise the Java pcall raises and catches the overflow
-        if (java == base.protectedCall && hasRoom && count > 0 && frame.refs[a + 1] instanceof Closure closure) {
-            on.nested++;
-            push(on, closure, Frame.Caller.PCALL).arguments(frame.refs, frame.numbers, a + 2, count - 1);
+        boolean canNest =
+                thread.totalNested() + 1 < LuaVm.MAX_NESTED; // otherwise the Java pcall raises and catches the overflow
+        if (java == base.pcall && canNest && count > 0 && frame.refs[a + 1] instanceof Closure closure) {
+            thread.nested++;
+            push(thread, closure, CallFrame.CallOrigin.PCALL).setArguments(frame.refs, frame.numbers, a + 2, count - 1);
             return false;
-        } else if (java == base.handledCall && hasRoom && count > 1 && frame.refs[a + 1] instanceof Closure closure) {
-            on.nested++;
-            Frame called = push(on, closure, Frame.Caller.XPCALL);
-            called.handler = frame.get(a + 2);
-            called.arguments(frame.refs, frame.numbers, a, 0);
+        } else if (java == base.xpcall && canNest && count > 1 && frame.refs[a + 1] instanceof Closure closure) {
+            thread.nested++;
+            CallFrame callee = push(thread, closure, CallFrame.CallOrigin.XPCALL);
+            callee.handler = frame.get(a + 2);
+            callee.setArguments(frame.refs, frame.numbers, a, 0);
             return false;
         }
-        JavaCall call = callJava(on, frame, java, a + 1, count);
+        JavaCall call = callJava(thread, frame, java, a + 1, count);
         if (java == lua.coroutines().yield) {
-            on.results = call.results;
+            thread.results = call.results;
             return true;
         }
         if (!call.single) {
-            results(frame, call.results);
-        } else if (wanted(frame, 1) > 0) {
+            storeResults(frame, call.results);
+        } else if (expectedResults(frame, 1) > 0) {
             frame.refs[a] = call.result;
             frame.numbers[a] = call.number;
-            int wanted = Opcode.c(frame.closure.code.instructions[frame.pc - 1]) - 1;
-            for (int i = 1; i < wanted; i++) {
+            int expected = Opcode.c(frame.closure.code.instructions[frame.pc - 1]) - 1;
+            for (int i = 1; i < expected; i++) {
                 frame.refs[a + i] = null;
             }
         }
         return false;
     }
 
-    private JavaCall callJava(Coroutine on, Frame frame, JavaFunction function, int at, int count) {
-        if (on.depth >= on.maxDepth) {
-            throw lua.errors().stackOverflow(on);
+    private JavaCall callJava(Coroutine thread, CallFrame frame, JavaFunction function, int at, int count) {
+        if (thread.depth >= thread.maxDepth) {
+            throw lua.errors().stackOverflow(thread);
         }
         JavaCall call = new JavaCall(lua, frame, frame.refs, frame.numbers, at, count);
-        on.javaCalls = 1;
+        thread.javaCalls = 1;
         function.call(call);
-        on.javaCalls = 0;
-        lua.returned();
+        thread.javaCalls = 0;
+        lua.onCalleeReturned();
         return call;
     }
 
-    private void tailCall(Coroutine on, Frame frame, Closure closure, int a, int count) {
-        Frame next = new Frame(closure, frame.below, frame.caller);
+    private void tailCall(Coroutine thread, CallFrame frame, Closure closure, int a, int count) {
+        CallFrame next = new CallFrame(closure, frame.below, frame.origin);
         next.depth = frame.depth;
         next.nested = frame.nested;
         next.handler = frame.handler;
         next.tailCalls = frame.tailCalls + 1;
         next.javaCalls = frame.javaCalls;
-        next.arguments(frame.refs, frame.numbers, a + 1, count);
-        frame.close(0);
-        on.top = next;
+        next.setArguments(frame.refs, frame.numbers, a + 1, count);
+        frame.closeUpvalues(0);
+        thread.top = next;
     }
 
     /** Calls the iterator of a generic {@code for}. Returns false at the end of the loop. */
-    private boolean next(Frame frame, int a, int count) {
+    private boolean nextIteration(CallFrame frame, int a, int count) {
         @Nullable Object[] refs = frame.refs;
         @Nullable Object[] values;
         if (refs[a] instanceof JavaFunction java) {
-            Coroutine on = lua.running();
-            lua.nest(on); // an iterator cannot yield
+            Coroutine thread = lua.running();
+            lua.enterNested(thread); // an iterator cannot yield
             if (java == lua.base().next && refs[a + 1] instanceof LuaTable table) { // pairs(t)
-                on.nested--;
+                thread.nested--;
                 return nextPair(frame, table, a, count);
             }
-            values = callJava(on, frame, java, a + 1, 2).all();
-            on.nested--;
+            values = callJava(thread, frame, java, a + 1, 2).allResults();
+            thread.nested--;
         } else {
             if (!(refs[a] instanceof Closure)) {
-                Coroutine on = lua.running();
-                lua.nest(on); // a stack overflow takes precedence over a type error
+                Coroutine thread = lua.running();
+                lua.enterNested(thread); // a stack overflow takes precedence over a type error
                 operations.callHandler(frame.get(a), a + 3); // the error names the register that Lua calls from
-                on.nested--;
+                thread.nested--;
             }
             values = lua.invoke(frame.get(a), frame.get(a + 1), frame.get(a + 2));
         }
@@ -366,27 +365,27 @@ final class Interpreter {
     }
 
     /** Advances a {@code pairs} loop. The key's slot is cached in the unused number of the table's register. */
-    private static boolean nextPair(Frame frame, LuaTable table, int a, int count) {
+    private static boolean nextPair(CallFrame frame, LuaTable table, int a, int count) {
         @Nullable Object[] refs = frame.refs;
         double[] numbers = frame.numbers;
         Object key = refs[a + 2];
-        int place = key == null
-                ? table.nextPlace(null)
-                : table.nextPlace((int) numbers[a + 1], key == NUMBER ? null : key, numbers[a + 2]);
-        if (place < 0) {
+        int slot = key == null
+                ? table.nextSlot(null)
+                : table.nextSlot((int) numbers[a + 1], key == NUMBER ? null : key, numbers[a + 2]);
+        if (slot < 0) {
             return false;
         }
-        numbers[a + 1] = place;
-        if (table.isIndex(place)) {
+        numbers[a + 1] = slot;
+        if (table.isArraySlot(slot)) {
             refs[a + 2] = NUMBER;
-            numbers[a + 2] = place + 1;
+            numbers[a + 2] = slot + 1;
         } else {
-            frame.set(a + 2, table.keyAt(place));
+            frame.set(a + 2, table.keyAt(slot));
         }
         refs[a + 3] = refs[a + 2];
         numbers[a + 3] = numbers[a + 2];
         if (count > 1) {
-            frame.set(a + 4, table.valueAt(place));
+            frame.set(a + 4, table.valueAt(slot));
             for (int i = 2; i < count; i++) {
                 refs[a + 3 + i] = null;
             }
@@ -396,35 +395,35 @@ final class Interpreter {
 
     // ---- instructions kept out of the main loop
 
-    private void prepareLoop(Frame frame, int a) {
+    private void prepareLoop(CallFrame frame, int a) {
         String[] names = {"initial", "limit", "step"};
         for (int i = 0; i < names.length; i++) {
-            Double number = Operations.number(frame.get(a + i));
+            Double number = LuaOperations.number(frame.get(a + i));
             if (number == null) {
-                String what = i == 0 ? "initial value" : names[i];
-                throw operations.error("'for' " + what + " must be a number");
+                String operand = i == 0 ? "initial value" : names[i];
+                throw operations.error("'for' " + operand + " must be a number");
             }
             frame.set(a + i, number);
         }
         frame.numbers[a] -= frame.numbers[a + 2];
     }
 
-    private void closure(Frame frame, int instruction) {
-        Code code = frame.closure.code.functions[Opcode.bx(instruction)];
+    private void createClosure(CallFrame frame, int instruction) {
+        LinkedPrototype code = frame.closure.code.functions[Opcode.bx(instruction)];
         Closure closure = new Closure(code, frame.closure.globals);
-        lua.claim(64);
+        lua.trackAllocation(64);
         for (int i = 0; i < closure.upvalues.length; i++) {
             int source = frame.closure.code.instructions[frame.pc++];
             int b = Opcode.b(source);
-            closure.upvalues[i] = Opcode.of(source) == Opcode.MOVE ? frame.share(b) : frame.closure.upvalues[b];
+            closure.upvalues[i] = Opcode.of(source) == Opcode.MOVE ? frame.findUpvalue(b) : frame.closure.upvalues[b];
         }
         frame.refs[Opcode.a(instruction)] = closure;
     }
 
-    private void varargs(Frame frame, int a, int wanted) {
+    private void varargs(CallFrame frame, int a, int expected) {
         @Nullable Object[] values = frame.varargs;
-        int count = wanted;
-        if (wanted < 0) {
+        int count = expected;
+        if (expected < 0) {
             count = values.length;
             frame.reserve(a + count);
             frame.top = a + count;
@@ -434,18 +433,18 @@ final class Interpreter {
         }
     }
 
-    private void setList(Frame frame, int a, int b, int batch) {
+    private void setList(CallFrame frame, int a, int b, int batch) {
         LuaTable table = (LuaTable) java.util.Objects.requireNonNull(frame.refs[a]);
         int count = b == 0 ? frame.top - a - 1 : b;
         int before = (batch - 1) * Opcode.FIELDS_PER_FLUSH;
-        lua.claim(16L * count);
+        lua.trackAllocation(16L * count);
         table.reserve(before + count);
         for (int i = count; i > 0; i--) {
             table.set(before + i, frame.get(a + i));
         }
     }
 
-    private boolean compare(Frame frame, int instruction) {
+    private boolean compare(CallFrame frame, int instruction) {
         Object left = frame.operand(Opcode.b(instruction));
         Object right = frame.operand(Opcode.c(instruction));
         return switch (Opcode.of(instruction)) {
@@ -455,17 +454,16 @@ final class Interpreter {
         };
     }
 
-
     /** Runs the top frame and its callees and callers. Returns {@link #ENDED}, {@link #YIELDED} or {@link #PAUSED}. */
-    private int execute(Coroutine on) {
-        Lua machine = lua;
+    private int execute(Coroutine thread) {
+        LuaVm vm = lua;
         frames:
         while (true) {
-            Frame frame = on.top;
+            CallFrame frame = thread.top;
             assert frame != null;
             Closure closure = frame.closure;
-            Code compiled = closure.code;
-            int[] code = compiled.running;
+            LinkedPrototype compiled = closure.code;
+            int[] code = compiled.executable;
             @Nullable Object[] k = compiled.constants;
             double[] kn = compiled.numbers;
             @Nullable Object[] r = frame.refs;
@@ -512,13 +510,14 @@ final class Interpreter {
                         Object value = closure.globals.get(name);
                         if (value == null && closure.globals.metatable() != null) {
                             frame.pc = pc;
-                            value = operations.index(closure.globals, name, Operations.NOWHERE);
+                            value = operations.index(closure.globals, name, LuaOperations.NO_REGISTER);
                         }
-                        Frame.put(r, n, a, value);
+                        CallFrame.put(r, n, a, value);
                     }
                     case Opcode.SETGLOBAL -> {
                         frame.pc = pc;
-                        operations.setIndex(closure.globals, k[i >>> 14], Frame.get(r, n, a), Operations.NOWHERE);
+                        operations.setIndex(
+                                closure.globals, k[i >>> 14], CallFrame.get(r, n, a), LuaOperations.NO_REGISTER);
                     }
                     case Opcode.GETTABLE, Opcode.SELF -> {
                         int b = i >>> 23;
@@ -541,7 +540,7 @@ final class Interpreter {
                             r[a + 1] = table;
                             n[a + 1] = n[b];
                         }
-                        Frame.put(r, n, a, value);
+                        CallFrame.put(r, n, a, value);
                     }
                     case Opcode.SETTABLE -> {
                         int b = i >>> 23;
@@ -558,7 +557,7 @@ final class Interpreter {
                     case Opcode.NEWTABLE -> {
                         r[a] = new LuaTable(
                                 Opcode.fromFloatingByte(i >>> 23), Opcode.fromFloatingByte(i >>> 14 & 0x1ff));
-                        machine.claim(64);
+                        vm.trackAllocation(64);
                     }
                     case Opcode.ADD -> {
                         int b = i >>> 23;
@@ -570,7 +569,7 @@ final class Interpreter {
                             }
                         } else {
                             frame.pc = pc;
-                            Frame.put(r, n, a, operations.arithmetic(frame, i));
+                            CallFrame.put(r, n, a, operations.arithmetic(frame, i));
                         }
                     }
                     case Opcode.SUB -> {
@@ -583,7 +582,7 @@ final class Interpreter {
                             }
                         } else {
                             frame.pc = pc;
-                            Frame.put(r, n, a, operations.arithmetic(frame, i));
+                            CallFrame.put(r, n, a, operations.arithmetic(frame, i));
                         }
                     }
                     case Opcode.MUL -> {
@@ -596,42 +595,42 @@ final class Interpreter {
                             }
                         } else {
                             frame.pc = pc;
-                            Frame.put(r, n, a, operations.arithmetic(frame, i));
+                            CallFrame.put(r, n, a, operations.arithmetic(frame, i));
                         }
                     }
                     case Opcode.DIV, Opcode.MOD, Opcode.POW -> {
                         int b = i >>> 23;
                         int c = i >>> 14 & 0x1ff;
                         if ((b < 256 ? r[b] : k[b - 256]) == NUMBER && (c < 256 ? r[c] : k[c - 256]) == NUMBER) {
-                            n[a] = Operations.calculate(
+                            n[a] = LuaOperations.calculate(
                                     i & 0x3f, b < 256 ? n[b] : kn[b - 256], c < 256 ? n[c] : kn[c - 256]);
                             if (r[a] != NUMBER) {
                                 r[a] = NUMBER;
                             }
                         } else {
                             frame.pc = pc;
-                            Frame.put(r, n, a, operations.arithmetic(frame, i));
+                            CallFrame.put(r, n, a, operations.arithmetic(frame, i));
                         }
                     }
                     case Opcode.UNM -> {
                         frame.pc = pc;
-                        Frame.put(r, n, a, operations.minus(frame.get(i >>> 23), i >>> 23));
+                        CallFrame.put(r, n, a, operations.minus(frame.get(i >>> 23), i >>> 23));
                     }
-                    case Opcode.NOT -> r[a] = !Operations.isTrue(r[i >>> 23]);
+                    case Opcode.NOT -> r[a] = !LuaOperations.isTrue(r[i >>> 23]);
                     case Opcode.LEN -> {
                         frame.pc = pc;
-                        Frame.put(r, n, a, operations.length(frame.get(i >>> 23), i >>> 23));
+                        CallFrame.put(r, n, a, operations.length(frame.get(i >>> 23), i >>> 23));
                     }
                     case Opcode.CONCAT -> {
                         frame.pc = pc;
-                        Frame.put(r, n, a, operations.concat(frame, i >>> 23, i >>> 14 & 0x1ff));
+                        CallFrame.put(r, n, a, operations.concat(frame, i >>> 23, i >>> 14 & 0x1ff));
                     }
                     case Opcode.JMP -> {
                         int distance = Opcode.sbx(i);
                         pc += distance;
-                        if (distance < 0 && --machine.steps < 0) {
+                        if (distance < 0 && --vm.steps < 0) {
                             frame.pc = pc;
-                            if (machine.pauses()) {
+                            if (vm.shouldPause()) {
                                 return PAUSED;
                             }
                         }
@@ -677,7 +676,7 @@ final class Interpreter {
                         pc = less == (a != 0) ? jump(code, pc) : pc + 1;
                     }
                     case Opcode.TEST -> {
-                        if (Operations.isTrue(r[a]) == ((i & 0x1ff << 14) != 0)) {
+                        if (LuaOperations.isTrue(r[a]) == ((i & 0x1ff << 14) != 0)) {
                             pc = jump(code, pc);
                         } else {
                             pc++;
@@ -685,7 +684,7 @@ final class Interpreter {
                     }
                     case Opcode.TESTSET -> {
                         int b = i >>> 23;
-                        if (Operations.isTrue(r[b]) == ((i & 0x1ff << 14) != 0)) {
+                        if (LuaOperations.isTrue(r[b]) == ((i & 0x1ff << 14) != 0)) {
                             r[a] = r[b];
                             n[a] = n[b];
                             pc = jump(code, pc);
@@ -694,31 +693,31 @@ final class Interpreter {
                         }
                     }
                     case Opcode.CALL, Opcode.TAILCALL -> {
-                        if (--machine.steps < 0) {
+                        if (--vm.steps < 0) {
                             frame.pc = pc - 1;
-                            if (machine.pauses()) {
+                            if (vm.shouldPause()) {
                                 return PAUSED;
                             }
                         }
                         int b = i >>> 23;
                         int count = b == 0 ? frame.top - a - 1 : b - 1;
                         frame.pc = pc;
-                        if (r[a] instanceof Closure called) {
+                        if (r[a] instanceof Closure callee) {
                             if ((i & 0x3f) == Opcode.CALL) {
-                                push(on, called, Frame.Caller.CODE).arguments(r, n, a + 1, count);
+                                push(thread, callee, CallFrame.CallOrigin.CODE).setArguments(r, n, a + 1, count);
                             } else {
-                                tailCall(on, frame, called, a, count);
+                                tailCall(thread, frame, callee, a, count);
                             }
                             continue frames;
                         }
-                        if (callOther(on, frame, a, count)) {
+                        if (callOther(thread, frame, a, count)) {
                             return YIELDED;
                         }
                         continue frames;
                     }
                     case Opcode.RETURN -> {
                         int b = i >>> 23;
-                        if (returned(on, frame, a, b == 0 ? frame.top - a : b - 1)) {
+                        if (onReturn(thread, frame, a, b == 0 ? frame.top - a : b - 1)) {
                             return ENDED;
                         }
                         continue frames;
@@ -734,9 +733,9 @@ final class Interpreter {
                             if (r[a + 3] != NUMBER) {
                                 r[a + 3] = NUMBER;
                             }
-                            if (--machine.steps < 0) {
+                            if (--vm.steps < 0) {
                                 frame.pc = pc;
-                                if (machine.pauses()) {
+                                if (vm.shouldPause()) {
                                     return PAUSED;
                                 }
                             }
@@ -749,14 +748,14 @@ final class Interpreter {
                     }
                     case Opcode.TFORLOOP -> {
                         frame.pc = pc;
-                        if (next(frame, a, i >>> 14 & 0x1ff)) {
+                        if (nextIteration(frame, a, i >>> 14 & 0x1ff)) {
                             pc += 1 + Opcode.sbx(code[pc]);
                         } else {
                             pc++;
                         }
-                        if (--machine.steps < 0) {
+                        if (--vm.steps < 0) {
                             frame.pc = pc;
-                            if (machine.pauses()) {
+                            if (vm.shouldPause()) {
                                 return PAUSED;
                             }
                         }
@@ -766,10 +765,10 @@ final class Interpreter {
                         frame.pc = pc;
                         setList(frame, a, i >>> 23, c == 0 ? code[pc++] : c);
                     }
-                    case Opcode.CLOSE -> frame.close(a);
+                    case Opcode.CLOSE -> frame.closeUpvalues(a);
                     case Opcode.CLOSURE -> {
                         frame.pc = pc;
-                        closure(frame, i);
+                        createClosure(frame, i);
                         pc = frame.pc;
                     }
                     case Opcode.VARARG -> {
@@ -778,7 +777,7 @@ final class Interpreter {
                         n = frame.numbers;
                     }
                     case Opcode.LINE -> {
-                        if (machine.pausesBefore(frame, --pc)) {
+                        if (vm.beforeInstruction(frame, --pc)) {
                             return PAUSED;
                         }
                     }

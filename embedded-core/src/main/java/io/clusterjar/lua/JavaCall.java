@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A call to a Java function. The arguments are read directly from the caller's registers. */
 final class JavaCall extends LuaCall {
-    static final @Nullable Object[] NOTHING = {};
+    static final @Nullable Object[] NO_VALUES = {};
 
-    final Lua lua;
+    final LuaVm lua;
     /** The calling Lua frame, or null if a Java function made the call. */
-    private final @Nullable Frame caller;
+    private final @Nullable CallFrame caller;
 
     private final @Nullable Object[] refs;
     private final double[] numbers;
@@ -20,16 +20,16 @@ final class JavaCall extends LuaCall {
 
     /** The result if {@link #single} is set, in register layout with {@link #number}. */
     @Nullable
-    Object result = Frame.NUMBER;
+    Object result = CallFrame.NUMBER;
 
     double number;
 
     @Nullable
-    Object[] results = NOTHING;
+    Object[] results = NO_VALUES;
     /** True if the result is in {@link #result} instead of {@link #results}. */
     boolean single;
 
-    JavaCall(Lua lua, @Nullable Frame caller, @Nullable Object[] refs, double[] numbers, int at, int count) {
+    JavaCall(LuaVm lua, @Nullable CallFrame caller, @Nullable Object[] refs, double[] numbers, int at, int count) {
         this.lua = lua;
         this.caller = caller;
         this.refs = refs;
@@ -45,7 +45,7 @@ final class JavaCall extends LuaCall {
 
     @Override
     public @Nullable Object get(int index) {
-        return index <= count && index > 0 ? Frame.get(refs, numbers, at + index - 1) : null;
+        return index <= count && index > 0 ? CallFrame.get(refs, numbers, at + index - 1) : null;
     }
 
     @Override
@@ -67,14 +67,14 @@ final class JavaCall extends LuaCall {
     @Override
     public void returns(double value) {
         single = true;
-        result = Frame.NUMBER;
+        result = CallFrame.NUMBER;
         number = value;
     }
 
     /** Returns all results, boxed. */
     @Nullable
-    Object[] all() {
-        return single ? new Object[] {result == Frame.NUMBER ? (Object) number : result} : results;
+    Object[] allResults() {
+        return single ? new Object[] {result == CallFrame.NUMBER ? (Object) number : result} : results;
     }
 
     @Override
@@ -83,18 +83,18 @@ final class JavaCall extends LuaCall {
     }
 
     @Override
-    public void claim(long bytes) {
-        lua.claim(bytes);
+    public void trackAllocation(long bytes) {
+        lua.trackAllocation(bytes);
     }
 
     @Override
-    public void spend(int steps) {
-        lua.spend(steps);
+    public void consumeSteps(int steps) {
+        lua.consumeSteps(steps);
     }
 
     @Override
-    public void tookLong() {
-        lua.pauseIsDue();
+    public void requestPoll() {
+        lua.requestPoll();
     }
 
     @Override
@@ -102,19 +102,19 @@ final class JavaCall extends LuaCall {
         return lua.where(level);
     }
 
-    private @Nullable VariableNames names() {
-        return caller == null ? null : VariableNames.ofCalled(caller);
+    private @Nullable VariableName names() {
+        return caller == null ? null : VariableName.ofCalled(caller);
     }
 
     @Override
     protected @Nullable String name() {
-        VariableNames names = names();
+        VariableName names = names();
         return names == null ? null : names.name();
     }
 
     @Override
     protected boolean isMethod() {
-        VariableNames names = names();
+        VariableName names = names();
         return names != null && names.kind().equals("method");
     }
 

@@ -18,7 +18,7 @@ public record StackLevel(String chunk, int line, @Nullable String name, List<Var
     public record Variable(String name, @Nullable Object value) {}
 
     /** Describes a frame of a paused script. */
-    static StackLevel of(Frame frame, boolean innermost) {
+    static StackLevel of(CallFrame frame, boolean innermost) {
         Prototype function = frame.closure.code.prototype;
         int pc = innermost ? frame.pc : frame.pc - 1; // outer frames are still in their call instruction
         List<Variable> variables = new ArrayList<>();
@@ -27,14 +27,14 @@ public record StackLevel(String chunk, int line, @Nullable String name, List<Var
             variables.add(new Variable(name.toString(), frame.get(variables.size())));
             name = function.localName(variables.size(), pc);
         }
-        return new StackLevel(function.chunk(), function.lines()[pc], calledBy(frame), variables);
+        return new StackLevel(function.chunk(), function.lines()[pc], functionName(frame), variables);
     }
 
-    private static @Nullable String calledBy(Frame frame) {
-        if (frame.below == null || frame.caller != Frame.Caller.CODE || frame.tailCalls > 0) {
+    private static @Nullable String functionName(CallFrame frame) {
+        if (frame.below == null || frame.origin != CallFrame.CallOrigin.CODE || frame.tailCalls > 0) {
             return null;
         }
-        VariableNames names = VariableNames.ofCalled(frame.below);
+        VariableName names = VariableName.ofCalled(frame.below);
         return names == null ? null : names.name();
     }
 }

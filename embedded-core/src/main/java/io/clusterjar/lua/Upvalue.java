@@ -15,7 +15,7 @@ final class Upvalue {
     @Nullable
     Upvalue next;
 
-    Upvalue(Frame frame, int register, @Nullable Upvalue next) {
+    Upvalue(CallFrame frame, int register, @Nullable Upvalue next) {
         refs = frame.refs;
         numbers = frame.numbers;
         at = register;
@@ -26,7 +26,7 @@ final class Upvalue {
     Upvalue(@Nullable Object value) {
         refs = new Object[1];
         numbers = new double[1];
-        Frame.put(refs, numbers, 0, value);
+        CallFrame.put(refs, numbers, 0, value);
     }
 
     void close() {

@@ -20,17 +20,17 @@ public record Address(String host, int port) {
         }
     }
 
-    public Address withPort(int other) {
-        return new Address(host, other);
+    public Address withPort(int newPort) {
+        return new Address(host, newPort);
     }
 
-    public boolean isEverywhere() {
+    public boolean isWildcard() {
         return host.equals("0.0.0.0") || host.equals("::");
     }
 
     /** Returns the address to connect to from this machine: 127.0.0.1 for {@code localhost} and wildcard addresses. */
-    public Address nearby() {
-        return isEverywhere() || host.equalsIgnoreCase("localhost") ? new Address(LOOPBACK, port) : this;
+    public Address connectable() {
+        return isWildcard() || host.equalsIgnoreCase("localhost") ? new Address(LOOPBACK, port) : this;
     }
 
     public boolean isLoopback() {
@@ -43,7 +43,7 @@ public record Address(String host, int port) {
     }
 
     /** Returns {@code host:port} with an IPv6 host in brackets, as in {@code CLIENT LIST}. */
-    public String inBrackets() {
+    public String toBracketedString() {
         return host.indexOf(':') < 0 || isUnixSocket() ? toString() : "[" + host + "]:" + port;
     }
 

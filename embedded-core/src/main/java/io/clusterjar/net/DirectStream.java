@@ -4,14 +4,14 @@ package io.clusterjar.net;
 public abstract class DirectStream implements Stream {
     private final Address local;
     private final Address remote;
-    private final String other;
+    private final String peerEndpoint;
     private final StreamPlane plane;
     private boolean open = true;
 
-    protected DirectStream(Address local, Address remote, String other, StreamPlane plane) {
+    protected DirectStream(Address local, Address remote, String peerEndpoint, StreamPlane plane) {
         this.local = local;
         this.remote = remote;
-        this.other = other;
+        this.peerEndpoint = peerEndpoint;
         this.plane = plane;
     }
 
@@ -51,8 +51,8 @@ public abstract class DirectStream implements Stream {
     }
 
     @Override
-    public final String other() {
-        return other;
+    public final String peerEndpoint() {
+        return peerEndpoint;
     }
 
     @Override

@@ -9,14 +9,14 @@ public interface Net {
      * Starts connecting and returns immediately. The handler later receives {@link StreamHandler#onOpen} or
      * {@link StreamHandler#onClose}. Data written in the meantime is sent once the stream is open.
      */
-    Stream connect(Door door, StreamHandler handler);
+    Stream connect(Listener listener, StreamHandler handler);
 
     /**
      * Starts accepting streams. A node may have several listeners.
      *
      * @throws java.io.UncheckedIOException if the address is in use or is not local
      */
-    Listener listen(Door door, StreamAcceptor acceptor);
+    Binding listen(Listener listener, StreamAcceptor acceptor);
 
     /**
      * Accepts clients on a Unix domain socket. Both addresses of their streams are {@link Address#isUnixSocket() the
@@ -26,7 +26,7 @@ public interface Net {
      * @param permissions the mode bits of the file, or 0 to leave them to the umask
      * @throws java.io.UncheckedIOException if the socket cannot be opened
      */
-    default Listener listenOnUnixSocket(String path, int permissions, StreamAcceptor acceptor) {
+    default Binding listenOnUnixSocket(String path, int permissions, StreamAcceptor acceptor) {
         throw new UnsupportedOperationException("Unix sockets are not supported on this network: " + path);
     }
 
@@ -35,18 +35,18 @@ public interface Net {
      *
      * @throws IllegalArgumentException if the settings are invalid; the previous settings then stay in effect
      */
-    void secure(TlsSettings settings);
+    void configureTls(TlsSettings settings);
 
     /**
      * Attributes connections from the local address {@code host} to this node, so that faults apply to them. Used for a
      * server process, which opens its own sockets.
      */
-    default void speakFrom(String host) {
+    default void registerSourceAddress(String host) {
         throw new UnsupportedOperationException("This network cannot assign the source address " + host);
     }
 
     /** A handle to an open listener. */
-    interface Listener {
+    interface Binding {
         /** Returns the bound address, including the chosen port if 0 was requested. */
         Address address();
 

@@ -6,7 +6,7 @@ public interface Stream {
     void write(byte[] bytes, int offset, int length);
 
     /** Like {@link #write}, but takes ownership of the array to avoid a copy. */
-    default void takeOver(byte[] bytes, int length) {
+    default void writeOwned(byte[] bytes, int length) {
         write(bytes, 0, length);
     }
 
@@ -36,7 +36,7 @@ public interface Stream {
     Address remote();
 
     /** Returns the peer's endpoint name, such as that of a client view or a node. */
-    String other();
+    String peerEndpoint();
 
     /**
      * Returns true if the deployment opened this accepted stream for one of its own operations. The mark is passed in
@@ -52,7 +52,7 @@ public interface Stream {
      * Enables or disables reading, which is initially enabled. Data in flight still arrives; the rest backs up at the
      * peer.
      */
-    default void receive(boolean wanted) {}
+    default void setReadEnabled(boolean enabled) {}
 
     /**
      * Configures TCP keepalive. If the peer does not respond, the stream ends with {@link CloseCause#TIMED_OUT}.
@@ -83,7 +83,7 @@ public interface Stream {
     }
 
     /** Reverses {@link #translate}. */
-    default Address meant(Address told) {
-        return told;
+    default Address translateBack(Address mapped) {
+        return mapped;
     }
 }

@@ -5,36 +5,36 @@ package io.clusterjar.net;
  *
  * @param server the certificate for accepted connections
  * @param client the certificate for outgoing connections; defaults to {@code server}
- * @param connects true if {@code tls-cluster} or {@code tls-replication} is enabled
+ * @param outgoing true if {@code tls-cluster} or {@code tls-replication} is enabled
  * @param caFile {@code tls-ca-cert-file}
  * @param caDirectory {@code tls-ca-cert-dir}
- * @param clients {@code tls-auth-clients}
+ * @param clientAuth {@code tls-auth-clients}
  * @param protocols for example {@code TLSv1.2 TLSv1.3}
  * @param ciphers OpenSSL cipher list for TLS 1.2
  * @param cipherSuites cipher suites for TLS 1.3
- * @param ownOrder {@code tls-prefer-server-ciphers}
+ * @param preferServerCiphers {@code tls-prefer-server-ciphers}
  * @param sessions the session cache settings
  */
 public record TlsSettings(
         KeyFiles server,
         KeyFiles client,
-        boolean connects,
+        boolean outgoing,
         String caFile,
         String caDirectory,
-        Clients clients,
+        ClientAuth clientAuth,
         String protocols,
         String ciphers,
         String cipherSuites,
-        boolean ownOrder,
-        Sessions sessions) {
+        boolean preferServerCiphers,
+        SessionCache sessions) {
     /** The values of {@code tls-auth-clients}. The ordinals match the configuration values. */
-    public enum Clients {
+    public enum ClientAuth {
         /** No client certificate is requested. */
-        UNKNOWN,
+        NONE,
         /** A trusted client certificate is required. */
-        KNOWN,
+        REQUIRED,
         /** A client certificate is optional, but must be trusted if present. */
-        EITHER
+        OPTIONAL
     }
 
     /**
@@ -58,5 +58,5 @@ public record TlsSettings(
      * @param size maximum number of sessions, or 0 for no limit
      * @param timeoutS session lifetime in seconds
      */
-    public record Sessions(int size, int timeoutS) {}
+    public record SessionCache(int size, int timeoutS) {}
 }

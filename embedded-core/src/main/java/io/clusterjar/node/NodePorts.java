@@ -11,6 +11,6 @@ import io.clusterjar.time.Timers;
 public record NodePorts(Clock clock, Timers timers, RandomSource random, Net net, Disk disk, Memory memory) {
     /** Creates ports without a memory limit. */
     public NodePorts(Clock clock, Timers timers, RandomSource random, Net net, Disk disk) {
-        this(clock, timers, random, net, disk, Memory.PLENTY);
+        this(clock, timers, random, net, disk, Memory.UNLIMITED);
     }
 }

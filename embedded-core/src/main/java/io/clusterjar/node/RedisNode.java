@@ -1,6 +1,6 @@
 package io.clusterjar.node;
 
-import io.clusterjar.client.LocalStream;
+import io.clusterjar.client.InProcessStream;
 import io.clusterjar.cluster.ClusterAgent;
 import io.clusterjar.cluster.ClusterPlan;
 import io.clusterjar.cluster.ClusterTrace;
@@ -22,25 +22,25 @@ import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.aof.AppendOnlyFile;
 import io.clusterjar.engine.cellar.Checkpoints;
-import io.clusterjar.engine.saving.Child;
-import io.clusterjar.engine.saving.Loading;
+import io.clusterjar.engine.saving.RdbPersistence;
 import io.clusterjar.engine.saving.SaveCommands;
-import io.clusterjar.engine.saving.Saving;
-import io.clusterjar.engine.scripting.Scripts;
+import io.clusterjar.engine.saving.SnapshotLoader;
+import io.clusterjar.engine.saving.SnapshotWriter;
+import io.clusterjar.engine.scripting.ScriptingService;
 import io.clusterjar.engine.server.EngineCommands;
 import io.clusterjar.engine.server.InfoSections;
 import io.clusterjar.gossip.Announcement;
 import io.clusterjar.gossip.ClusterState;
-import io.clusterjar.gossip.Identity;
 import io.clusterjar.gossip.KnownNode;
 import io.clusterjar.gossip.NodeFlag;
+import io.clusterjar.gossip.NodeIdentity;
 import io.clusterjar.net.Address;
-import io.clusterjar.persistence.Annex;
+import io.clusterjar.persistence.OffHeapConfig;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.replication.Replication;
 import io.clusterjar.replication.ReplicationCommands;
-import io.clusterjar.requests.Exchange;
-import io.clusterjar.requests.Watchlist;
+import io.clusterjar.requests.JournalRecord;
+import io.clusterjar.requests.RequestRules;
 import io.clusterjar.slot.SlotSet;
 import io.clusterjar.slot.SlotSpan;
 import java.util.LinkedHashSet;
@@ -53,10 +53,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One Redis node, assembled from the engine, persistence, replication and, in cluster mode, the cluster agent. It is a
- * state machine without threads, and its host calls {@link #endTurn()} after each batch of callbacks. Use it only on
- * the node's thread or at a safepoint.
+ * state machine without threads, and its host calls {@link #endIteration()} after each batch of callbacks. Use it only
+ * on the node's thread or at a safepoint.
  */
-public final class RedisNode implements RedisResident {
+public final class RedisNode implements RedisInstance {
     /** The data type commands, which are independent of the node. */
     private static final List<CommandGroup> DATA_COMMANDS = List.of(
             new StringCommands(),
@@ -72,24 +72,24 @@ public final class RedisNode implements RedisResident {
             new DumpCommands());
 
     private final ServerConfig config;
-    private final ClientDoors doors;
+    private final ClientListeners listeners;
     private final Engine engine;
     private final EngineCommands commands;
-    private final Child child;
+    private final SnapshotWriter snapshotWriter;
     private final Replication replication;
-    private final Saving saving;
-    private final AppendOnlyFile log;
+    private final RdbPersistence saving;
+    private final AppendOnlyFile aof;
     /** Null unless the node has an off-heap store. */
     private final @Nullable Checkpoints checkpoints;
 
     private final Shutdown shutdown;
-    private final Scripts scripts;
+    private final ScriptingService scripts;
     private final @Nullable ClusterAgent cluster;
-    private final Loading loading;
+    private final SnapshotLoader loading;
     private final ClusterTrace trace;
-    private @Nullable FirstLoad firstLoad;
+    private @Nullable StartupLoader startupLoader;
 
-    private boolean takesPart;
+    private boolean started;
 
     /**
      * Creates a node that listens but does not replicate or gossip until {@link #start()}.
@@ -99,45 +99,46 @@ public final class RedisNode implements RedisResident {
      * @param trace receives cluster events and log lines
      * @throws java.io.UncheckedIOException if a port is in use
      */
-    public RedisNode(NodePorts ports, ServerConfig config, Address address, ClusterTrace trace, NodeLife life) {
+    public RedisNode(
+            NodePorts ports, ServerConfig config, Address address, ClusterTrace trace, ProcessControl process) {
         this.config = config;
         this.trace = trace;
-        haveOneDatabaseInACluster();
+        limitDatabasesInClusterMode();
         engine = new Engine(new Engine.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory()), config);
         engine.setLog(trace);
-        DATA_COMMANDS.forEach(engine::add);
-        child = new Child(engine, config);
-        loading = new Loading(engine, config);
-        replication = new Replication(engine, child, loading, config, ports.net(), ports.disk());
+        DATA_COMMANDS.forEach(engine::addCommands);
+        snapshotWriter = new SnapshotWriter(engine, config);
+        loading = new SnapshotLoader(engine, config);
+        replication = new Replication(engine, snapshotWriter, loading, config, ports.net(), ports.disk());
         engine.setReplicator(replication);
-        engine.addFeed(replication);
-        engine.add(new ReplicationCommands(replication));
-        saving = new Saving(engine, child, loading, config, ports.disk(), replication::origin);
+        engine.addSink(replication);
+        engine.addCommands(new ReplicationCommands(replication));
+        saving = new RdbPersistence(engine, snapshotWriter, loading, config, ports.disk(), replication::rdbInfo);
         engine.setPersistence(saving);
-        engine.add(new SaveCommands(saving));
-        log = new AppendOnlyFile(engine, child, saving, ports.disk(), replication::logLasts);
-        replication.logsUpTo(log::lastingOffset);
-        Annex annex = ports.disk().annex();
+        engine.addCommands(new SaveCommands(saving));
+        aof = new AppendOnlyFile(engine, snapshotWriter, saving, ports.disk(), replication::onAofFsynced);
+        replication.setFsyncedOffsetSource(aof::fsyncedOffset);
+        OffHeapConfig annex = ports.disk().offHeapConfig();
         checkpoints = annex == null
                 ? null
                 : new Checkpoints(
                         engine,
                         ports.disk(),
                         annex,
-                        log,
-                        replication::origin,
-                        () -> replication.loading() || replication.loadingBeside());
+                        aof,
+                        replication::rdbInfo,
+                        () -> replication.isLoading() || replication.isAsyncLoading());
         if (checkpoints != null) {
-            saving.whenSaved(checkpoints::saved);
+            saving.onSaved(checkpoints::onRdbSaved);
         }
-        shutdown = new Shutdown(engine, replication, saving, log, life);
-        engine.add(shutdown);
+        shutdown = new Shutdown(engine, replication, saving, aof, process);
+        engine.addCommands(shutdown);
         commands = new EngineCommands(engine);
-        scripts = new Scripts(engine);
+        scripts = new ScriptingService(engine);
         commands.info().set(InfoSections.Name.REPLICATION, replication::writeInfo);
-        commands.info().set(InfoSections.Name.PERSISTENCE, log::writeInfo);
-        Encryption.begin(ports.net(), config, trace);
-        doors = new ClientDoors(ports.net(), config, address, engine);
+        commands.info().set(InfoSections.Name.PERSISTENCE, aof::writeInfo);
+        TlsConfigurer.install(ports.net(), config, trace);
+        listeners = new ClientListeners(ports.net(), config, address, engine);
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
             cluster = new ClusterAgent(
                     new ClusterAgent.Ports(ports.clock(), ports.timers(), ports.random(), ports.net(), ports.disk()),
@@ -145,20 +146,21 @@ public final class RedisNode implements RedisResident {
                     replication,
                     commands.pubSub(),
                     busAddress(),
-                    doors.hosts(),
+                    listeners.hosts(),
                     trace);
         } else {
             cluster = null;
-            ClusterAgent.commandsWithoutCluster(ports.net(), engine).forEach(engine::add);
+            ClusterAgent.commandsWithoutCluster(ports.net(), engine).forEach(engine::addCommands);
         }
-        engine.commands().rename(config.renamed());
-        commands.host(new NodeServer(life, replication, saving, log, cluster, ports.disk()));
+        engine.commands().rename(config.commandRenames());
+        commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
         commands.users().load();
-        loading.first(FirstLoad.TO_COME); // until the data is loaded, serve no client and do not overwrite the files
+        loading.setStartupLoad(
+                StartupLoader.PENDING); // until the data is loaded, serve no client and do not overwrite the files
     }
 
     /** Overrides {@code databases} in cluster mode. */
-    private void haveOneDatabaseInACluster() {
+    private void limitDatabasesInClusterMode() {
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
             config.set(ConfigKey.DATABASES, 1);
         }
@@ -175,70 +177,70 @@ public final class RedisNode implements RedisResident {
     /**
      * Continues loading the persisted data.
      *
-     * @throws io.clusterjar.persistence.CorruptRdb if the RDB is corrupt; the file is left unchanged
-     * @throws io.clusterjar.engine.aof.CorruptAof if the AOF is corrupt; the files are left unchanged
+     * @throws io.clusterjar.persistence.CorruptRdbException if the RDB is corrupt; the file is left unchanged
+     * @throws io.clusterjar.engine.aof.CorruptAofException if the AOF is corrupt; the files are left unchanged
      */
     @Override
     public boolean load() {
-        return firstLoad().load();
+        return startupLoader().load();
     }
 
     @Override
     public long loadDelayMs() {
-        return firstLoad == null ? 0 : firstLoad.delayMs();
+        return startupLoader == null ? 0 : startupLoader.delayMs();
     }
 
-    private FirstLoad firstLoad() {
-        FirstLoad begun = firstLoad;
-        if (begun == null) {
-            begun = new FirstLoad(engine, loading, saving, log, checkpoints, !isMaster(), trace::log);
-            firstLoad = begun;
+    private StartupLoader startupLoader() {
+        StartupLoader loader = startupLoader;
+        if (loader == null) {
+            loader = new StartupLoader(engine, loading, saving, aof, checkpoints, !isMaster(), trace::log);
+            startupLoader = loader;
         }
-        return begun;
+        return loader;
     }
 
     /** Finishes loading, with the exceptions of {@link #load}, then starts replication and gossip. */
     @Override
     public void start() {
-        FirstLoad loaded = firstLoad();
+        StartupLoader loaded = startupLoader();
         loaded.finish();
-        firstLoad = null;
-        takesPart = true;
-        loaded.end();
+        startupLoader = null;
+        started = true;
+        loaded.complete();
         saving.start();
         replication.start();
-        replication.resume(loaded.origin(), loaded.gone(), !isMaster());
+        replication.restore(loaded.replicationInfo(), loaded.expiredKeys(), !isMaster());
         if (checkpoints != null) {
             checkpoints.start();
         }
         if (cluster != null) {
-            cluster.brain().membership().announceAnew();
+            cluster.stateMachine().membership().refreshAnnouncement();
             cluster.start();
         }
     }
 
     /** Sends the replication stream, then the replies. */
     @Override
-    public void endTurn() {
-        if (cluster != null && takesPart) {
-            cluster.endOfTurn();
+    public void endIteration() {
+        if (cluster != null && started) {
+            cluster.endIteration();
         }
-        engine.endTurn();
+        engine.endIteration();
     }
 
     @Override
-    public void prepareToEnd() {
-        if (engine.innerCalls().isSuspended()) {
+    public void prepareShutdown() {
+        if (engine.nestedCalls().isSuspended()) {
             scripts.finish();
-            engine.endTurn();
+            engine.endIteration();
         }
-        if (!engine.innerCalls().isSuspended()) { // otherwise the last save is consistent and the current data is not
+        if (!engine.nestedCalls().isSuspended()) { // otherwise the last save is consistent and the current data is not
             shutdown.saveAsOnSigterm();
             if (checkpoints == null) { // a final checkpoint would already contain all data
-                log.writeFirstBase();
+                aof.writeFirstBase();
             }
         }
-        log.makeLast(replication.origin());
+        aof.flushAndSync(replication.rdbInfo());
     }
 
     /**
@@ -252,9 +254,9 @@ public final class RedisNode implements RedisResident {
     }
 
     @Override
-    public void leaveInOrder() {
+    public void finishShutdown() {
         if (checkpoints != null) {
-            checkpoints.end();
+            checkpoints.shutdown();
         }
     }
 
@@ -263,8 +265,8 @@ public final class RedisNode implements RedisResident {
         stopLoading();
         shutdown.stop();
         saving.close();
-        log.close();
-        child.cancel();
+        aof.close();
+        snapshotWriter.cancel();
         if (checkpoints != null) {
             checkpoints.stop();
         }
@@ -273,15 +275,15 @@ public final class RedisNode implements RedisResident {
         if (cluster != null) {
             cluster.close();
         }
-        doors.close();
+        listeners.close();
     }
 
     private void stopLoading() {
-        FirstLoad ended = firstLoad;
+        StartupLoader ended = startupLoader;
         if (ended != null) {
-            firstLoad = null;
+            startupLoader = null;
             ended.close();
-            loading.first(null);
+            loading.setStartupLoad(null);
         }
     }
 
@@ -289,55 +291,55 @@ public final class RedisNode implements RedisResident {
 
     /**
      * Resets the data, replication state, role and cluster state, and restores the {@code initial} configuration. The
-     * node ID and client connections are kept. {@link #adopt} and {@link #start()} may follow.
+     * node ID and client connections are kept. {@link #applyPlan} and {@link #start()} may follow.
      */
     @Override
-    public void beginAnew(ServerConfig first) {
-        boolean paused = engine.pauses().any();
+    public void reset(ServerConfig initial) {
+        boolean paused = engine.pauses().isActive();
         if (cluster != null) {
             cluster.leave();
         }
         stopLoading();
-        takesPart = false;
-        shutdown.callOff();
+        started = false;
+        shutdown.abortIfPending();
         if (paused) {
             engine.pauses().endAll();
-            engine.endTurn(); // run paused writes now, so that they do not survive the reset
+            engine.endIteration(); // run paused writes now, so that they do not survive the reset
         }
         engine.pauseCron(false); // DEBUG may have changed this setting and the next
-        engine.expiry().active(true);
-        saving.beginAnew();
-        log.beginAnew();
-        child.cancel();
+        engine.expiry().setActive(true);
+        saving.reset();
+        aof.reset();
+        snapshotWriter.cancel();
         if (checkpoints != null) {
-            checkpoints.beginAnew();
+            checkpoints.reset();
         }
-        replication.beginAnew();
-        engine.leaveThoseOfBefore();
+        replication.reset();
+        engine.dropRequestsOnReset();
         engine.clear();
-        scripts.beginAnew();
-        config.restore(doors.atHome(first));
+        scripts.reset();
+        config.restore(listeners.withInitialAddresses(initial));
         saving.removeFile(); // a file may have been saved under the restored name
-        haveOneDatabaseInACluster();
-        commands.beginAnew();
+        limitDatabasesInClusterMode();
+        commands.reset();
     }
 
     @Override
     public void releaseMovedPorts() {
-        doors.releaseMovedPorts();
+        listeners.releaseMovedPorts();
     }
 
     /** Becomes member {@code index} of a new cluster. Call this before {@link #start()}. */
-    public void adopt(ClusterPlan plan, int index) {
-        cluster().adopt(plan, index);
+    public void applyPlan(ClusterPlan plan, int index) {
+        cluster().applyPlan(plan, index);
         if (plan.hasReplicas(index)) {
-            replication.assumePing();
+            replication.simulatePing();
         }
     }
 
     /** Makes the offset non-zero, so that clients see the first replica without waiting ten seconds for a ping. */
     public void expectReplica() {
-        replication.pingAtFirst();
+        replication.ensureNonZeroOffset();
     }
 
     /**
@@ -349,9 +351,9 @@ public final class RedisNode implements RedisResident {
         ClusterAgent agent = cluster();
         int port = hasReplicas ? 0 : config.integer(ConfigKey.CLUSTER_ANNOUNCE_PORT);
         int tlsPort = hasReplicas ? 0 : config.integer(ConfigKey.CLUSTER_ANNOUNCE_TLS_PORT);
-        String host = ClientDoors.hostForPeers(config, address(), config.text(ConfigKey.CLUSTER_ANNOUNCE_IP));
+        String host = ClientListeners.hostForPeers(config, address(), config.text(ConfigKey.CLUSTER_ANNOUNCE_IP));
         return new ClusterPlan.Member(
-                new Identity(agent.id(), host),
+                new NodeIdentity(agent.id(), host),
                 agent.shardId(),
                 new Address(host, port != 0 ? port : config.integer(ConfigKey.PORT)),
                 tlsPort != 0 ? tlsPort : config.integer(ConfigKey.TLS_PORT),
@@ -368,13 +370,13 @@ public final class RedisNode implements RedisResident {
     }
 
     @Override
-    public LocalStream connectLocally() {
-        return new LocalStream(address(), doors.acceptor());
+    public InProcessStream connectLocally() {
+        return new InProcessStream(address(), listeners.acceptor());
     }
 
     /** Opens an in-JVM connection that is exempt from ACL rules and from {@code rename-command}. */
-    public LocalStream connectAsAdministrator() {
-        return new LocalStream(address(), doors.acceptor(), true);
+    public InProcessStream connectAsAdministrator() {
+        return new InProcessStream(address(), listeners.acceptor(), true);
     }
 
     @Override
@@ -384,53 +386,54 @@ public final class RedisNode implements RedisResident {
     }
 
     /** Enables request faults and the journal for client connections. */
-    public void watch(Watchlist wanted) {
-        engine.watch(wanted, commands::libraryOf);
+    public void intercept(RequestRules rules) {
+        engine.setRequestRules(rules, commands::libraryOf);
     }
 
     /** Returns the intercepted requests that have no reply yet. */
-    public List<Exchange> waitingRequests() {
-        return engine.waitingRequests();
+    public List<JournalRecord> pendingRequests() {
+        return engine.blockedRequests();
     }
 
     @Override
-    public byte[] execute(Args words) {
-        scripts.hurry();
-        return engine.execute(0, words);
+    public byte[] execute(Args args) {
+        scripts.drain();
+        return engine.execute(0, args);
     }
 
     @Override
-    public byte[] administer(Args words) {
-        scripts.hurry();
-        return engine.administer(words);
+    public byte[] executeAsAdmin(Args args) {
+        scripts.drain();
+        return engine.executeAsAdmin(args);
     }
 
     @Override
-    public boolean survives(OutOfMemoryError error) {
-        return engine.survives(error);
+    public boolean canRecoverFrom(OutOfMemoryError error) {
+        return engine.tryRecover(error);
     }
 
     @Override
-    public void inTurn(Runnable visit) {
-        if (scripts.keepWaiting()) {
-            engine.innerCalls().atRetry(() -> inTurn(visit)); // check again: the retry may be due to the end of a pause
+    public void whenReady(Runnable action) {
+        if (scripts.isDeferringClients()) {
+            engine.nestedCalls()
+                    .runOnRetry(() -> whenReady(action)); // check again: the retry may be due to the end of a pause
         } else {
-            visit.run();
+            action.run();
         }
     }
 
     @Override
-    public @Nullable BooleanSupplier promise(boolean now) {
+    public @Nullable BooleanSupplier durabilityCondition(boolean now) {
         if (now) {
-            log.keepPromise();
+            aof.ensureDurable();
             return null;
         }
-        return log.promise();
+        return aof.durabilityCondition();
     }
 
     /** Runs an internal command without permission or state checks. */
-    public void carryOut(Args words) {
-        engine.carryOut(0, words);
+    public void executeInternal(Args args) {
+        engine.executeInternal(0, args);
     }
 
     /**
@@ -450,36 +453,36 @@ public final class RedisNode implements RedisResident {
 
     @Override
     public Address address() {
-        return doors.address();
+        return listeners.address();
     }
 
     @Override
-    public boolean listensAt(Address place) {
-        return place.port() != 0
-                && (place.port() == config.integer(ConfigKey.PORT)
-                        || place.port() == config.integer(ConfigKey.TLS_PORT))
-                && ClientDoors.isBoundTo(config, address(), place.host());
+    public boolean listensAt(Address candidate) {
+        return candidate.port() != 0
+                && (candidate.port() == config.integer(ConfigKey.PORT)
+                        || candidate.port() == config.integer(ConfigKey.TLS_PORT))
+                && ClientListeners.isBoundTo(config, address(), candidate.host());
     }
 
     /** Returns the address by which the deployment knows a peer. All its nodes are bound to the same hosts. */
     private Address addressOf(KnownNode peer) {
         String ip = peer.ip();
-        boolean isAlias = !ip.equals(address().host()) && ClientDoors.isBoundTo(config, address(), ip);
+        boolean isAlias = !ip.equals(address().host()) && ClientListeners.isBoundTo(config, address(), ip);
         return new Address(isAlias ? address().host() : ip, peer.anyPort());
     }
 
     @Override
-    public NodeFacts facts() {
+    public NodeStatus status() {
         boolean master = !replication.isReplica();
-        Optional<Address> followed = Optional.ofNullable(replication.master());
+        Optional<Address> masterAddress = Optional.ofNullable(replication.master());
         long keys = engine.databases().size();
         ClusterAgent agent = cluster;
         if (agent == null) {
-            return new NodeFacts(
+            return new NodeStatus(
                     commands.runId(),
                     master,
-                    followed,
-                    replication.masterLinkUp(),
+                    masterAddress,
+                    replication.isMasterLinkUp(),
                     replication.offset(),
                     keys,
                     0,
@@ -491,11 +494,11 @@ public final class RedisNode implements RedisResident {
         }
         ClusterState state = agent.state();
         KnownNode myself = state.myself();
-        return new NodeFacts(
+        return new NodeStatus(
                 myself.id(),
                 myself.isMaster(),
-                followed,
-                replication.masterLinkUp(),
+                masterAddress,
+                replication.isMasterLinkUp(),
                 replication.offset(),
                 keys,
                 myself.effectiveEpoch(),
@@ -509,7 +512,7 @@ public final class RedisNode implements RedisResident {
     private Set<Address> flagged(ClusterState state, int flag) {
         Set<Address> found = new LinkedHashSet<>();
         for (KnownNode node : state.nodes()) {
-            if (node.is(flag) && !node.ip().isEmpty()) {
+            if (node.hasFlag(flag) && !node.ip().isEmpty()) {
                 found.add(addressOf(node));
             }
         }
@@ -533,13 +536,13 @@ public final class RedisNode implements RedisResident {
         return replication.master();
     }
 
-    /** See {@link Replication#hasSteppedBack}. */
-    public boolean hasSteppedBack() {
-        return replication.hasSteppedBack();
+    /** See {@link Replication#isDemotedForFailover}. */
+    public boolean isDemotedForFailover() {
+        return replication.isDemotedForFailover();
     }
 
     public boolean masterLinkUp() {
-        return replication.masterLinkUp();
+        return replication.isMasterLinkUp();
     }
 
     /** Returns the number of full resyncs completed as a replica. */
@@ -547,13 +550,13 @@ public final class RedisNode implements RedisResident {
         return replication.fullSyncs();
     }
 
-    public NodeInside inside() {
-        return new NodeInside(engine, replication, cluster);
+    public NodeInspector inspector() {
+        return new NodeInspector(engine, replication, cluster);
     }
 
     @Override
-    public String historyId() {
-        return replication.historyId();
+    public String replicationId() {
+        return replication.replicationId();
     }
 
     /** Returns the replication offset. */
@@ -607,15 +610,15 @@ public final class RedisNode implements RedisResident {
     }
 
     @Override
-    public void announce() {
+    public void broadcastPong() {
         if (cluster != null) {
-            cluster.announce();
+            cluster.broadcastPong();
         }
     }
 
     @Override
-    public boolean listsReplicas() {
-        return cluster == null || cluster.listsReplicas();
+    public boolean listsAllReplicas() {
+        return cluster == null || cluster.listsAllReplicas();
     }
 
     @Override

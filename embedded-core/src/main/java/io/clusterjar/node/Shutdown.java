@@ -10,9 +10,9 @@ import static io.clusterjar.command.CommandFlag.STALE;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Connection;
@@ -20,7 +20,7 @@ import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.engine.Pauses;
 import io.clusterjar.engine.aof.AppendOnlyFile;
-import io.clusterjar.engine.saving.Saving;
+import io.clusterjar.engine.saving.RdbPersistence;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.replication.Replication;
 import io.clusterjar.time.Timers;
@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  * the caller's connection without a reply.
  */
 final class Shutdown implements CommandGroup {
-    private static final long CHECK_EVERY_MS = 100;
+    private static final long CHECK_INTERVAL_MS = 100;
     private static final String FAILED = "ERR Errors trying to SHUTDOWN. Check logs.";
 
-    private enum Row implements CommandRow {
+    private enum Row implements CommandDefinition {
         SHUTDOWN;
 
         private static final CommandSpec SPEC = CommandSpec.of(
@@ -49,7 +49,7 @@ final class Shutdown implements CommandGroup {
         }
     }
 
-    private enum Save {
+    private enum SaveMode {
         /** Save if there are save points. */
         AS_CONFIGURED,
         ALWAYS,
@@ -58,78 +58,83 @@ final class Shutdown implements CommandGroup {
 
     private final Engine engine;
     private final Replication replication;
-    private final Saving saving;
-    private final AppendOnlyFile log;
-    private final NodeLife life;
+    private final RdbPersistence saving;
+    private final AppendOnlyFile aof;
+    private final ProcessControl process;
     private final List<Connection> waiting = new ArrayList<>();
-    private Save save = Save.AS_CONFIGURED;
+    private SaveMode save = SaveMode.AS_CONFIGURED;
     private boolean forced;
-    private long endMs;
+    private long deadlineMs;
     private Timers.@Nullable Timer check;
 
-    Shutdown(Engine engine, Replication replication, Saving saving, AppendOnlyFile log, NodeLife life) {
+    Shutdown(
+            Engine engine, Replication replication, RdbPersistence saving, AppendOnlyFile aof, ProcessControl process) {
         this.engine = engine;
         this.replication = replication;
         this.saving = saving;
-        this.log = log;
-        this.life = life;
+        this.aof = aof;
+        this.process = process;
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return Row.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
         EngineCall engineCall = EngineCall.of(call);
         Args args = call.args();
-        boolean saves = false;
-        boolean savesNot = false;
+        boolean saveFlag = false;
+        boolean noSaveFlag = false;
         boolean now = false;
         boolean force = false;
         boolean abort = false;
-        for (int word = 1; word < args.count(); word++) {
-            if (args.is(word, "nosave")) {
-                savesNot = true;
-            } else if (args.is(word, "save")) {
-                saves = true;
-            } else if (args.is(word, "now")) {
+        for (int index = 1; index < args.count(); index++) {
+            if (args.is(index, "nosave")) {
+                noSaveFlag = true;
+            } else if (args.is(index, "save")) {
+                saveFlag = true;
+            } else if (args.is(index, "now")) {
                 now = true;
-            } else if (args.is(word, "force")) {
+            } else if (args.is(index, "force")) {
                 force = true;
-            } else if (args.is(word, "abort")) {
+            } else if (args.is(index, "abort")) {
                 abort = true;
             } else {
                 throw CommandError.syntax();
             }
         }
-        if (saves && savesNot || abort && (saves || savesNot || now || force)) {
+        if (saveFlag && noSaveFlag || abort && (saveFlag || noSaveFlag || now || force)) {
             throw CommandError.syntax();
         }
         if (abort) {
             if (check == null) {
                 throw new CommandError("ERR No shutdown in progress.");
             }
-            giveUp();
+            abort();
             engine.log().notice("Shutdown manually aborted.");
             return call.reply().ok();
         }
-        if (!now && !engineCall.mayWait()) {
+        if (!now && !engineCall.mayBlock()) {
             throw new CommandError("ERR SHUTDOWN without NOW or ABORT isn't allowed for DENY BLOCKING client");
         }
-        if (!savesNot && engine.innerCalls().isSuspended()) {
+        if (!noSaveFlag && engine.nestedCalls().isSuspended()) {
             throw new CommandError(
                     "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.");
         }
-        return begin(engineCall, saves ? Save.ALWAYS : savesNot ? Save.NEVER : Save.AS_CONFIGURED, now, force);
+        return start(
+                engineCall,
+                saveFlag ? SaveMode.ALWAYS : noSaveFlag ? SaveMode.NEVER : SaveMode.AS_CONFIGURED,
+                now,
+                force);
     }
 
-    private CallOutcome begin(EngineCall call, Save wanted, boolean now, boolean force) {
-        return switch (begin(wanted, now, force)) {
-            case ENDS -> call.noReply();
+    private CallOutcome start(EngineCall call, SaveMode mode, boolean now, boolean force) {
+        return switch (start(mode, now, force)) {
+            case EXITING -> call.noReply();
             case FAILED -> throw new CommandError(FAILED);
-            case WAITS -> {
+            case WAITING -> {
                 Connection client = call.connection();
                 waiting.add(client);
                 yield call.park(0, null, () -> waiting.remove(client));
@@ -137,30 +142,30 @@ final class Shutdown implements CommandGroup {
         };
     }
 
-    private enum Step {
-        ENDS,
+    private enum ShutdownState {
+        EXITING,
         /** Waiting for the replicas to catch up. */
-        WAITS,
+        WAITING,
         /** The data could not be saved. */
         FAILED
     }
 
-    private Step begin(Save wanted, boolean now, boolean force) {
+    private ShutdownState start(SaveMode mode, boolean now, boolean force) {
         if (check == null) {
             engine.log().notice("User requested shutdown...");
-            save = wanted;
+            save = mode;
             forced = force;
             long waitMs = now ? 0 : engine.config().number(ConfigKey.SHUTDOWN_TIMEOUT) * 1000;
             if (waitMs == 0 || replication.isReplica() || replication.isAcknowledged()) {
-                return end() ? Step.ENDS : Step.FAILED;
+                return finish() ? ShutdownState.EXITING : ShutdownState.FAILED;
             }
             engine.log().notice("Waiting for replicas before shutting down.");
-            endMs = engine.monotonicMs() + waitMs;
+            deadlineMs = engine.monotonicMs() + waitMs;
             engine.pauses().begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, Pauses.Mode.WRITE);
-            replication.askForAcks();
-            check = engine.timers().after(CHECK_EVERY_MS, this::check);
+            replication.sendGetAck();
+            check = engine.timers().after(CHECK_INTERVAL_MS, this::check);
         }
-        return Step.WAITS;
+        return ShutdownState.WAITING;
     }
 
     /**
@@ -170,13 +175,15 @@ final class Shutdown implements CommandGroup {
      * @return false if the data could not be saved
      */
     boolean onSignal(ConfigKey flags) {
-        if (engine.innerCalls().isSuspended()) { // the script's partial changes must not be saved
-            engine.timers().after(CHECK_EVERY_MS, () -> onSignal(flags));
+        if (engine.nestedCalls().isSuspended()) { // the script's partial changes must not be saved
+            engine.timers().after(CHECK_INTERVAL_MS, () -> onSignal(flags));
             return true;
         }
-        List<String> words = List.of(engine.config().text(flags).split(" "));
-        Save wanted = words.contains("save") ? Save.ALWAYS : words.contains("nosave") ? Save.NEVER : Save.AS_CONFIGURED;
-        return begin(wanted, words.contains("now"), words.contains("force")) != Step.FAILED;
+        List<String> options = List.of(engine.config().text(flags).split(" "));
+        SaveMode mode = options.contains("save")
+                ? SaveMode.ALWAYS
+                : options.contains("nosave") ? SaveMode.NEVER : SaveMode.AS_CONFIGURED;
+        return start(mode, options.contains("now"), options.contains("force")) != ShutdownState.FAILED;
     }
 
     /** Saves the data if {@code shutdown-on-sigterm} or the save points require it, when a test stops the node. */
@@ -187,61 +194,61 @@ final class Shutdown implements CommandGroup {
         if (flags.contains("save") && !engine.isLoading()) {
             saving.save();
         } else if (!flags.contains("nosave")) {
-            saving.saveIfWanted();
+            saving.saveIfConfigured();
         }
     }
 
     private void check() {
-        if (!replication.isAcknowledged() && engine.clock().monotonicNs() / 1_000_000 < endMs) {
-            check = engine.timers().after(CHECK_EVERY_MS, this::check);
-        } else if (!end()) {
-            giveUp();
+        if (!replication.isAcknowledged() && engine.clock().monotonicNs() / 1_000_000 < deadlineMs) {
+            check = engine.timers().after(CHECK_INTERVAL_MS, this::check);
+        } else if (!finish()) {
+            abort();
         }
     }
 
     /** Saves and exits after this iteration. Returns false if saving fails and the shutdown is not forced. */
-    private boolean end() {
+    private boolean finish() {
         saving.cancel();
-        boolean wanted = !engine.isLoading() // partly loaded data must not replace the saved file
-                && (save == Save.ALWAYS
-                        || save == Save.AS_CONFIGURED && engine.config().savePoints().length > 0);
-        if ((!log.mayEnd() && !exitsDespite("Writing initial AOF")) || (wanted && !saveFinalSnapshot())) {
+        boolean shouldSave = !engine.isLoading() // partly loaded data must not replace the saved file
+                && (save == SaveMode.ALWAYS
+                        || save == SaveMode.AS_CONFIGURED && engine.config().savePoints().length > 0);
+        if ((!aof.canShutDown() && !canForceExit("Writing initial AOF")) || (shouldSave && !saveFinalSnapshot())) {
             engine.log().fault("Errors trying to shut down the server. Check the logs for more information.");
-            life.livesOn();
+            process.onShutdownAborted();
             return false;
         }
-        log.makeLast(replication.origin());
-        replication.sayLast(); // the usual flush at the end of the iteration will not run
-        life.exit();
+        aof.flushAndSync(replication.rdbInfo());
+        replication.flushAndCloseReplicas(); // the usual flush at the end of the iteration will not run
+        process.exit();
         return true;
     }
 
     /** Returns true if the shutdown can continue. */
     private boolean saveFinalSnapshot() {
         engine.log().notice("Saving the final RDB snapshot before exiting.");
-        return saving.save() || exitsDespite("Error trying to save the DB");
+        return saving.save() || canForceExit("Error trying to save the DB");
     }
 
     /** Logs a problem and returns true if the shutdown is forced. */
-    private boolean exitsDespite(String problem) {
+    private boolean canForceExit(String problem) {
         engine.log().warning(problem + (forced ? ". Exit anyway." : ", can't exit."));
         return forced;
     }
 
     /** Aborts the shutdown and replies with an error to the waiting clients. */
-    private void giveUp() {
+    private void abort() {
         stop();
-        life.livesOn();
+        process.onShutdownAborted();
         engine.pauses().end(Pauses.Purpose.SHUTDOWN);
         for (Connection client : List.copyOf(waiting)) {
-            engine.waiters().resume(client, reply -> reply.error(FAILED));
+            engine.blockedClients().resume(client, reply -> reply.error(FAILED));
         }
     }
 
     /** Aborts the shutdown, if one is in progress. */
-    void callOff() {
+    void abortIfPending() {
         if (check != null) {
-            giveUp();
+            abort();
         }
     }
 

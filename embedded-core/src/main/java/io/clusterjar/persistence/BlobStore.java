@@ -21,19 +21,19 @@ public interface BlobStore extends AutoCloseable {
     long put(byte[] bytes, int offset, int length);
 
     /** Returns a copy of a blob, or null if it does not exist. */
-    byte @Nullable [] get(long number);
+    byte @Nullable [] get(long id);
 
     /** Returns an upper bound of the IDs assigned so far. Later IDs are greater. */
-    long last();
+    long lastId();
 
     /** Removes a blob if it exists. */
-    void remove(long number);
+    void remove(long id);
 
     /** Removes all blobs. Their IDs are not reused. */
     void clear();
 
     /** Removes all blobs that {@code keep} rejects, and returns the number left. Used after a crash. */
-    long retain(LongPredicate wanted);
+    long retain(LongPredicate keep);
 
     long count();
 
@@ -49,11 +49,11 @@ public interface BlobStore extends AutoCloseable {
          * Opens the existing store, or an empty one. After a clean shutdown, either exception may be deferred until the
          * first access.
          *
-         * @param inOrder false to run recovery first, which is slow
-         * @throws CorruptBlobs if the content cannot be trusted
+         * @param cleanShutdown false to run recovery first, which is slow
+         * @throws CorruptBlobStoreException if the content cannot be trusted
          * @throws java.io.UncheckedIOException if the files cannot be accessed
          */
-        BlobStore open(boolean inOrder);
+        BlobStore open(boolean cleanShutdown);
 
         /** Creates an empty store and discards any existing content. */
         BlobStore create();
@@ -67,10 +67,10 @@ public interface BlobStore extends AutoCloseable {
     }
 
     /** Thrown when the content of a store cannot be trusted and must be reloaded from another source. */
-    final class CorruptBlobs extends RuntimeException {
+    final class CorruptBlobStoreException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        public CorruptBlobs(String message, @Nullable Throwable cause) {
+        public CorruptBlobStoreException(String message, @Nullable Throwable cause) {
             super(message, cause);
         }
     }

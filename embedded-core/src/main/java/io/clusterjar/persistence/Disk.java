@@ -21,11 +21,11 @@ public interface Disk extends AutoCloseable {
      * appended. Some operating systems cannot delete or replace an open file.
      */
     @Nullable
-    Source open(String name);
+    ByteSource open(String name);
 
     /** Returns the content of a small file, or null if it does not exist. */
     default byte @Nullable [] read(String name) {
-        try (Source source = open(name)) {
+        try (ByteSource source = open(name)) {
             if (source == null) {
                 return null;
             }
@@ -63,7 +63,7 @@ public interface Disk extends AutoCloseable {
      *
      * @return a task that makes the rename durable and frees the replaced file; run it once, on any thread
      */
-    default Runnable renameNow(String from, String to) {
+    default Runnable startRename(String from, String to) {
         rename(from, to);
         return () -> {};
     }
@@ -71,12 +71,12 @@ public interface Disk extends AutoCloseable {
     /**
      * Like {@link #rename}, but makes the rename durable in the background. The new name is visible on return.
      *
-     * @param whenDone receives null or the failure on the node's thread, immediately or later, unless the node has
+     * @param onDone receives null or the failure on the node's thread, immediately or later, unless the node has
      *     stopped
      */
-    default void renameLater(String from, String to, Consumer<@Nullable Throwable> whenDone) {
+    default void renameAsync(String from, String to, Consumer<@Nullable Throwable> onDone) {
         rename(from, to);
-        whenDone.accept(null);
+        onDone.accept(null);
     }
 
     /** Deletes a file if it exists. */
@@ -87,7 +87,7 @@ public interface Disk extends AutoCloseable {
      *
      * @return a task that makes the deletion durable and frees the space; run it once, on any thread
      */
-    default Runnable deleteNow(String name) {
+    default Runnable startDelete(String name) {
         delete(name);
         return () -> {};
     }
@@ -96,7 +96,7 @@ public interface Disk extends AutoCloseable {
      * Like {@link #delete}, but makes the deletion durable and frees the space in the background. The name is gone on
      * return.
      */
-    default void deleteLater(String name) {
+    default void deleteAsync(String name) {
         delete(name);
     }
 
@@ -107,7 +107,7 @@ public interface Disk extends AutoCloseable {
     String path();
 
     /** Returns the off-heap value storage, or null if there is none. */
-    default @Nullable Annex annex() {
+    default @Nullable OffHeapConfig offHeapConfig() {
         return null;
     }
 
@@ -154,17 +154,17 @@ public interface Disk extends AutoCloseable {
         /**
          * Like {@link #sync}, but runs in the background where possible. Writing may continue meanwhile.
          *
-         * @param whenDone receives null or the failure on the node's thread, immediately or later, unless the node has
+         * @param onDone receives null or the failure on the node's thread, immediately or later, unless the node has
          *     stopped
          */
-        default void syncLater(Consumer<@Nullable Throwable> whenDone) {
+        default void syncAsync(Consumer<@Nullable Throwable> onDone) {
             UncheckedIOException failure = null;
             try {
                 sync();
             } catch (UncheckedIOException e) {
                 failure = e;
             }
-            whenDone.accept(failure);
+            onDone.accept(failure);
         }
 
         long lengthBytes();

@@ -27,20 +27,20 @@ public final class DumpPayload {
      *
      * @throws java.io.UncheckedIOException if there is not enough memory
      */
-    public static byte[] encode(Value value, boolean compress, LongPredicate room) {
-        RdbOut out = new RdbOut(null, compress, room);
+    public static byte[] encode(Value value, boolean compress, LongPredicate canAllocate) {
+        RdbOutput out = new RdbOutput(null, compress, canAllocate);
         out.raw(RdbValueWriter.type(value, false));
         RdbValueWriter.write(out, value, false);
         return end(out);
     }
 
     /** Appends the footer and returns the payload. */
-    static byte[] end(RdbOut out) {
+    static byte[] end(RdbOutput out) {
         end(out, RdbFormat.VERSION);
         return out.toBytes();
     }
 
-    static void end(RdbOut out, int version) {
+    static void end(RdbOutput out, int version) {
         out.shortLe(version);
         out.longLe(out.crc());
     }
@@ -67,10 +67,10 @@ public final class DumpPayload {
      *
      * @param claim receives the size of each allocation in advance, and may throw to abort decoding
      * @return the value, or null for an empty collection, which cannot be stored
-     * @throws CorruptRdb if the value is malformed or unsupported
+     * @throws CorruptRdbException if the value is malformed or unsupported
      */
     public static @Nullable Value decode(byte[] payload, EncodingLimits limits, LongConsumer claim) {
-        RdbIn in = new RdbIn(payload, payload.length - FOOTER_BYTES, claim);
+        RdbInput in = new RdbInput(payload, payload.length - FOOTER_BYTES, claim);
         return RdbValueReader.read(in, in.raw(), limits);
     }
 }

@@ -9,7 +9,7 @@ import io.clusterjar.store.Value;
  * thread-safe.
  */
 public final class DumpWriter {
-    private final RdbOut out = new RdbOut(null, true, bytes -> true);
+    private final RdbOutput out = new RdbOutput(null, true, bytes -> true);
 
     public DumpWriter() {}
 
@@ -20,17 +20,17 @@ public final class DumpWriter {
 
     /** Encodes a value, replacing the previous payload. */
     public void write(Value value) {
-        boolean for70 =
+        boolean redis70Format =
                 !(value instanceof StreamValue stream) || stream.groups().isEmpty();
         clear();
-        out.raw(RdbValueWriter.type(value, for70));
-        RdbValueWriter.write(out, value, for70);
-        DumpPayload.end(out, for70 ? RdbFormat.VERSION_OF_7_0 : RdbFormat.VERSION);
+        out.raw(RdbValueWriter.type(value, redis70Format));
+        RdbValueWriter.write(out, value, redis70Format);
+        DumpPayload.end(out, redis70Format ? RdbFormat.VERSION_OF_7_0 : RdbFormat.VERSION);
     }
 
     /** Discards the payload, and releases the buffer if it is large. */
     public void clear() {
-        out.beginAgain();
+        out.reset();
     }
 
     /** Returns the array that starts with the payload, valid until the next write. */

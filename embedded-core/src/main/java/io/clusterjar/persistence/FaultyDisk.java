@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class FaultyDisk implements Disk {
     private final Disk disk;
     /** The files that the running process has open. */
-    private final Set<AutoCloseable> open = new LinkedHashSet<>();
+    private final Set<AutoCloseable> openFiles = new LinkedHashSet<>();
 
     private boolean failsFsync;
     private boolean full;
@@ -26,20 +26,20 @@ public final class FaultyDisk implements Disk {
     /** The node process that uses the disk and experiences its latency. */
     public interface Owner {
         /** Blocks the node for {@code durationMs}. */
-        default void waits(long durationMs) {}
+        default void block(long durationMs) {}
 
         /**
          * Runs slow work off the node's thread.
          *
          * @param atLeastMs the minimum duration on the node's clock
          * @param work the work, or null to wait only
-         * @param whenDone receives null or the failure of {@code work}, on the node's thread
+         * @param onDone receives null or the failure of {@code work}, on the node's thread
          */
-        default void aside(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> whenDone) {
+        default void runInBackground(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> onDone) {
             if (work != null) {
                 work.run();
             }
-            whenDone.accept(null);
+            onDone.accept(null);
         }
     }
 
@@ -48,39 +48,39 @@ public final class FaultyDisk implements Disk {
     }
 
     /** Attaches a node process. */
-    public void serve(Owner newOwner) {
+    public void attach(Owner newOwner) {
         owner = newOwner;
     }
 
     /** Detaches the process after any kind of exit and closes its open files, as the kernel would. */
-    public void letGo() {
-        for (AutoCloseable file : new ArrayList<>(open)) {
+    public void detach() {
+        for (AutoCloseable file : new ArrayList<>(openFiles)) {
             try {
                 file.close();
             } catch (Exception e) {
                 throw e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
             }
         }
-        open.clear();
-        Annex annex = disk.annex();
-        if (annex != null) {
-            annex.opener().close(); // Windows cannot delete the value store's files while they are mapped
+        openFiles.clear();
+        OffHeapConfig offHeapConfig = disk.offHeapConfig();
+        if (offHeapConfig != null) {
+            offHeapConfig.opener().close(); // Windows cannot delete the value store's files while they are mapped
         }
         owner = new Owner() {};
     }
 
     /** Makes every fsync fail, including that of a file replacement. */
-    public void failsFsync(boolean fails) {
+    public void setFailsFsync(boolean fails) {
         failsFsync = fails;
     }
 
     /** Makes every write fail with {@code ENOSPC}. */
-    public void full(boolean isFull) {
+    public void setFull(boolean isFull) {
         full = isFull;
     }
 
     /** Sets the latency of an fsync, or 0 for none. */
-    public void syncMs(long durationMs) {
+    public void setSyncMs(long durationMs) {
         syncMs = durationMs;
     }
 
@@ -95,17 +95,17 @@ public final class FaultyDisk implements Disk {
             throw failure("fsync " + name, "Input/output error");
         }
         if (syncMs > 0) {
-            owner.waits(syncMs);
+            owner.block(syncMs);
         }
     }
 
-    private static DiskFailure failure(String doing, String words) {
-        return new DiskFailure(doing + ": " + words);
+    private static InjectedDiskException failure(String operation, String error) {
+        return new InjectedDiskException(operation + ": " + error);
     }
 
     @Override
-    public @Nullable Source open(String name) {
-        Source file = disk.open(name);
+    public @Nullable ByteSource open(String name) {
+        ByteSource file = disk.open(name);
         return file == null ? null : new OpenSource(file);
     }
 
@@ -139,13 +139,13 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
-    public void renameLater(String from, String to, Consumer<@Nullable Throwable> whenDone) {
-        Runnable rest = disk.renameNow(from, to);
+    public void renameAsync(String from, String to, Consumer<@Nullable Throwable> onDone) {
+        Runnable deferred = disk.startRename(from, to);
         if (isInMemory()) {
-            rest.run();
-            whenDone.accept(null);
+            deferred.run();
+            onDone.accept(null);
         } else {
-            owner.aside(0, rest, whenDone);
+            owner.runInBackground(0, deferred, onDone);
         }
     }
 
@@ -155,12 +155,12 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
-    public void deleteLater(String name) {
-        Runnable rest = disk.deleteNow(name);
+    public void deleteAsync(String name) {
+        Runnable deferred = disk.startDelete(name);
         if (isInMemory()) {
-            rest.run();
+            deferred.run();
         } else {
-            owner.aside(0, rest, failure -> {}); // if a power loss restores the file, it is deleted again
+            owner.runInBackground(0, deferred, failure -> {}); // if a power loss restores the file, it is deleted again
         }
     }
 
@@ -175,8 +175,8 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
-    public @Nullable Annex annex() {
-        return disk.annex();
+    public @Nullable OffHeapConfig offHeapConfig() {
+        return disk.offHeapConfig();
     }
 
     @Override
@@ -191,25 +191,25 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public void close() {
-        letGo();
+        detach();
         disk.close();
     }
 
     /** A failure caused by an injected disk fault. */
-    public static final class DiskFailure extends UncheckedIOException {
+    public static final class InjectedDiskException extends UncheckedIOException {
         private static final long serialVersionUID = 1L;
 
-        DiskFailure(String message) {
+        InjectedDiskException(String message) {
             super(message, new IOException(message));
         }
     }
 
-    private final class OpenSource implements Source {
-        private final Source file;
+    private final class OpenSource implements ByteSource {
+        private final ByteSource file;
 
-        OpenSource(Source file) {
+        OpenSource(ByteSource file) {
             this.file = file;
-            open.add(this);
+            openFiles.add(this);
         }
 
         @Override
@@ -229,7 +229,7 @@ public final class FaultyDisk implements Disk {
 
         @Override
         public void close() {
-            open.remove(this);
+            openFiles.remove(this);
             file.close();
         }
     }
@@ -241,7 +241,7 @@ public final class FaultyDisk implements Disk {
         OpenAppender(String name, Appender file) {
             this.name = name;
             this.file = file;
-            open.add(this);
+            openFiles.add(this);
         }
 
         @Override
@@ -257,13 +257,13 @@ public final class FaultyDisk implements Disk {
         }
 
         @Override
-        public void syncLater(Consumer<@Nullable Throwable> whenDone) {
-            DiskFailure failure = failsFsync ? failure("fsync " + name, "Input/output error") : null;
+        public void syncAsync(Consumer<@Nullable Throwable> onDone) {
+            InjectedDiskException failure = failsFsync ? failure("fsync " + name, "Input/output error") : null;
             if (failure == null && isInMemory()) {
                 file.sync();
             }
             Runnable work = failure == null && !isInMemory() ? file::sync : null;
-            owner.aside(syncMs, work, thrown -> whenDone.accept(failure == null ? thrown : failure));
+            owner.runInBackground(syncMs, work, thrown -> onDone.accept(failure == null ? thrown : failure));
         }
 
         @Override
@@ -278,7 +278,7 @@ public final class FaultyDisk implements Disk {
 
         @Override
         public void close() {
-            open.remove(this);
+            openFiles.remove(this);
             file.close();
         }
     }

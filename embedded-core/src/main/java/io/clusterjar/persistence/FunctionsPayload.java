@@ -13,8 +13,8 @@ public final class FunctionsPayload {
     private FunctionsPayload() {}
 
     /** Encodes library sources. Each large allocation needs the approval of {@code canAllocate}. */
-    public static byte[] encode(Collection<byte[]> sources, boolean compress, LongPredicate room) {
-        RdbOut out = new RdbOut(null, compress, room);
+    public static byte[] encode(Collection<byte[]> sources, boolean compress, LongPredicate canAllocate) {
+        RdbOutput out = new RdbOutput(null, compress, canAllocate);
         for (byte[] source : sources) {
             out.raw(RdbFormat.OPCODE_FUNCTION2);
             out.string(source);
@@ -28,11 +28,11 @@ public final class FunctionsPayload {
      * @param claim as in {@link DumpPayload#decode}
      * @throws IllegalArgumentException with Redis' error message if the payload contains anything else
      */
-    public static void decode(byte[] payload, LongConsumer claim, Consumer<byte[]> taker) {
-        RdbIn in = new RdbIn(payload, payload.length, claim); // an overlong source may extend into the footer
+    public static void decode(byte[] payload, LongConsumer claim, Consumer<byte[]> consumer) {
+        RdbInput in = new RdbInput(payload, payload.length, claim); // an overlong source may extend into the footer
         while (in.offset() < payload.length - DumpPayload.FOOTER_BYTES) {
             switch (in.raw()) {
-                case RdbFormat.OPCODE_FUNCTION2 -> taker.accept(source(in));
+                case RdbFormat.OPCODE_FUNCTION2 -> consumer.accept(source(in));
                 case RdbFormat.OPCODE_FUNCTION_PRE_GA ->
                     throw new IllegalArgumentException("Pre-GA function format not supported");
                 default -> throw new IllegalArgumentException("given type is not a function");
@@ -40,10 +40,10 @@ public final class FunctionsPayload {
         }
     }
 
-    private static byte[] source(RdbIn in) {
+    private static byte[] source(RdbInput in) {
         try {
             return in.string();
-        } catch (CorruptRdb e) {
+        } catch (CorruptRdbException e) {
             throw new IllegalArgumentException("Failed loading library payload", e);
         }
     }

@@ -18,12 +18,12 @@ final class Lzf {
     private static final int MAX_RATIO = 100;
 
     /** Up to this much total input, the full hash table is not allocated, because clearing it would dominate. */
-    private static final int FEW_BYTES = 4 * 1024;
+    private static final int SMALL_INPUT_BYTES = 4 * 1024;
 
     /** The last position of each hash, plus {@link #base}. Null while the total input is small. */
-    private int @Nullable [] places;
+    private int @Nullable [] positions;
     /** The substitute for one short string: an open-addressing table of (slot + 1, position) pairs. */
-    private int[] few = {};
+    private int[] smallTable = {};
 
     private int base = 1;
 
@@ -36,12 +36,12 @@ final class Lzf {
         if (length < 3 || limit == 0) {
             return 0;
         }
-        if (places == null && base + length <= FEW_BYTES) {
-            few = new int[8 * Integer.highestOneBit(length)]; // at least half of the pairs stay free
-        } else if (places == null) {
-            places = new int[HASH_SIZE];
+        if (positions == null && base + length <= SMALL_INPUT_BYTES) {
+            smallTable = new int[8 * Integer.highestOneBit(length)]; // at least half of the pairs stay free
+        } else if (positions == null) {
+            positions = new int[HASH_SIZE];
         } else if (base > Integer.MAX_VALUE - length - 1) {
-            Arrays.fill(places, 0);
+            Arrays.fill(positions, 0);
             base = 1;
         }
         int zero = base - offset; // input index i is stored as zero + i
@@ -66,7 +66,7 @@ final class Lzf {
                 }
                 out[op - literals - 1] = (byte) (literals - 1);
                 op = start;
-                int matched = matched(in, ref, ip, end) - 2;
+                int matched = matchLength(in, ref, ip, end) - 2;
                 if (matched < 7) {
                     out[op++] = (byte) ((distance >> 8) + (matched << 5));
                 } else {
@@ -118,29 +118,29 @@ final class Lzf {
     }
 
     /** Records the position of a hash and returns its previous position, or 0. */
-    private int put(int slot, int place) {
-        int[] all = places;
+    private int put(int slot, int position) {
+        int[] all = positions;
         if (all != null) {
             int before = all[slot];
-            all[slot] = place;
+            all[slot] = position;
             return before;
         }
-        int mask = few.length - 1;
+        int mask = smallTable.length - 1;
         int at = 2 * slot & mask;
-        while (few[at] != 0 && few[at] != slot + 1) {
+        while (smallTable[at] != 0 && smallTable[at] != slot + 1) {
             at = at + 2 & mask;
         }
-        int before = few[at + 1];
-        few[at] = slot + 1;
-        few[at + 1] = place;
+        int before = smallTable[at + 1];
+        smallTable[at] = slot + 1;
+        smallTable[at + 1] = position;
         return before;
     }
 
     /** Returns the length of the match between {@code ref} and {@code ip} as liblzf computes it, at least 3. */
-    private static int matched(byte[] in, int ref, int ip, int end) {
+    private static int matchLength(byte[] in, int ref, int ip, int end) {
         int length = 2;
-        int most = Math.min(end - ip - length, MAX_MATCH);
-        if (most > UNROLLED) {
+        int max = Math.min(end - ip - length, MAX_MATCH);
+        if (max > UNROLLED) {
             for (int i = 0; i < UNROLLED; i++) {
                 length++;
                 if (in[ref + length] != in[ip + length]) {
@@ -150,7 +150,7 @@ final class Lzf {
         }
         do {
             length++;
-        } while (length < most && in[ref + length] == in[ip + length]);
+        } while (length < max && in[ref + length] == in[ip + length]);
         return length;
     }
 
@@ -167,7 +167,7 @@ final class Lzf {
     }
 
     /** Returns true if the compression ratio is possible. Checked before the output is allocated. */
-    static boolean plausible(long compressedBytes, long plainBytes) {
+    static boolean isPlausible(long compressedBytes, long plainBytes) {
         return plainBytes <= compressedBytes * MAX_RATIO;
     }
 

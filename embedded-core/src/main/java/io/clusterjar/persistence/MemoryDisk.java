@@ -18,11 +18,11 @@ public final class MemoryDisk implements Disk {
     private final Memory memory;
     private final Map<String, Content> files = new TreeMap<>();
     /** The durable content of files that were replaced without fsync; null if the file did not exist. */
-    private final Map<String, @Nullable Content> before = new TreeMap<>();
+    private final Map<String, @Nullable Content> durable = new TreeMap<>();
 
     /** Creates an empty directory without a memory limit. */
     public MemoryDisk(String path) {
-        this(path, Memory.PLENTY);
+        this(path, Memory.UNLIMITED);
     }
 
     /** Creates an empty directory whose capacity is limited by {@code memory}. */
@@ -32,34 +32,34 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
-    public @Nullable Source open(String name) {
+    public @Nullable ByteSource open(String name) {
         Content file = files.get(name);
         return file == null ? null : file.bytes.open();
     }
 
     @Override
     public void replace(String name, byte[] content, boolean sync) {
-        Content file = new Content(Chunks.of(content, memory));
+        Content file = new Content(ChunkedBuffer.of(content, memory));
         if (sync) {
             file.sync();
-            before.remove(name);
-        } else if (!before.containsKey(name)) {
-            before.put(name, files.get(name));
+            durable.remove(name);
+        } else if (!durable.containsKey(name)) {
+            durable.put(name, files.get(name));
         }
         files.put(name, file);
     }
 
     @Override
     public Appender create(String name) {
-        Content file = new Content(new Chunks(memory));
-        before.remove(name);
+        Content file = new Content(new ChunkedBuffer(memory));
+        durable.remove(name);
         files.put(name, file);
         return file;
     }
 
     @Override
     public Appender append(String name) {
-        return files.computeIfAbsent(name, any -> new Content(new Chunks(memory)));
+        return files.computeIfAbsent(name, any -> new Content(new ChunkedBuffer(memory)));
     }
 
     @Override
@@ -68,14 +68,14 @@ public final class MemoryDisk implements Disk {
         if (file == null) {
             throw Disk.failure("renaming " + from + ": No such file or directory");
         }
-        before.remove(from);
-        before.remove(to);
+        durable.remove(from);
+        durable.remove(to);
         files.put(to, file);
     }
 
     @Override
     public void delete(String name) {
-        before.remove(name);
+        durable.remove(name);
         files.remove(name);
     }
 
@@ -96,22 +96,22 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public void losePower() {
-        before.forEach((name, content) -> {
+        durable.forEach((name, content) -> {
             if (content == null) {
                 files.remove(name);
             } else {
                 files.put(name, content);
             }
         });
-        before.clear();
+        durable.clear();
         files.values().forEach(file -> file.truncate(file.syncedBytes));
     }
 
     private static final class Content implements Appender {
-        private final Chunks bytes;
+        private final ChunkedBuffer bytes;
         private long syncedBytes;
 
-        Content(Chunks bytes) {
+        Content(ChunkedBuffer bytes) {
             this.bytes = bytes;
         }
 

@@ -5,10 +5,10 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.store.Database;
 import io.clusterjar.store.EncodingLimits;
-import io.clusterjar.store.Frequency;
+import io.clusterjar.store.FunctionLibraries;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.Keyspace;
-import io.clusterjar.store.Libraries;
+import io.clusterjar.store.LfuCounter;
 import io.clusterjar.store.LibraryHeader;
 import io.clusterjar.store.Value;
 import java.util.ArrayList;
@@ -19,27 +19,28 @@ import java.util.Map;
 /** Loads the content of an RDB into a keyspace and its function libraries, which are normally empty. */
 public final class RdbLoader implements RdbVisitor {
     /** Cap on the key count hint of a file. */
-    private static final int MAX_EXPANSION = 1 << 20;
+    private static final int MAX_SIZE_HINT = 1 << 20;
 
     private final Keyspace keyspace;
-    private final Libraries libraries;
+    private final FunctionLibraries libraries;
     private final EncodingLimits limits;
     private final long nowMs;
     private final boolean keepExpired;
     private final Map<String, String> auxiliary = new LinkedHashMap<>();
-    private boolean byFrequency;
-    private boolean forgivesChecksum;
-    private boolean replaces;
-    private boolean conflicts;
+    private boolean lfu;
+    private boolean ignoresChecksum;
+    private boolean replaceExisting;
+    private boolean duplicateKey;
     private long loaded;
-    private final List<Expired> expired = new ArrayList<>();
+    private final List<ExpiredKey> expired = new ArrayList<>();
 
     /**
      * Creates a loader.
      *
      * @param keepExpired true to load expired keys too, as a replica does because its master deletes them
      */
-    public RdbLoader(Keyspace keyspace, Libraries libraries, EncodingLimits limits, long nowMs, boolean keepExpired) {
+    public RdbLoader(
+            Keyspace keyspace, FunctionLibraries libraries, EncodingLimits limits, long nowMs, boolean keepExpired) {
         this.keyspace = keyspace;
         this.libraries = libraries;
         this.limits = limits;
@@ -56,41 +57,42 @@ public final class RdbLoader implements RdbVisitor {
     public void function(byte[] source) {
         try {
             String name = LibraryHeader.of(source).name();
-            if (!replaces && libraries.has(name)) {
-                throw new RdbRefused("Library '" + name + "' already exists");
+            if (!replaceExisting && libraries.contains(name)) {
+                throw new RdbRejectedException("Library '" + name + "' already exists");
             }
             libraries.put(source);
         } catch (IllegalArgumentException e) {
-            throw new RdbRefused(String.valueOf(e.getMessage()));
+            throw new RdbRejectedException(String.valueOf(e.getMessage()));
         }
     }
 
     @Override
     public void database(int index, long keys, long expires) {
         if (index < keyspace.count()) {
-            keyspace.db(index).expand((int) Math.min(MAX_EXPANSION, Math.max(0, keys)));
+            keyspace.db(index).expand((int) Math.min(MAX_SIZE_HINT, Math.max(0, keys)));
         }
     }
 
     @Override
-    public boolean forgivesChecksum() {
-        return forgivesChecksum;
+    public boolean ignoresChecksum() {
+        return ignoresChecksum;
     }
 
     @Override
     public void entry(int database, byte[] key, Value value, long expireAtMs, int idleSeconds, int frequency) {
         if (database >= keyspace.count()) {
-            throw new RdbRefused("database " + database + " is out of range for databases=" + keyspace.count());
+            throw new RdbRejectedException(
+                    "database " + database + " is out of range for databases=" + keyspace.count());
         }
         if (!keepExpired && expireAtMs != KeyEntry.NEVER && expireAtMs < nowMs) {
-            expired.add(new Expired(database, key));
+            expired.add(new ExpiredKey(database, key));
             return;
         }
         Database db = keyspace.db(database);
         if (db.find(key) != null) {
-            if (!replaces) {
-                conflicts = true;
-                throw new RdbRefused("duplicate key '" + Bytes.text(key) + "'");
+            if (!replaceExisting) {
+                duplicateKey = true;
+                throw new RdbRejectedException("duplicate key '" + Bytes.text(key) + "'");
             }
             db.remove(key);
         }
@@ -98,25 +100,25 @@ public final class RdbLoader implements RdbVisitor {
         if (expireAtMs != KeyEntry.NEVER) {
             db.setExpire(entry, expireAtMs);
         }
-        if (byFrequency) {
-            entry.access(Frequency.note(frequency == UNKNOWN ? Frequency.FIRST : frequency, nowMs));
+        if (lfu) {
+            entry.access(LfuCounter.encode(frequency == UNKNOWN ? LfuCounter.INITIAL : frequency, nowMs));
         } else {
             entry.access((int) (nowMs / 1000 - (idleSeconds == UNKNOWN ? 0 : idleSeconds)));
         }
-        keyspace.settle();
+        keyspace.inlineValues();
         loaded++;
     }
 
     /** Applies {@code rdbchecksum}, and selects LFU or LRU metadata according to {@code maxmemory-policy}. */
-    public RdbLoader by(ServerConfig config) {
-        byFrequency = config.usesFrequency();
-        forgivesChecksum = !config.flag(ConfigKey.RDBCHECKSUM);
+    public RdbLoader configure(ServerConfig config) {
+        lfu = config.isLfu();
+        ignoresChecksum = !config.flag(ConfigKey.RDBCHECKSUM);
         return this;
     }
 
     /** Sets whether duplicate keys and libraries replace existing ones. Otherwise they are an error. */
-    public RdbLoader replaces(boolean on) {
-        replaces = on;
+    public RdbLoader replaceExisting(boolean on) {
+        replaceExisting = on;
         return this;
     }
 
@@ -130,8 +132,8 @@ public final class RdbLoader implements RdbVisitor {
     }
 
     /** Returns true if loading failed on a duplicate key. */
-    public boolean conflicts() {
-        return conflicts;
+    public boolean hasDuplicateKey() {
+        return duplicateKey;
     }
 
     /** Returns the number of keys loaded. */
@@ -140,9 +142,9 @@ public final class RdbLoader implements RdbVisitor {
     }
 
     /** An expired key that was skipped. */
-    public record Expired(int database, byte[] key) {}
+    public record ExpiredKey(int database, byte[] key) {}
 
-    public List<Expired> expired() {
+    public List<ExpiredKey> expired() {
         return expired;
     }
 }

@@ -17,7 +17,7 @@ public final class RdbReader {
 
     private final RdbVisitor visitor;
     private final EncodingLimits limits;
-    private final RdbIn in;
+    private final RdbInput in;
     private long entryAt; // offset of the current record
     private int version;
     private boolean finished;
@@ -29,24 +29,24 @@ public final class RdbReader {
     private int frequency = RdbVisitor.UNKNOWN;
 
     /** Creates a reader without a memory limit. It does not close the source. */
-    public RdbReader(Source source, RdbVisitor visitor, EncodingLimits limits) {
-        this(new RdbIn(source, bytes -> {}), visitor, limits);
+    public RdbReader(ByteSource source, RdbVisitor visitor, EncodingLimits limits) {
+        this(new RdbInput(source, bytes -> {}), visitor, limits);
     }
 
     /**
      * Creates a reader whose {@link #read} throws {@link java.io.UncheckedIOException} if {@code memory} is exhausted.
      */
-    public RdbReader(Source source, RdbVisitor visitor, EncodingLimits limits, Memory memory) {
-        this(new RdbIn(source, bytes -> claim(memory, bytes)), visitor, limits);
+    public RdbReader(ByteSource source, RdbVisitor visitor, EncodingLimits limits, Memory memory) {
+        this(new RdbInput(source, bytes -> claim(memory, bytes)), visitor, limits);
     }
 
     private static void claim(Memory memory, long bytes) {
-        if (!memory.lends(bytes)) {
-            throw Chunks.full();
+        if (!memory.canAllocate(bytes)) {
+            throw ChunkedBuffer.outOfMemory();
         }
     }
 
-    private RdbReader(RdbIn in, RdbVisitor visitor, EncodingLimits limits) {
+    private RdbReader(RdbInput in, RdbVisitor visitor, EncodingLimits limits) {
         this.in = in;
         this.visitor = visitor;
         this.limits = limits;
@@ -54,14 +54,14 @@ public final class RdbReader {
 
     /** Reads an in-memory file and returns the length of its RDB part, which AOF commands may follow. */
     public static int readAll(byte[] file, RdbVisitor visitor, EncodingLimits limits) {
-        return (int) new RdbReader(new RdbIn(file, file.length, bytes -> {}), visitor, limits).read();
+        return (int) new RdbReader(new RdbInput(file, file.length, bytes -> {}), visitor, limits).read();
     }
 
     /**
      * Reads to the end of the RDB, including the checksum.
      *
      * @return the length of the RDB, which is less than that of the source if other data follows
-     * @throws CorruptRdb if the RDB is malformed or truncated
+     * @throws CorruptRdbException if the RDB is malformed or truncated
      * @throws java.io.UncheckedIOException if the source cannot be read
      */
     public long read() {
@@ -90,14 +90,14 @@ public final class RdbReader {
     /**
      * Returns the bytes after the RDB that were already read from the source. A subsequent reader must start with them.
      */
-    public byte[] ahead() {
-        return in.ahead();
+    public byte[] unconsumed() {
+        return in.unconsumed();
     }
 
     private void readHeader() {
         byte[] magic = in.raw(RdbFormat.HEADER_BYTES);
         if (!Bytes.text(magic, 0, 5).equals("REDIS")) {
-            throw new CorruptRdb("not an RDB file: wrong signature", 0);
+            throw new CorruptRdbException("not an RDB file: wrong signature", 0);
         }
         String digits = Bytes.text(magic, 5, 4);
         int number = 0;
@@ -106,7 +106,7 @@ public final class RdbReader {
             number = digit < 0 || digit > 9 ? Integer.MIN_VALUE / 10 : number * 10 + digit;
         }
         if (number < 1 || number > RdbFormat.NEWEST_VERSION) {
-            throw new CorruptRdb("Can't handle RDB format version " + digits, 5);
+            throw new CorruptRdbException("Can't handle RDB format version " + digits, 5);
         }
         version = number;
     }
@@ -124,8 +124,8 @@ public final class RdbReader {
                 databaseKnown = false;
             }
             case RdbFormat.OPCODE_RESIZEDB -> {
-                long keys = in.plausible(in.length(), MIN_ENTRY_BYTES);
-                long expires = in.plausible(in.length(), MIN_ENTRY_BYTES);
+                long keys = in.clampCount(in.length(), MIN_ENTRY_BYTES);
+                long expires = in.clampCount(in.length(), MIN_ENTRY_BYTES);
                 visitor.database(database, keys, expires);
                 databaseKnown = true;
             }
@@ -135,7 +135,8 @@ public final class RdbReader {
                 visitor.auxiliary(name, value);
             }
             case RdbFormat.OPCODE_FUNCTION2 -> readFunction();
-            case RdbFormat.OPCODE_FUNCTION_PRE_GA -> throw refused("function format of a Redis 7.0 release candidate");
+            case RdbFormat.OPCODE_FUNCTION_PRE_GA ->
+                throw unsupported("function format of a Redis 7.0 release candidate");
             case RdbFormat.OPCODE_MODULE_AUX -> skipModuleData();
             case RdbFormat.OPCODE_SLOT_INFO -> { // hints only: slot, key count and TTL count
                 in.length();
@@ -151,8 +152,8 @@ public final class RdbReader {
         byte[] source = in.string();
         try {
             visitor.function(source);
-        } catch (RdbRefused refused) {
-            throw new CorruptRdb(String.valueOf(refused.getMessage()), entryAt);
+        } catch (RdbRejectedException rejected) {
+            throw new CorruptRdbException(String.valueOf(rejected.getMessage()), entryAt);
         }
     }
 
@@ -166,8 +167,8 @@ public final class RdbReader {
         if (value != null) { // skip an empty collection, as Redis does
             try {
                 visitor.entry(database, key, value, expireAtMs, idleSeconds, frequency);
-            } catch (RdbRefused refused) {
-                throw new CorruptRdb(String.valueOf(refused.getMessage()), entryAt);
+            } catch (RdbRejectedException rejected) {
+                throw new CorruptRdbException(String.valueOf(rejected.getMessage()), entryAt);
             }
         }
         expireAtMs = KeyEntry.NEVER;
@@ -195,17 +196,17 @@ public final class RdbReader {
 
     private void readEnd() {
         if (version >= RdbFormat.FIRST_VERSION_WITH_CHECKSUM) {
-            long reckoned = in.crc();
+            long computed = in.crc();
             long at = in.offset();
-            long said = in.longLe();
-            if (said != 0 && said != reckoned && !visitor.forgivesChecksum()) {
-                throw new CorruptRdb("wrong checksum", at);
+            long stored = in.longLe();
+            if (stored != 0 && stored != computed && !visitor.ignoresChecksum()) {
+                throw new CorruptRdbException("wrong checksum", at);
             }
         }
         finished = true;
     }
 
-    private CorruptRdb refused(String what) {
-        return new CorruptRdb("unsupported " + what, in.offset() - 1);
+    private CorruptRdbException unsupported(String feature) {
+        return new CorruptRdbException("unsupported " + feature, in.offset() - 1);
     }
 }

@@ -1,9 +1,9 @@
 package io.clusterjar.persistence;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.NotANumber;
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.Numbers;
-import io.clusterjar.store.CorruptEncoding;
+import io.clusterjar.store.CorruptEncodingException;
 import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.HashValue;
 import io.clusterjar.store.Intset;
@@ -23,18 +23,18 @@ import org.jspecify.annotations.Nullable;
 /** Reads values of every type and encoding up to RDB version 11, except module types. */
 final class RdbValueReader {
     /** Up to this many entries, pairwise comparison finds duplicates faster than a hash set. */
-    private static final int FEW_ENTRIES = 16;
+    private static final int LINEAR_SEARCH_MAX = 16;
 
-    private final RdbIn in;
+    private final RdbInput in;
     private final EncodingLimits limits;
 
-    private RdbValueReader(RdbIn in, EncodingLimits limits) {
+    private RdbValueReader(RdbInput in, EncodingLimits limits) {
         this.in = in;
         this.limits = limits;
     }
 
     /** Reads a value, or returns null for an empty collection. */
-    static @Nullable Value read(RdbIn in, int type, EncodingLimits limits) {
+    static @Nullable Value read(RdbInput in, int type, EncodingLimits limits) {
         return new RdbValueReader(in, limits).read(type);
     }
 
@@ -54,7 +54,7 @@ final class RdbValueReader {
                 hash(pack(type));
             case RdbFormat.TYPE_STREAM_LISTPACKS,
                     RdbFormat.TYPE_STREAM_LISTPACKS_2,
-                    RdbFormat.TYPE_STREAM_LISTPACKS_3 -> RdbStream.read(in, type);
+                    RdbFormat.TYPE_STREAM_LISTPACKS_3 -> RdbStreamCodec.read(in, type);
             case RdbFormat.TYPE_MODULE_PRE_GA, RdbFormat.TYPE_MODULE_2 ->
                 throw in.corrupt("modules are not supported: value of type " + type);
             default -> throw in.corrupt(unknown(type));
@@ -67,19 +67,18 @@ final class RdbValueReader {
                 + type;
     }
 
-    private static Value string(byte[] own) {
-        return Numbers.isLong(own, 0, own.length)
-                ? StringValue.of(Numbers.parseLong(own, 0, own.length))
-                : StringValue.text(own);
+    private static Value string(byte[] bytes) {
+        return Numbers.isLong(bytes, 0, bytes.length)
+                ? StringValue.of(Numbers.parseLong(bytes, 0, bytes.length))
+                : StringValue.text(bytes);
     }
-
 
     private @Nullable Value list() {
         int count = in.count();
         ListValue list = new ListValue(limits.listMaxListpackSize());
         for (int i = 0; i < count; i++) {
             byte[] element = in.string();
-            list.willGrow(element.length, 1, limits.listMaxListpackSize());
+            list.beforeGrow(element.length, 1, limits.listMaxListpackSize());
             list.push(false, element, 0, element.length);
         }
         return count == 0 ? null : list;
@@ -108,11 +107,10 @@ final class RdbValueReader {
         return nodes.isEmpty() ? null : ListValue.of(nodes, limits.listMaxListpackSize());
     }
 
-
     private @Nullable Value set() {
         int count = in.count();
         SetValue set = new SetValue();
-        set.willGrow(count, limits);
+        set.beforeGrow(count, limits);
         for (int i = 0; i < count; i++) {
             byte[] member = in.string();
             if (!set.add(member, 0, member.length, limits)) {
@@ -123,9 +121,9 @@ final class RdbValueReader {
     }
 
     private @Nullable Value set(Listpack pack) {
-        checkNoneTwice(pack, 0);
+        checkNoDuplicates(pack, 0);
         SetValue set = new SetValue(pack);
-        set.willGrow(pack.count(), limits);
+        set.beforeGrow(pack.count(), limits);
         return pack.isEmpty() ? null : set;
     }
 
@@ -134,19 +132,18 @@ final class RdbValueReader {
         try {
             Intset integers = Intset.wrap(in.string());
             SetValue set = new SetValue(integers);
-            set.willGrow(integers.size(), limits);
+            set.beforeGrow(integers.size(), limits);
             return integers.size() == 0 ? null : set;
-        } catch (CorruptEncoding corrupt) {
-            throw damaged(corrupt, before);
+        } catch (CorruptEncodingException corrupt) {
+            throw corruptValue(corrupt, before);
         }
     }
-
 
     private @Nullable Value sortedSet(int type) {
         int count = in.count();
         SortedSetValue sorted = new SortedSetValue();
         if (count > limits.zsetMaxListpackEntries()) {
-            sorted.expand();
+            sorted.toTable();
         }
         for (int i = 0; i < count; i++) {
             byte[] member = in.string();
@@ -162,7 +159,7 @@ final class RdbValueReader {
     }
 
     private @Nullable Value sortedSet(Listpack pack) {
-        checkNoneTwice(pack, 1);
+        checkNoDuplicates(pack, 1);
         byte[] before = null;
         double lower = Double.NEGATIVE_INFINITY;
         for (int at = pack.first(); at != Listpack.NONE; ) {
@@ -172,7 +169,7 @@ final class RdbValueReader {
             double score;
             try {
                 score = Numbers.parseDouble(text, 0, text.length);
-            } catch (NotANumber none) {
+            } catch (InvalidNumberException none) {
                 throw in.corrupt("sorted set score is not a number");
             }
             if (score < lower || score == lower && before != null && Bytes.compare(before, member) > 0) {
@@ -184,11 +181,10 @@ final class RdbValueReader {
         }
         SortedSetValue sorted = new SortedSetValue(pack);
         if (sorted.size() > limits.zsetMaxListpackEntries()) {
-            sorted.expand();
+            sorted.toTable();
         }
         return pack.isEmpty() ? null : sorted;
     }
-
 
     private @Nullable Value hash() {
         int count = in.count();
@@ -200,7 +196,7 @@ final class RdbValueReader {
             byte[] field = in.string();
             byte[] value = in.string();
             if (Math.max(field.length, value.length) > limits.hashMaxListpackValue()
-                    || hash.wouldBurst(field.length + value.length)) {
+                    || hash.wouldOverflow(field.length + value.length)) {
                 hash.toTable();
             }
             if (!hash.set(field, value)) {
@@ -211,14 +207,13 @@ final class RdbValueReader {
     }
 
     private @Nullable Value hash(Listpack pack) {
-        checkNoneTwice(pack, 1);
+        checkNoDuplicates(pack, 1);
         HashValue hash = new HashValue(pack);
         if (hash.size() > limits.hashMaxListpackEntries()) {
             hash.toTable();
         }
         return pack.isEmpty() ? null : hash;
     }
-
 
     /** Reads the next string as a listpack, converting legacy encodings. */
     private Listpack pack(int type) {
@@ -233,35 +228,35 @@ final class RdbValueReader {
                         RdbFormat.TYPE_LIST_QUICKLIST -> Ziplist.read(blob);
                 default -> Listpack.wrap(blob);
             };
-        } catch (CorruptEncoding corrupt) {
-            throw damaged(corrupt, before);
+        } catch (CorruptEncodingException corrupt) {
+            throw corruptValue(corrupt, before);
         }
     }
 
-    private static CorruptRdb damaged(CorruptEncoding corrupt, long offset) {
-        return new CorruptRdb("corrupt encoded value (" + corrupt.getMessage() + " of the value)", offset);
+    private static CorruptRdbException corruptValue(CorruptEncodingException corrupt, long offset) {
+        return new CorruptRdbException("corrupt encoded value (" + corrupt.getMessage() + " of the value)", offset);
     }
 
     /**
      * Checks that there are no duplicates and no incomplete pair. With {@code skip} 1, only every second entry is
      * compared.
      */
-    private void checkNoneTwice(Listpack pack, int skip) {
+    private void checkNoDuplicates(Listpack pack, int skip) {
         if (pack.count() % (skip + 1) != 0) {
             throw in.corrupt("listpack of pairs has an odd number of entries");
         }
-        Set<ByteBuffer> seen = pack.count() > FEW_ENTRIES ? new HashSet<>() : null;
+        Set<ByteBuffer> seen = pack.count() > LINEAR_SEARCH_MAX ? new HashSet<>() : null;
         int at = pack.first();
         while (at != Listpack.NONE) {
             byte[] entry = pack.get(at);
-            if (seen == null ? isBefore(pack, at, skip, entry) : !seen.add(ByteBuffer.wrap(entry))) {
+            if (seen == null ? occursBefore(pack, at, skip, entry) : !seen.add(ByteBuffer.wrap(entry))) {
                 throw in.corrupt("duplicate listpack entry");
             }
             at = after(pack, at, skip);
         }
     }
 
-    private static boolean isBefore(Listpack pack, int end, int skip, byte[] entry) {
+    private static boolean occursBefore(Listpack pack, int end, int skip, byte[] entry) {
         int at = pack.first();
         while (at != end && !pack.matches(at, entry, 0, entry.length)) {
             at = after(pack, at, skip);

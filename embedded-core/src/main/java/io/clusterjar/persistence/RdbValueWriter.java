@@ -17,7 +17,7 @@ import io.clusterjar.store.Value;
 final class RdbValueWriter {
     private RdbValueWriter() {}
 
-    static int type(Value value, boolean for70) {
+    static int type(Value value, boolean redis70Format) {
         if (value instanceof StringValue) {
             return RdbFormat.TYPE_STRING;
         }
@@ -31,16 +31,16 @@ final class RdbValueWriter {
             return sorted.listpack() != null ? RdbFormat.TYPE_ZSET_LISTPACK : RdbFormat.TYPE_ZSET_2;
         }
         if (value instanceof StreamValue) {
-            return for70 ? RdbFormat.TYPE_STREAM_LISTPACKS_2 : RdbFormat.TYPE_STREAM_LISTPACKS_3;
+            return redis70Format ? RdbFormat.TYPE_STREAM_LISTPACKS_2 : RdbFormat.TYPE_STREAM_LISTPACKS_3;
         }
         SetValue set = (SetValue) value;
         if (set.intset() != null) {
             return RdbFormat.TYPE_SET_INTSET;
         }
-        return set.listpack() != null && !for70 ? RdbFormat.TYPE_SET_LISTPACK : RdbFormat.TYPE_SET;
+        return set.listpack() != null && !redis70Format ? RdbFormat.TYPE_SET_LISTPACK : RdbFormat.TYPE_SET;
     }
 
-    static void write(RdbOut out, Value value, boolean for70) {
+    static void write(RdbOutput out, Value value, boolean redis70Format) {
         if (value instanceof StringValue text) {
             writeString(out, text);
         } else if (value instanceof ListValue list) {
@@ -50,14 +50,14 @@ final class RdbValueWriter {
         } else if (value instanceof SortedSetValue sorted) {
             writeSortedSet(out, sorted);
         } else if (value instanceof StreamValue stream) {
-            RdbStream.write(out, stream, !for70);
+            RdbStreamCodec.write(out, stream, !redis70Format);
         } else {
-            writeSet(out, (SetValue) value, for70);
+            writeSet(out, (SetValue) value, redis70Format);
         }
     }
 
-    private static void writeString(RdbOut out, StringValue text) {
-        if (text.isInteger() || text.isChunked() && out.hasRoom(text.lengthBytes())) {
+    private static void writeString(RdbOutput out, StringValue text) {
+        if (text.isInteger() || text.isChunked() && out.canAllocate(text.lengthBytes())) {
             out.string(text.toBytes());
         } else if (text.isChunked()) { // not enough memory to copy or compress it
             out.length(text.lengthBytes());
@@ -70,7 +70,7 @@ final class RdbValueWriter {
         }
     }
 
-    private static void writeHash(RdbOut out, HashValue hash) {
+    private static void writeHash(RdbOutput out, HashValue hash) {
         Listpack pack = hash.listpack();
         if (pack != null) {
             writePack(out, pack);
@@ -84,7 +84,7 @@ final class RdbValueWriter {
         });
     }
 
-    private static void writeList(RdbOut out, ListValue list) {
+    private static void writeList(RdbOutput out, ListValue list) {
         out.length(list.nodeCount());
         for (Listpack node : list.nodes()) {
             out.length(RdbFormat.CONTAINER_PACKED);
@@ -92,12 +92,12 @@ final class RdbValueWriter {
         }
     }
 
-    private static void writeSet(RdbOut out, SetValue set, boolean for70) {
+    private static void writeSet(RdbOutput out, SetValue set, boolean redis70Format) {
         Intset integers = set.intset();
         Listpack pack = set.listpack();
         if (integers != null) {
             out.string(integers.bytes());
-        } else if (pack != null && !for70) {
+        } else if (pack != null && !redis70Format) {
             writePack(out, pack);
         } else {
             out.length(set.size());
@@ -109,7 +109,7 @@ final class RdbValueWriter {
     }
 
     /** Writes the highest score first, so that Redis inserts each member at the head of its skip list. */
-    private static void writeSortedSet(RdbOut out, SortedSetValue sorted) {
+    private static void writeSortedSet(RdbOutput out, SortedSetValue sorted) {
         Listpack pack = sorted.listpack();
         if (pack != null) {
             writePack(out, pack);
@@ -124,7 +124,7 @@ final class RdbValueWriter {
         });
     }
 
-    private static void writePack(RdbOut out, Listpack pack) {
+    private static void writePack(RdbOutput out, Listpack pack) {
         out.string(pack.array(), pack.offset(), pack.lengthBytes());
     }
 }

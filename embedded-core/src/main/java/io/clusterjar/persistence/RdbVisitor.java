@@ -16,7 +16,7 @@ public interface RdbVisitor {
     default void database(int index, long keys, long expires) {}
 
     /** Returns true to accept a file with a wrong checksum. */
-    default boolean forgivesChecksum() {
+    default boolean ignoresChecksum() {
         return false;
     }
 

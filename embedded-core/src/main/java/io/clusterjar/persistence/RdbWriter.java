@@ -4,8 +4,8 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.base.Memory;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
-import io.clusterjar.store.Frequency;
 import io.clusterjar.store.KeyEntry;
+import io.clusterjar.store.LfuCounter;
 import io.clusterjar.store.Value;
 import java.util.Map;
 
@@ -13,17 +13,17 @@ import java.util.Map;
  * Writes an RDB of version 11, or 10 for Redis 7.0, to a sink in chunks of about 16 KiB. Call {@link #begin}, then
  * write the functions and each database with its entries, then call {@link #end}. Not thread-safe.
  */
-public final class RdbWriter implements DataWriter {
-    private static final String BY_IDLE_TIME = "-lru";
+public final class RdbWriter implements KeyspaceWriter {
+    private static final String LRU_SUFFIX = "-lru";
     private static final long SECOND_MS = 1000;
 
-    private final RdbOut out;
+    private final RdbOutput out;
     private final boolean checksum;
     private final boolean idleTimes;
     private final boolean frequencies;
     private final int decayMinutes;
     private final long nowMs;
-    private boolean for70;
+    private boolean redis70Format;
 
     /**
      * Creates a writer. The configuration selects compression, the checksum, and LRU or LFU metadata according to
@@ -33,23 +33,23 @@ public final class RdbWriter implements DataWriter {
      * @param atMs the current time in Unix milliseconds
      */
     public RdbWriter(RdbSink sink, ServerConfig config, Memory memory, long atMs) {
-        out = new RdbOut(sink, config.flag(ConfigKey.RDBCOMPRESSION), memory::lends);
+        out = new RdbOutput(sink, config.flag(ConfigKey.RDBCOMPRESSION), memory::canAllocate);
         checksum = config.flag(ConfigKey.RDBCHECKSUM);
-        idleTimes = config.text(ConfigKey.MAXMEMORY_POLICY).endsWith(BY_IDLE_TIME);
-        frequencies = config.usesFrequency();
+        idleTimes = config.text(ConfigKey.MAXMEMORY_POLICY).endsWith(LRU_SUFFIX);
+        frequencies = config.isLfu();
         decayMinutes = config.integer(ConfigKey.LFU_DECAY_TIME);
         nowMs = atMs;
     }
 
     /** Selects the format of Redis 7.0, which loses only the active times of stream consumers. */
-    public RdbWriter for70(boolean on) {
-        for70 = on;
+    public RdbWriter redis70Format(boolean on) {
+        redis70Format = on;
         return this;
     }
 
     /** Writes the file header and the auxiliary fields, in map order. */
     public void begin(Map<String, String> auxiliary) {
-        byte[] magic = Bytes.latin1(RdbFormat.MAGIC + (for70 ? RdbFormat.VERSION_OF_7_0 : RdbFormat.VERSION));
+        byte[] magic = Bytes.latin1(RdbFormat.MAGIC + (redis70Format ? RdbFormat.VERSION_OF_7_0 : RdbFormat.VERSION));
         out.raw(magic, 0, magic.length);
         auxiliary.forEach((name, value) -> {
             out.raw(RdbFormat.OPCODE_AUX);
@@ -89,12 +89,12 @@ public final class RdbWriter implements DataWriter {
             out.length(Math.max(0, nowMs / SECOND_MS - Integer.toUnsignedLong(entry.access())));
         } else if (frequencies) {
             out.raw(RdbFormat.OPCODE_FREQ);
-            out.raw(Frequency.counter(entry.access(), nowMs, decayMinutes));
+            out.raw(LfuCounter.counter(entry.access(), nowMs, decayMinutes));
         }
         Value value = entry.value();
-        out.raw(RdbValueWriter.type(value, for70));
+        out.raw(RdbValueWriter.type(value, redis70Format));
         out.string(entry.key());
-        RdbValueWriter.write(out, value, for70);
+        RdbValueWriter.write(out, value, redis70Format);
     }
 
     @Override

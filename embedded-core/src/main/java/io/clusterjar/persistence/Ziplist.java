@@ -1,7 +1,7 @@
 package io.clusterjar.persistence;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.store.CorruptEncoding;
+import io.clusterjar.store.CorruptEncodingException;
 import io.clusterjar.store.Listpack;
 
 /**
@@ -22,35 +22,35 @@ final class Ziplist {
         this.bytes = bytes;
     }
 
-    /** Converts a ziplist, or throws {@link CorruptEncoding}. */
+    /** Converts a ziplist, or throws {@link CorruptEncodingException}. */
     static Listpack read(byte[] bytes) {
         return new Ziplist(bytes).read();
     }
 
     private Listpack read() {
         if (bytes.length < HEADER + 1 || Bytes.intLe(bytes, 0) != bytes.length) {
-            throw new CorruptEncoding("ziplist length does not match its size", 0);
+            throw new CorruptEncodingException("ziplist length does not match its size", 0);
         }
         int last = bytes.length - 1;
         if ((bytes[last] & 0xff) != END) {
-            throw new CorruptEncoding("ziplist has no terminator", last);
+            throw new CorruptEncodingException("ziplist has no terminator", last);
         }
         while (at < last) {
             readEntry();
         }
         if (at != last) {
-            throw new CorruptEncoding("ziplist's last entry is longer than the ziplist", at);
+            throw new CorruptEncodingException("ziplist's last entry is longer than the ziplist", at);
         }
         int count = Bytes.shortLe(bytes, 8);
         if (count != 0xffff && count != list.count()) {
-            throw new CorruptEncoding("ziplist count does not match its entries", 8);
+            throw new CorruptEncodingException("ziplist count does not match its entries", 8);
         }
         return list;
     }
 
     private void readEntry() {
         at += (bytes[at] & 0xff) == LONG_PREVIOUS ? 5 : 1;
-        need(1);
+        checkRemaining(1);
         int encoding = bytes[at++] & 0xff;
         if (encoding < 0xc0) {
             readString(encoding);
@@ -64,16 +64,16 @@ final class Ziplist {
         switch (encoding >> 6) {
             case 0 -> length = encoding & 0x3f;
             case 1 -> {
-                need(1);
+                checkRemaining(1);
                 length = (encoding & 0x3f) << 8 | (bytes[at++] & 0xff);
             }
             default -> {
-                need(4);
+                checkRemaining(4);
                 length = Bytes.intBe(bytes, at);
                 at += 4;
             }
         }
-        need(length);
+        checkRemaining(length);
         list.append(bytes, at, length);
         at += length;
     }
@@ -89,9 +89,9 @@ final class Ziplist {
                     default -> 0;
                 };
         if (size == 0 && (encoding < 0xf1 || encoding > 0xfd)) {
-            throw new CorruptEncoding("ziplist entry of unknown encoding", at - 1);
+            throw new CorruptEncodingException("ziplist entry of unknown encoding", at - 1);
         }
-        need(size);
+        checkRemaining(size);
         at += size;
         return switch (size) {
             case 0 -> encoding - 0xf1;
@@ -104,9 +104,9 @@ final class Ziplist {
     }
 
     /** Throws unless {@code count} bytes remain before the terminator. */
-    private void need(int count) {
+    private void checkRemaining(int count) {
         if (count < 0 || count > bytes.length - 1 - at) {
-            throw new CorruptEncoding("ziplist entry longer than the ziplist", at);
+            throw new CorruptEncodingException("ziplist entry longer than the ziplist", at);
         }
     }
 }

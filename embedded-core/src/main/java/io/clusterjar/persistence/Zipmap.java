@@ -1,7 +1,7 @@
 package io.clusterjar.persistence;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.store.CorruptEncoding;
+import io.clusterjar.store.CorruptEncodingException;
 import io.clusterjar.store.Listpack;
 
 /**
@@ -19,7 +19,7 @@ final class Zipmap {
         this.bytes = bytes;
     }
 
-    /** Returns alternating fields and values, or throws {@link CorruptEncoding}. */
+    /** Returns alternating fields and values, or throws {@link CorruptEncodingException}. */
     static Listpack read(byte[] bytes) {
         return new Zipmap(bytes).read();
     }
@@ -27,7 +27,7 @@ final class Zipmap {
     private Listpack read() {
         int last = bytes.length - 1;
         if (last < 1 || (bytes[last] & 0xff) != END) {
-            throw new CorruptEncoding("zipmap has no terminator", Math.max(last, 0));
+            throw new CorruptEncodingException("zipmap has no terminator", Math.max(last, 0));
         }
         Listpack list = new Listpack();
         while (at < last) {
@@ -35,9 +35,9 @@ final class Zipmap {
             list.append(bytes, at, field);
             at += field;
             int value = readLength();
-            need(1);
+            checkRemaining(1);
             int unused = bytes[at++] & 0xff;
-            need(value + unused);
+            checkRemaining(value + unused);
             list.append(bytes, at, value);
             at += value + unused;
         }
@@ -45,22 +45,22 @@ final class Zipmap {
     }
 
     private int readLength() {
-        need(1);
+        checkRemaining(1);
         int length = bytes[at++] & 0xff;
         if (length == LONG_LENGTH) {
-            need(4);
+            checkRemaining(4);
             length = Bytes.intLe(bytes, at);
             at += 4;
         } else if (length == END) {
-            throw new CorruptEncoding("truncated zipmap entry", at - 1);
+            throw new CorruptEncodingException("truncated zipmap entry", at - 1);
         }
-        need(length);
+        checkRemaining(length);
         return length;
     }
 
-    private void need(int count) {
+    private void checkRemaining(int count) {
         if (count < 0 || count > bytes.length - 1 - at) {
-            throw new CorruptEncoding("zipmap entry longer than the zipmap", at);
+            throw new CorruptEncodingException("zipmap entry longer than the zipmap", at);
         }
     }
 }

@@ -9,9 +9,9 @@ import java.util.Arrays;
  * <p>Instances are reused between requests. Use {@link #detach()} to retain one.
  */
 public final class Args {
-    private static final int FIRST_WORDS = 8;
+    private static final int INITIAL_CAPACITY = 8;
     /** The largest capacity that is retained between requests. */
-    private static final int KEPT_WORDS = 1024;
+    private static final int MAX_RETAINED_CAPACITY = 1024;
 
     private byte[] buffer;
     private int[] offsets;
@@ -20,22 +20,22 @@ public final class Args {
 
     public Args() {
         buffer = new byte[0];
-        offsets = new int[FIRST_WORDS];
-        lengths = new int[FIRST_WORDS];
+        offsets = new int[INITIAL_CAPACITY];
+        lengths = new int[INITIAL_CAPACITY];
     }
 
-    public static Args of(byte[]... words) {
+    public static Args of(byte[]... values) {
         Args args = new Args();
         int total = 0;
-        for (byte[] word : words) {
-            total += word.length;
+        for (byte[] value : values) {
+            total += value.length;
         }
         args.buffer = new byte[total];
         int at = 0;
-        for (byte[] word : words) {
-            System.arraycopy(word, 0, args.buffer, at, word.length);
-            args.add(at, word.length);
-            at += word.length;
+        for (byte[] value : values) {
+            System.arraycopy(value, 0, args.buffer, at, value.length);
+            args.add(at, value.length);
+            at += value.length;
         }
         return args;
     }
@@ -51,11 +51,11 @@ public final class Args {
     /**
      * Resets to {@code buffer} and releases oversized arrays, because the connection may now be idle for a long time.
      */
-    void letGo(byte[] buffer) {
+    void release(byte[] buffer) {
         reset(buffer);
-        if (offsets.length > KEPT_WORDS) {
-            offsets = new int[FIRST_WORDS];
-            lengths = new int[FIRST_WORDS];
+        if (offsets.length > MAX_RETAINED_CAPACITY) {
+            offsets = new int[INITIAL_CAPACITY];
+            lengths = new int[INITIAL_CAPACITY];
         }
     }
 
@@ -108,9 +108,9 @@ public final class Args {
     }
 
     /** Returns true if argument {@code i} equals the lower-case keyword, ignoring ASCII case. */
-    public boolean is(int i, String lowerCaseWord) {
+    public boolean is(int i, String keyword) {
         int length = lengths[i];
-        if (length != lowerCaseWord.length()) {
+        if (length != keyword.length()) {
             return false;
         }
         int at = offsets[i];
@@ -119,7 +119,7 @@ public final class Args {
             if (b >= 'A' && b <= 'Z') {
                 b |= 0x20;
             }
-            if (b != lowerCaseWord.charAt(j)) {
+            if (b != keyword.charAt(j)) {
                 return false;
             }
         }
@@ -128,18 +128,18 @@ public final class Args {
 
     /** Returns a copy that owns its bytes. */
     public Args detach() {
-        byte[][] words = new byte[count][];
+        byte[][] values = new byte[count][];
         for (int i = 0; i < count; i++) {
-            words[i] = copy(i);
+            values[i] = copy(i);
         }
-        return of(words);
+        return of(values);
     }
 
     public byte[][] toArray() {
-        byte[][] words = new byte[count][];
+        byte[][] values = new byte[count][];
         for (int i = 0; i < count; i++) {
-            words[i] = copy(i);
+            values[i] = copy(i);
         }
-        return words;
+        return values;
     }
 }

@@ -20,40 +20,41 @@ public final class RequestParser {
     /** Maximum bytes in an inline request or in the header of an array or bulk string. */
     public static final int LINE_LIMIT = 64 * 1024;
     /** Maximum arguments per request before authentication. */
-    public static final int UNAUTHENTICATED_WORDS_LIMIT = 10;
+    public static final int UNAUTHENTICATED_ARGS_LIMIT = 10;
     /** Maximum bytes per argument before authentication. */
     public static final int UNAUTHENTICATED_BULK_LIMIT = 16384;
     /** The default of {@code proto-max-bulk-len}. */
     public static final long DEFAULT_BULK_LIMIT = 512L * 1024 * 1024;
 
-    private static final int KEPT_BUFFER_LIMIT = 64 * 1024;
+    private static final int MAX_RETAINED_BYTES = 64 * 1024;
     private static final int ARRAY_LIMIT = Integer.MAX_VALUE - 16;
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     /** Up to this size, buffer space for a bulk string is allocated from its declared length alone. */
     private static final int TRUSTED_BYTES = 1024 * 1024;
 
     private final Memory memory;
     private Args args = new Args();
-    private byte[] own = NOTHING;
-    private byte[] buffer = NOTHING;
+    private byte[] ownBuffer = EMPTY;
+    private byte[] buffer = EMPTY;
     /** Start of the current request. Earlier bytes are counted in {@code consumed}. */
     private int start;
+
     private int position;
 
     private int end;
-    private int wordsLeft;
+    private int argsLeft;
     private int bulkLength = -1;
     private boolean inArray;
     private BooleanSupplier unauthenticated = () -> false;
     private boolean arraysOnly;
-    private boolean typed;
+    private boolean inline;
     private long bulkLimit = DEFAULT_BULK_LIMIT;
     private long consumed;
-    private boolean starved;
+    private boolean outOfMemory;
 
     public RequestParser() {
-        this(Memory.PLENTY);
+        this(Memory.UNLIMITED);
     }
 
     public RequestParser(Memory memory) {
@@ -61,8 +62,8 @@ public final class RequestParser {
     }
 
     /** Returns true if an allocation failed. The input was discarded and the parser is unusable. */
-    public boolean isStarved() {
-        return starved;
+    public boolean isOutOfMemory() {
+        return outOfMemory;
     }
 
     /**
@@ -81,7 +82,7 @@ public final class RequestParser {
         bulkLimit = bytes;
     }
 
-    /** Adds input. The array must not change until {@link #keepRest()} is called. */
+    /** Adds input. The array must not change until {@link #retainUnread()} is called. */
     public void feed(byte[] bytes, int offset, int length) {
         if (start == end) {
             buffer = bytes;
@@ -95,71 +96,71 @@ public final class RequestParser {
 
     /**
      * Returns the next request, or null if more input is needed. The result is valid until the next call of this method
-     * or {@link #keepRest()}.
+     * or {@link #retainUnread()}.
      *
-     * @throws ProtocolError if the input is malformed; the parser is then unusable
+     * @throws RespProtocolException if the input is malformed; the parser is then unusable
      */
     public @Nullable Args next() {
         try {
             return read();
         } catch (OutOfMemoryError e) {
-            starve();
+            onOutOfMemory();
             return null;
         }
     }
 
     private @Nullable Args read() {
         if (!inArray) {
-            done();
+            consume();
         }
         while (position < end) {
             if (inArray) {
-                if (!words()) {
+                if (!parseArgs()) {
                     return null;
                 }
                 inArray = false;
-                typed = false;
+                inline = false;
                 return args;
             }
             if (buffer[position] == '*') {
-                if (!arrayHead()) {
+                if (!parseArrayHeader()) {
                     return null;
                 }
             } else if (arraysOnly) {
-                throw new ProtocolError("expected '*', got '" + (char) (buffer[position] & 0xff) + "'");
+                throw new RespProtocolException("expected '*', got '" + (char) (buffer[position] & 0xff) + "'");
             } else {
-                if (!line()) {
+                if (!parseInline()) {
                     return null;
                 }
                 if (args.count() > 0) {
-                    typed = true;
+                    inline = true;
                     return args;
                 }
             }
             if (!inArray) { // an empty request
-                done();
+                consume();
             }
         }
         return null;
     }
 
-    private void done() {
+    private void consume() {
         consumed += position - start;
         start = position;
     }
 
     /** Scans the current request and those after it for keys to prefetch. Returns false if no input follows it. */
-    public boolean showNext(SecondWords words) {
+    public boolean scanAhead(KeyLookahead lookahead) {
         if (position == end) {
             return false;
         }
-        words.look(buffer, start, end);
+        lookahead.scan(buffer, start, end);
         return true;
     }
 
     /** Returns true if the current request is an inline request. */
-    public boolean wasTyped() {
-        return typed;
+    public boolean wasInline() {
+        return inline;
     }
 
     /** Returns the offset of the current request in {@link Args#buffer()}. Not valid for inline requests. */
@@ -173,27 +174,29 @@ public final class RequestParser {
     }
 
     /** Copies the unparsed input, so that the caller can reuse its array. */
-    public void keepRest() {
+    public void retainUnread() {
         if (!inArray) {
-            done(); // consumes the request that next() returned last
+            consume(); // consumes the request that next() returned last
         }
         int rest = end - start;
         if (rest == 0) {
-            if (own.length > KEPT_BUFFER_LIMIT) {
-                own = NOTHING;
+            if (ownBuffer.length > MAX_RETAINED_BYTES) {
+                ownBuffer = EMPTY;
             }
-            buffer = own;
-            args.letGo(own);
+            buffer = ownBuffer;
+            args.release(ownBuffer);
             start = 0;
             position = 0;
             end = 0;
             return;
         }
-        if (buffer == own && (start == 0 || rest > start)) {
+        if (buffer == ownBuffer && (start == 0 || rest > start)) {
             return; // compact only when no more bytes are moved than were consumed
         }
-        byte[] target = buffer == own || own.length >= rest ? own : storage(Math.max(rest, 64)); // may compact in place
-        if (starved) {
+        byte[] target = buffer == ownBuffer || ownBuffer.length >= rest
+                ? ownBuffer
+                : allocate(Math.max(rest, 64)); // may compact in place
+        if (outOfMemory) {
             return;
         }
         System.arraycopy(buffer, start, target, 0, rest);
@@ -202,18 +205,18 @@ public final class RequestParser {
 
     /** Releases the buffer if it is empty. For idle connections. */
     public void shrink() {
-        if (start == end && own.length > 0) {
-            own = NOTHING;
-            keepRest();
+        if (start == end && ownBuffer.length > 0) {
+            ownBuffer = EMPTY;
+            retainUnread();
         }
     }
 
-    public int restBytes() {
+    public int retainedBytes() {
         return end - start;
     }
 
     /** Returns the total argument length of the current request, which may be incomplete. */
-    public int wordsBytes() {
+    public int argsBytes() {
         int bytes = 0;
         for (int i = 0; position > start && i < args.count(); i++) {
             bytes += args.length(i);
@@ -222,12 +225,12 @@ public final class RequestParser {
     }
 
     /** Returns the bytes from the start of the current request, or the unparsed bytes if that request is incomplete. */
-    public int unusedBytes() {
+    public int pendingBytes() {
         return end - (inArray ? position : start);
     }
 
     public int bufferBytes() {
-        return own.length;
+        return ownBuffer.length;
     }
 
     /** Returns the total length of all complete requests, including the current one. */
@@ -235,54 +238,53 @@ public final class RequestParser {
         return inArray ? consumed : consumed + (position - start);
     }
 
-
-    private boolean arrayHead() {
-        int lineEnd = headEnd("too big mbulk count string");
+    private boolean parseArrayHeader() {
+        int lineEnd = findHeaderEnd("too big mbulk count string");
         if (lineEnd < 0) {
             return false;
         }
-        long count = number(position + 1, lineEnd);
+        long count = parseLength(position + 1, lineEnd);
         if (count == NO_NUMBER || count > Integer.MAX_VALUE) {
-            throw new ProtocolError("invalid multibulk length");
+            throw new RespProtocolException("invalid multibulk length");
         }
-        if (count > UNAUTHENTICATED_WORDS_LIMIT && unauthenticated.getAsBoolean()) {
-            throw new ProtocolError("unauthenticated multibulk length");
+        if (count > UNAUTHENTICATED_ARGS_LIMIT && unauthenticated.getAsBoolean()) {
+            throw new RespProtocolException("unauthenticated multibulk length");
         }
         if (arraysOnly && count <= 0) {
-            throw new ProtocolError("invalid multibulk length");
+            throw new RespProtocolException("invalid multibulk length");
         }
         position = lineEnd + 2;
         if (count > 0) {
             args.reset(buffer);
-            wordsLeft = (int) count;
+            argsLeft = (int) count;
             bulkLength = -1;
             inArray = true;
         }
         return true;
     }
 
-    private boolean words() {
-        while (wordsLeft > 0) {
-            if (bulkLength < 0 && !bulkHead()) {
+    private boolean parseArgs() {
+        while (argsLeft > 0) {
+            if (bulkLength < 0 && !parseBulkHeader()) {
                 return false;
             }
             if (end - position < bulkLength + 2L) {
                 return false;
             }
             int growthBytes = args.growthBytes();
-            if (growthBytes > Memory.SMALL_BYTES && !memory.lends(growthBytes)) {
-                starve();
+            if (growthBytes > Memory.SMALL_BYTES && !memory.canAllocate(growthBytes)) {
+                onOutOfMemory();
                 return false;
             }
             args.add(position, bulkLength);
             position += bulkLength + 2;
             bulkLength = -1;
-            wordsLeft--;
+            argsLeft--;
         }
         return true;
     }
 
-    private boolean bulkHead() {
+    private boolean parseBulkHeader() {
         int at = position;
         if (end - at >= 4 && buffer[at] == '$' && buffer[at + 2] == '\r') { // fast path for one-digit lengths
             int digit = buffer[at + 1] - '0';
@@ -292,19 +294,19 @@ public final class RequestParser {
                 return true;
             }
         }
-        int lineEnd = headEnd("too big bulk count string");
+        int lineEnd = findHeaderEnd("too big bulk count string");
         if (lineEnd < 0) {
             return false;
         }
         if (buffer[position] != '$') {
-            throw new ProtocolError("expected '$', got '" + (char) (buffer[position] & 0xff) + "'");
+            throw new RespProtocolException("expected '$', got '" + (char) (buffer[position] & 0xff) + "'");
         }
-        long length = number(position + 1, lineEnd);
+        long length = parseLength(position + 1, lineEnd);
         if (length == NO_NUMBER || length < 0 || length > bulkLimit || length > ARRAY_LIMIT) {
-            throw new ProtocolError("invalid bulk length");
+            throw new RespProtocolException("invalid bulk length");
         }
         if (length > UNAUTHENTICATED_BULK_LIMIT && unauthenticated.getAsBoolean()) {
-            throw new ProtocolError("unauthenticated bulk length");
+            throw new RespProtocolException("unauthenticated bulk length");
         }
         position = lineEnd + 2;
         bulkLength = (int) length;
@@ -312,21 +314,21 @@ public final class RequestParser {
     }
 
     /** Returns the end of the line that starts at {@link #position}, or -1 if the line is incomplete. */
-    private int headEnd(String tooBig) {
+    private int findHeaderEnd(String error) {
         for (int at = position; at < end; at++) {
             if (buffer[at] == '\r') {
                 return at + 1 < end ? at : -1;
             }
         }
         if (end - position > LINE_LIMIT) {
-            throw new ProtocolError(tooBig);
+            throw new RespProtocolException(error);
         }
         return -1;
     }
 
     private static final long NO_NUMBER = Long.MIN_VALUE;
 
-    private long number(int from, int to) {
+    private long parseLength(int from, int to) {
         int at = from;
         boolean negative = at < to && buffer[at] == '-';
         if (negative) {
@@ -347,65 +349,63 @@ public final class RequestParser {
         return negative ? -value : value;
     }
 
-
-    private boolean line() {
+    private boolean parseInline() {
         int newline = position;
         while (newline < end && buffer[newline] != '\n') {
             newline++;
         }
         if (newline == end) {
             if (end - position > LINE_LIMIT) {
-                throw new ProtocolError("too big inline request");
+                throw new RespProtocolException("too big inline request");
             }
             return false;
         }
         int lineEnd = newline > position && buffer[newline - 1] == '\r' ? newline - 1 : newline;
-        InlineWords.split(buffer, position, lineEnd, args);
+        InlineArgs.split(buffer, position, lineEnd, args);
         position = newline + 1;
         return true;
     }
 
-
     private void append(byte[] bytes, int offset, int length) {
-        long wanted = (long) (end - start) + length;
-        if (wanted > ARRAY_LIMIT) {
-            throw new ProtocolError("too big request");
+        long required = (long) (end - start) + length;
+        if (required > ARRAY_LIMIT) {
+            throw new RespProtocolException("too big request");
         }
         int rest = end - start;
-        if (buffer != own || own.length - end < length) {
-            byte[] target = own;
-            if (own.length < wanted || buffer != own) {
-                target = storage(roomFor(wanted));
-                if (starved) {
+        if (buffer != ownBuffer || ownBuffer.length - end < length) {
+            byte[] target = ownBuffer;
+            if (ownBuffer.length < required || buffer != ownBuffer) {
+                target = allocate(capacityFor(required));
+                if (outOfMemory) {
                     return;
                 }
             }
             System.arraycopy(buffer, start, target, 0, rest);
             rebase(target);
         }
-        System.arraycopy(bytes, offset, own, end, length);
+        System.arraycopy(bytes, offset, ownBuffer, end, length);
         end += length;
     }
 
     /** Allocates a buffer. On failure, discards all input. */
-    private byte[] storage(int lengthBytes) {
-        if (lengthBytes <= Memory.SMALL_BYTES || memory.lends(lengthBytes)) {
+    private byte[] allocate(int lengthBytes) {
+        if (lengthBytes <= Memory.SMALL_BYTES || memory.canAllocate(lengthBytes)) {
             try {
                 return new byte[lengthBytes];
             } catch (OutOfMemoryError e) {
-                starve();
-                return NOTHING;
+                onOutOfMemory();
+                return EMPTY;
             }
         }
-        starve();
-        return NOTHING;
+        onOutOfMemory();
+        return EMPTY;
     }
 
-    private void starve() {
-        starved = true;
+    private void onOutOfMemory() {
+        outOfMemory = true;
         args = new Args();
-        own = NOTHING;
-        buffer = own;
+        ownBuffer = EMPTY;
+        buffer = ownBuffer;
         start = 0;
         position = 0;
         end = 0;
@@ -417,12 +417,12 @@ public final class RequestParser {
      * Returns the next buffer size. It doubles, but the last step covers only the current bulk string. The buffer for a
      * large string grows as data arrives, because the declared length is untrusted.
      */
-    private int roomFor(long wanted) {
-        long doubled = Math.max(wanted, Math.min(2L * own.length, ARRAY_LIMIT));
-        if (inArray && bulkLength > KEPT_BUFFER_LIMIT) {
-            long whole = (long) (position - start) + bulkLength + 2 + 64;
-            if (whole >= wanted && (whole < doubled || whole <= TRUSTED_BYTES)) {
-                return (int) Math.min(whole, ARRAY_LIMIT);
+    private int capacityFor(long required) {
+        long doubled = Math.max(required, Math.min(2L * ownBuffer.length, ARRAY_LIMIT));
+        if (inArray && bulkLength > MAX_RETAINED_BYTES) {
+            long complete = (long) (position - start) + bulkLength + 2 + 64;
+            if (complete >= required && (complete < doubled || complete <= TRUSTED_BYTES)) {
+                return (int) Math.min(complete, ARRAY_LIMIT);
             }
         }
         return (int) Math.max(doubled, 1024);
@@ -435,7 +435,7 @@ public final class RequestParser {
         end -= start;
         position -= start;
         start = 0;
-        own = target;
+        ownBuffer = target;
         buffer = target;
     }
 }

@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 public final class RespReader {
     public static final int DEPTH_LIMIT = 128;
 
-    private static final int KEPT_BUFFER_LIMIT = 64 * 1024;
+    private static final int MAX_RETAINED_BYTES = 64 * 1024;
 
     /** An incomplete aggregate. */
     private static final class Frame {
         final byte type;
-        final long wanted;
+        final long expected;
         final List<RespValue> elements;
 
-        Frame(byte type, long wanted) {
+        Frame(byte type, long expected) {
             this.type = type;
-            this.wanted = wanted;
-            elements = new ArrayList<>((int) Math.min(wanted, 1024));
+            this.expected = expected;
+            elements = new ArrayList<>((int) Math.min(expected, 1024));
         }
     }
 
@@ -60,7 +60,7 @@ public final class RespReader {
     }
 
     /** Removes and returns the unread bytes, for when the stream switches to another format. */
-    public byte[] takeRest() {
+    public byte[] takeUnread() {
         byte[] rest = Arrays.copyOfRange(buffer, position, end);
         position = 0;
         end = 0;
@@ -71,11 +71,11 @@ public final class RespReader {
     /**
      * Returns the next reply, or null if more input is needed.
      *
-     * @throws ProtocolError if the input is malformed
+     * @throws RespProtocolException if the input is malformed
      */
     public @Nullable RespValue next() {
         while (true) {
-            RespValue value = scalar();
+            RespValue value = readElement();
             if (value == null) {
                 return null;
             }
@@ -85,7 +85,7 @@ public final class RespReader {
                     position = 0;
                     end = 0;
                     searched = 0;
-                    if (buffer.length > KEPT_BUFFER_LIMIT) {
+                    if (buffer.length > MAX_RETAINED_BYTES) {
                         buffer = new byte[256];
                     }
                 }
@@ -95,32 +95,32 @@ public final class RespReader {
     }
 
     /** Marks that an aggregate header was read. Compared by identity. */
-    private static final RespValue BEGUN = new RespValue.Status("BEGUN");
+    private static final RespValue AGGREGATE_START = new RespValue.Status("BEGUN");
 
     /** Adds a value to the open aggregates. Returns the top-level value once it is complete, otherwise null. */
     private @Nullable RespValue complete(RespValue first) {
         RespValue value = first;
-        if (value == BEGUN) {
+        if (value == AGGREGATE_START) {
             Frame frame = frames.getLast();
-            if (frame.wanted > 0) {
+            if (frame.expected > 0) {
                 return null;
             }
             frames.removeLast();
-            value = collection(frame);
+            value = toAggregate(frame);
         }
         while (!frames.isEmpty()) {
             Frame frame = frames.getLast();
             frame.elements.add(value);
-            if (frame.elements.size() < frame.wanted) {
+            if (frame.elements.size() < frame.expected) {
                 return null;
             }
             frames.removeLast();
-            value = collection(frame);
+            value = toAggregate(frame);
         }
         return value;
     }
 
-    private static RespValue collection(Frame frame) {
+    private static RespValue toAggregate(Frame frame) {
         List<RespValue> elements = frame.elements;
         return switch (frame.type) {
             case '*' -> new RespValue.Array(elements);
@@ -132,7 +132,7 @@ public final class RespReader {
         };
     }
 
-    private @Nullable RespValue scalar() {
+    private @Nullable RespValue readElement() {
         while (position < end && buffer[position] == '\n') {
             consume(position + 1); // a master sends newlines as keep-alives
         }
@@ -142,15 +142,15 @@ public final class RespReader {
         }
         int start = position;
         if (start == lineEnd) {
-            throw new ProtocolError("reply without a type");
+            throw new RespProtocolException("reply without a type");
         }
         byte type = buffer[start];
         switch (type) {
             case '$', '=', '!' -> {
-                return string(type, start, lineEnd);
+                return readString(type, start, lineEnd);
             }
             case '*', '~', '>', '%', '|' -> {
-                return begin(type, number(start + 1, lineEnd), lineEnd);
+                return beginAggregate(type, number(start + 1, lineEnd), lineEnd);
             }
             default -> {}
         }
@@ -164,20 +164,20 @@ public final class RespReader {
                     case '#' -> new RespValue.Bool(text.equals("t"));
                     case '(' -> new RespValue.BigNumber(text);
                     case ',' -> new RespValue.Dbl(number(text));
-                    default -> throw new ProtocolError("unknown reply type '" + (char) (type & 0xff) + "'");
+                    default -> throw new RespProtocolException("unknown reply type '" + (char) (type & 0xff) + "'");
                 };
         consume(lineEnd + 2);
         return value;
     }
 
-    private @Nullable RespValue string(byte type, int start, int lineEnd) {
+    private @Nullable RespValue readString(byte type, int start, int lineEnd) {
         long length = number(start + 1, lineEnd);
         if (length < 0) {
             consume(lineEnd + 2);
             return new RespValue.Null(RespValue.Null.Kind.BULK);
         }
         if (length > Integer.MAX_VALUE - 64) {
-            throw new ProtocolError("invalid bulk length");
+            throw new RespProtocolException("invalid bulk length");
         }
         int from = lineEnd + 2;
         if (end - from < length + 2) {
@@ -195,38 +195,38 @@ public final class RespReader {
 
     private static RespValue verbatim(byte[] bytes) {
         if (bytes.length < 4) {
-            throw new ProtocolError("invalid verbatim string");
+            throw new RespProtocolException("invalid verbatim string");
         }
         return new RespValue.Verbatim(
                 new String(bytes, 0, 3, StandardCharsets.ISO_8859_1), Arrays.copyOfRange(bytes, 4, bytes.length));
     }
 
-    private RespValue begin(byte type, long count, int lineEnd) {
+    private RespValue beginAggregate(byte type, long count, int lineEnd) {
         consume(lineEnd + 2);
         if (count < 0) {
             return new RespValue.Null(RespValue.Null.Kind.ARRAY);
         }
         if (frames.size() == DEPTH_LIMIT) {
-            throw new ProtocolError("reply nested deeper than " + DEPTH_LIMIT);
+            throw new RespProtocolException("reply nested deeper than " + DEPTH_LIMIT);
         }
-        long wanted =
+        long expected =
                 switch (type) {
                     case '%' -> count * 2;
                     case '|' -> count * 2 + 1;
                     default -> count;
                 };
-        frames.addLast(new Frame(type, wanted));
-        return BEGUN;
+        frames.addLast(new Frame(type, expected));
+        return AGGREGATE_START;
     }
 
     /**
      * Grows the buffer ahead of a long string, to avoid a copy per chunk. The declared length is not trusted in full.
      */
-    private void reserve(int claimed) {
-        int wanted = (int) Math.min(claimed, 2L * (end - position) + KEPT_BUFFER_LIMIT);
-        if (buffer.length - position < wanted) {
+    private void reserve(int declared) {
+        int required = (int) Math.min(declared, 2L * (end - position) + MAX_RETAINED_BYTES);
+        if (buffer.length - position < required) {
             int rest = end - position;
-            byte[] target = new byte[Math.max(wanted, Math.min(buffer.length * 2, 1 << 20))];
+            byte[] target = new byte[Math.max(required, Math.min(buffer.length * 2, 1 << 20))];
             System.arraycopy(buffer, position, target, 0, rest);
             searched = Math.max(0, searched - position);
             buffer = target;
@@ -258,13 +258,13 @@ public final class RespReader {
             at++;
         }
         if (at == to || to - at > 19) {
-            throw new ProtocolError("invalid number");
+            throw new RespProtocolException("invalid number");
         }
         long value = 0; // accumulated as a negative number, which has the larger range
         for (; at < to; at++) {
             int digit = buffer[at] - '0';
             if (digit < 0 || digit > 9) {
-                throw new ProtocolError("invalid number");
+                throw new RespProtocolException("invalid number");
             }
             value = value * 10 - digit;
         }
@@ -280,7 +280,7 @@ public final class RespReader {
                 try {
                     yield Double.parseDouble(text);
                 } catch (NumberFormatException e) {
-                    throw new ProtocolError("invalid double '" + text + "'");
+                    throw new RespProtocolException("invalid double '" + text + "'");
                 }
             }
         };

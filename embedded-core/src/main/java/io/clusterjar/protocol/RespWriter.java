@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
  * and a double becomes a bulk string.
  *
  * <p>With a memory limit, a failed allocation does not throw, because that would interrupt a write command. The output
- * is dropped instead, and {@link #isCut()} returns true until the buffer is truncated to before the gap.
+ * is dropped instead, and {@link #isOverflowed()} returns true until the buffer is truncated to before the gap.
  */
 public final class RespWriter {
     private static final byte[] CRLF = {'\r', '\n'};
-    private static final int FIRST_BYTES = 512;
+    private static final int INITIAL_BYTES = 512;
     /** Assumed minimum size of an element, such as {@code :1}. */
     private static final int ELEMENT_BYTES = 4;
 
-    private byte[] buffer = new byte[FIRST_BYTES];
+    private byte[] buffer = new byte[INITIAL_BYTES];
     private int length;
     private int version = 2;
     private final @Nullable Memory memory;
-    private boolean cut;
+    private boolean overflowed;
     /** The length at which output was first dropped. */
-    private int wholeLength;
+    private int validLength;
 
     /** Creates a writer without a memory limit. */
     public RespWriter() {
@@ -36,8 +36,8 @@ public final class RespWriter {
     }
 
     /** Returns true if output was dropped for lack of memory, which makes the content invalid. */
-    public boolean isCut() {
-        return cut;
+    public boolean isOverflowed() {
+        return overflowed;
     }
 
     /** Returns the protocol version, 2 or 3. */
@@ -64,20 +64,20 @@ public final class RespWriter {
     }
 
     /** Encodes a request with UTF-8 arguments. */
-    public static byte[] request(String... words) {
+    public static byte[] request(String... args) {
         RespWriter out = new RespWriter();
-        out.array(words.length);
-        for (String word : words) {
-            out.bulk(word.getBytes(StandardCharsets.UTF_8));
+        out.array(args.length);
+        for (String arg : args) {
+            out.bulk(arg.getBytes(StandardCharsets.UTF_8));
         }
         return out.toBytes();
     }
 
-    public static byte[] request(byte[][] words) {
+    public static byte[] request(byte[][] args) {
         RespWriter out = new RespWriter();
-        out.array(words.length);
-        for (byte[] word : words) {
-            out.bulk(word);
+        out.array(args.length);
+        for (byte[] arg : args) {
+            out.bulk(arg);
         }
         return out.toBytes();
     }
@@ -85,7 +85,7 @@ public final class RespWriter {
     /** Transfers the backing array to the caller and empties the writer. Read {@link #length()} first. */
     public byte[] take() {
         byte[] taken = buffer;
-        buffer = new byte[FIRST_BYTES];
+        buffer = new byte[INITIAL_BYTES];
         truncate(0);
         return taken;
     }
@@ -93,16 +93,16 @@ public final class RespWriter {
     /** Discards everything after the first {@code length} bytes. */
     public void truncate(int length) {
         this.length = length;
-        cut &= length > wholeLength;
+        overflowed &= length > validLength;
         if (length == 0 && buffer.length > Memory.SMALL_BYTES) {
-            buffer = new byte[FIRST_BYTES]; // last, because the allocation can fail
+            buffer = new byte[INITIAL_BYTES]; // last, because the allocation can fail
         }
     }
 
     /** Shrinks an empty buffer to its initial size. For idle connections. */
     public void shrink() {
-        if (length == 0 && buffer.length > FIRST_BYTES) {
-            buffer = new byte[FIRST_BYTES];
+        if (length == 0 && buffer.length > INITIAL_BYTES) {
+            buffer = new byte[INITIAL_BYTES];
         }
     }
 
@@ -115,7 +115,7 @@ public final class RespWriter {
     }
 
     public void status(String text) {
-        if (!hasRoom(text.length() + 3)) {
+        if (!ensureCapacity(text.length() + 3)) {
             return;
         }
         buffer[length++] = '+';
@@ -126,7 +126,7 @@ public final class RespWriter {
     /** Writes an error. Trailing line breaks are removed, and others become spaces. */
     public void error(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        if (!hasRoom(bytes.length + 3)) {
+        if (!ensureCapacity(bytes.length + 3)) {
             return;
         }
         int end = bytes.length;
@@ -145,7 +145,7 @@ public final class RespWriter {
     }
 
     public void integer(long value) {
-        if (!hasRoom(24)) {
+        if (!ensureCapacity(24)) {
             return;
         }
         header(':', value);
@@ -156,19 +156,19 @@ public final class RespWriter {
     }
 
     /**
-     * Starts a bulk string, to be completed with {@link #part} and {@link #endBulk}. Returns false if there is no
+     * Starts a bulk string, to be completed with {@link #bulkChunk} and {@link #endBulk}. Returns false if there is no
      * memory for it; the caller must then call neither.
      */
     public boolean beginBulk(int count) {
-        boolean room = hasRoom(count + 26);
-        if (room) {
+        boolean fits = ensureCapacity(count + 26);
+        if (fits) {
             header('$', count);
         }
-        return room;
+        return fits;
     }
 
     /** Appends to the bulk string that {@link #beginBulk} started. */
-    public void part(byte[] bytes, int offset, int count) {
+    public void bulkChunk(byte[] bytes, int offset, int count) {
         System.arraycopy(bytes, offset, buffer, length, count);
         length += count;
     }
@@ -178,7 +178,7 @@ public final class RespWriter {
     }
 
     public void bulk(byte[] bytes, int offset, int count) {
-        if (!hasRoom(count + 26)) {
+        if (!ensureCapacity(count + 26)) {
             return;
         }
         header('$', count);
@@ -207,25 +207,25 @@ public final class RespWriter {
     }
 
     public void array(long count) {
-        if (!hasRoom(24)) {
+        if (!ensureCapacity(24)) {
             return;
         }
         header('*', count);
-        expect(count);
+        reserveElements(count);
     }
 
     /**
      * Reserves space for a large aggregate, so that an oversized reply fails early and others are copied less often.
      */
-    private void expect(long count) {
+    private void reserveElements(long count) {
         if (count > Memory.SMALL_BYTES) {
-            hasRoom((int) Math.min(Integer.MAX_VALUE, count * ELEMENT_BYTES));
+            ensureCapacity((int) Math.min(Integer.MAX_VALUE, count * ELEMENT_BYTES));
         }
     }
 
     /** Writes a map header, or the header of a flat array in RESP2. */
     public void map(long pairs) {
-        if (!hasRoom(24)) {
+        if (!ensureCapacity(24)) {
             return;
         }
         if (version == 2) {
@@ -233,18 +233,18 @@ public final class RespWriter {
         } else {
             header('%', pairs);
         }
-        expect(pairs * 2);
+        reserveElements(pairs * 2);
     }
 
     /** Inserts an array header at offset {@code at}, like a deferred length in Redis. */
-    public void arrayBefore(int at, long count) {
+    public void insertArrayHeader(int at, long count) {
         int from = length;
         array(count);
         moveBefore(at, from);
     }
 
     /** Inserts a map header at offset {@code at}. */
-    public void mapBefore(int at, long pairs) {
+    public void insertMapHeader(int at, long pairs) {
         int from = length;
         map(pairs);
         moveBefore(at, from);
@@ -253,7 +253,7 @@ public final class RespWriter {
     /** Moves the bytes from offset {@code from} onwards to offset {@code at}, shifting the bytes in between. */
     public void moveBefore(int at, int from) {
         int size = length - from;
-        if (!hasRoom(size)) {
+        if (!ensureCapacity(size)) {
             return;
         }
         System.arraycopy(buffer, at, buffer, at + size, length - at);
@@ -262,16 +262,16 @@ public final class RespWriter {
 
     /** Writes a set header, or an array header in RESP2. */
     public void set(long count) {
-        if (!hasRoom(24)) {
+        if (!ensureCapacity(24)) {
             return;
         }
         header(version == 2 ? '*' : '~', count);
-        expect(count);
+        reserveElements(count);
     }
 
     /** Writes a push header, or an array header in RESP2. */
     public void push(long count) {
-        if (!hasRoom(24)) {
+        if (!ensureCapacity(24)) {
             return;
         }
         header(version == 2 ? '*' : '>', count);
@@ -279,7 +279,7 @@ public final class RespWriter {
 
     /** Writes an attribute header. RESP3 only. */
     public void attribute(long pairs) {
-        if (!hasRoom(24)) {
+        if (!ensureCapacity(24)) {
             return;
         }
         header('|', pairs);
@@ -318,7 +318,7 @@ public final class RespWriter {
             bulk(text);
             return;
         }
-        if (!hasRoom(text.length + 32)) {
+        if (!ensureCapacity(text.length + 32)) {
             return;
         }
         header('=', text.length + 4L);
@@ -331,7 +331,7 @@ public final class RespWriter {
 
     /** Writes bytes that are already encoded as RESP. */
     public void raw(byte[] bytes, int offset, int count) {
-        if (!hasRoom(count)) {
+        if (!ensureCapacity(count)) {
             return;
         }
         System.arraycopy(bytes, offset, buffer, length, count);
@@ -339,7 +339,7 @@ public final class RespWriter {
     }
 
     public void raw(String text) {
-        if (!hasRoom(text.length())) {
+        if (!ensureCapacity(text.length())) {
             return;
         }
         ascii(text);
@@ -387,30 +387,30 @@ public final class RespWriter {
         buffer[length++] = CRLF[1];
     }
 
-    private boolean hasRoom(int more) {
-        return buffer.length - length >= more || grows(more);
+    private boolean ensureCapacity(int more) {
+        return buffer.length - length >= more || tryGrow(more);
     }
 
-    private boolean grows(int more) {
-        if (cut) {
+    private boolean tryGrow(int more) {
+        if (overflowed) {
             return false;
         }
         long needed = (long) length + more;
-        int wanted = (int) Math.min(Integer.MAX_VALUE - 8L, Math.max(2L * buffer.length, needed));
+        int capacity = (int) Math.min(Integer.MAX_VALUE - 8L, Math.max(2L * buffer.length, needed));
         if (memory == null) {
-            buffer = Arrays.copyOf(buffer, wanted);
+            buffer = Arrays.copyOf(buffer, capacity);
             return true;
         }
-        if (needed <= wanted && (wanted <= Memory.SMALL_BYTES || memory.lends(wanted))) {
+        if (needed <= capacity && (capacity <= Memory.SMALL_BYTES || memory.canAllocate(capacity))) {
             try {
-                buffer = Arrays.copyOf(buffer, wanted);
+                buffer = Arrays.copyOf(buffer, capacity);
                 return true;
             } catch (OutOfMemoryError e) {
-                cut = true;
+                overflowed = true;
             }
         }
-        cut = true;
-        wholeLength = length;
+        overflowed = true;
+        validLength = length;
         return false;
     }
 }

@@ -5,8 +5,8 @@ import io.clusterjar.net.CloseCause;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.node.NodePorts;
-import io.clusterjar.protocol.ProtocolError;
 import io.clusterjar.protocol.ReplyScanner;
+import io.clusterjar.protocol.RespProtocolException;
 import io.clusterjar.time.Timers;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +26,10 @@ public final class Upstream implements StreamHandler {
         void onBytes(Upstream link, int count);
 
         /** Called when the connection closes, before its pending requests fail. */
-        void onEnd(Upstream link, Loss loss);
+        void onDisconnect(Upstream link, DisconnectReason reason);
 
         /** Inspects a reply before it is matched to a request. Returns true to consume it, as for a Pub/Sub message. */
-        default boolean takes(Upstream link, byte[] buffer, int offset, int length) {
+        default boolean intercept(Upstream link, byte[] buffer, int offset, int length) {
             return false;
         }
     }
@@ -38,25 +38,25 @@ public final class Upstream implements StreamHandler {
     private final Owner owner;
     private final long timeoutMs;
     private final ReplyScanner replies;
-    private final Fifo<Pending> owed = new Fifo<>();
+    private final Fifo<UpstreamRequest> pendingRequests = new Fifo<>();
     private final Stream stream;
-    private Timers.@Nullable Timer patience;
-    private long owedBytes;
+    private Timers.@Nullable Timer timeoutTimer;
+    private long pendingBytes;
     private boolean open;
-    private boolean ended;
+    private boolean closed;
 
     /**
      * Starts to connect.
      *
-     * @param dial opens a stream with the given handler
+     * @param connector opens a stream with the given handler
      * @param timeoutMs the reply timeout, including the time to connect; 0 or less for none
      */
-    public Upstream(NodePorts ports, Function<StreamHandler, Stream> dial, Owner owner, long timeoutMs) {
+    public Upstream(NodePorts ports, Function<StreamHandler, Stream> connector, Owner owner, long timeoutMs) {
         this.ports = ports;
         this.owner = owner;
         this.timeoutMs = timeoutMs;
         this.replies = new ReplyScanner(ports.memory());
-        this.stream = dial.apply(this);
+        this.stream = connector.apply(this);
     }
 
     public Stream stream() {
@@ -64,59 +64,61 @@ public final class Upstream implements StreamHandler {
     }
 
     public boolean isOpen() {
-        return open && !ended;
+        return open && !closed;
     }
 
-    public boolean hasEnded() {
-        return ended;
+    public boolean isClosed() {
+        return closed;
     }
 
     /** Returns the oldest pending request, or null. */
-    public @Nullable Pending next() {
-        return owed.peek();
+    public @Nullable UpstreamRequest oldestPending() {
+        return pendingRequests.peek();
     }
 
-    public int owed() {
-        return owed.size();
+    public int pendingCount() {
+        return pendingRequests.size();
     }
 
-    public long owedBytes() {
-        return owedBytes;
+    public long pendingBytes() {
+        return pendingBytes;
     }
 
     /** Sends a request, or queues it until the connection is established. */
-    public void send(Pending pending, byte[] buffer, int offset, int length) {
+    public void send(UpstreamRequest pending, byte[] buffer, int offset, int length) {
         if (timeoutMs > 0) {
             pending.sentNs = ports.clock().monotonicNs();
-            if (patience == null) {
-                patience = ports.timers().after(timeoutMs, this::checkTime);
+            if (timeoutTimer == null) {
+                timeoutTimer = ports.timers().after(timeoutMs, this::checkTimeout);
             }
         }
         pending.requestBytes = length;
-        owedBytes += length;
-        owed.add(pending);
+        pendingBytes += length;
+        pendingRequests.add(pending);
         stream.write(buffer, offset, length);
     }
 
-    private void checkTime() {
-        patience = null;
-        Pending first = owed.peek();
-        if (ended || first == null) {
+    private void checkTimeout() {
+        timeoutTimer = null;
+        UpstreamRequest first = pendingRequests.peek();
+        if (closed || first == null) {
             return;
         }
-        long leftNs = first.sentNs + timeoutMs * NANOS_PER_MILLI - ports.clock().monotonicNs();
-        if (leftNs > 0) {
-            patience = ports.timers().after((leftNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI, this::checkTime);
+        long remainingNs =
+                first.sentNs + timeoutMs * NANOS_PER_MILLI - ports.clock().monotonicNs();
+        if (remainingNs > 0) {
+            timeoutTimer =
+                    ports.timers().after((remainingNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI, this::checkTimeout);
         } else {
-            end(Loss.TIMED_OUT);
+            fail(DisconnectReason.TIMED_OUT);
         }
     }
 
     /** Closes the connection immediately and fails the pending requests. */
-    public void end(Loss loss) {
-        if (!ended) {
+    public void fail(DisconnectReason reason) {
+        if (!closed) {
             stream.closeNow();
-            ended(loss);
+            onDisconnected(reason);
         }
     }
 
@@ -125,37 +127,37 @@ public final class Upstream implements StreamHandler {
      * even if black-holed, so that it cannot arrive after the reset.
      */
     public void abort() {
-        if (!ended) {
+        if (!closed) {
             stream.reset();
-            ended(Loss.RESET);
+            onDisconnected(DisconnectReason.RESET);
         }
     }
 
     /** Closes the connection cleanly, without callbacks. */
     public void close() {
-        if (!ended) {
-            ended = true;
+        if (!closed) {
+            closed = true;
             stopTimer();
             stream.close();
         }
     }
 
-    private void ended(Loss loss) {
-        if (ended) {
+    private void onDisconnected(DisconnectReason reason) {
+        if (closed) {
             return;
         }
-        ended = true;
+        closed = true;
         stopTimer();
-        owner.onEnd(this, loss);
-        for (Pending pending = owed.poll(); pending != null; pending = owed.poll()) {
-            pending.onLost(loss);
+        owner.onDisconnect(this, reason);
+        for (UpstreamRequest pending = pendingRequests.poll(); pending != null; pending = pendingRequests.poll()) {
+            pending.onDisconnect(reason);
         }
     }
 
     private void stopTimer() {
-        if (patience != null) {
-            patience.cancel();
-            patience = null;
+        if (timeoutTimer != null) {
+            timeoutTimer.cancel();
+            timeoutTimer = null;
         }
     }
 
@@ -170,26 +172,26 @@ public final class Upstream implements StreamHandler {
         owner.onBytes(this, length);
         try {
             replies.feed(bytes, offset, length);
-            while (!ended && replies.next()) {
-                if (owner.takes(this, replies.buffer(), replies.offset(), replies.length())) {
+            while (!closed && replies.next()) {
+                if (owner.intercept(this, replies.buffer(), replies.offset(), replies.length())) {
                     continue;
                 }
-                Pending first = owed.peek();
+                UpstreamRequest first = pendingRequests.peek();
                 if (first == null) {
-                    throw new ProtocolError("reply without a pending request");
+                    throw new RespProtocolException("reply without a pending request");
                 }
-                owed.remove();
-                owedBytes -= first.requestBytes;
+                pendingRequests.remove();
+                pendingBytes -= first.requestBytes;
                 first.onReply(replies.buffer(), replies.offset(), replies.length());
             }
-            replies.keepRest();
-        } catch (ProtocolError e) {
-            end(Loss.NONSENSE);
+            replies.retainUnread();
+        } catch (RespProtocolException e) {
+            fail(DisconnectReason.PROTOCOL_ERROR);
         }
     }
 
     @Override
     public void onClose(Stream closed, CloseCause cause) {
-        ended(Loss.of(cause));
+        onDisconnected(DisconnectReason.of(cause));
     }
 }

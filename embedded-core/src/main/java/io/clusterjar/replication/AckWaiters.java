@@ -9,16 +9,16 @@ import java.util.Map;
 
 /** Clients blocked in {@code WAIT} or {@code WAITAOF} until enough replicas have acknowledged their writes. */
 final class AckWaiters {
-    enum What {
+    enum AckType {
         /** The replica has applied the write: {@code WAIT}. */
         APPLIED,
         /** The replica has fsynced the write to its AOF: {@code WAITAOF}. */
-        LOGGED
+        FSYNCED
     }
 
-    static final String NO_LOG = "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.";
+    static final String AOF_DISABLED = "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.";
 
-    private record Waiter(Connection client, long offset, boolean here, long replicas, What what) {}
+    private record Waiter(Connection client, long offset, boolean local, long replicas, AckType type) {}
 
     private final Replication replication;
     /** In order of arrival. */
@@ -29,8 +29,8 @@ final class AckWaiters {
     }
 
     /** Registers a client that waits for {@code replicas} acknowledgements and, if {@code local}, for the local AOF. */
-    void add(Connection client, long offset, boolean here, long replicas, What what) {
-        waiting.put(client, new Waiter(client, offset, here, replicas, what));
+    void add(Connection client, long offset, boolean local, long replicas, AckType type) {
+        waiting.put(client, new Waiter(client, offset, local, replicas, type));
     }
 
     void remove(Connection client) {
@@ -38,44 +38,44 @@ final class AckWaiters {
     }
 
     /** Writes the reply with the current counts. */
-    void answer(RespWriter out, long offset, What what) {
-        if (what == What.LOGGED) {
+    void writeReply(RespWriter out, long offset, AckType type) {
+        if (type == AckType.FSYNCED) {
             out.array(2);
-            out.integer(isLogged(offset) ? 1 : 0);
+            out.integer(isFsynced(offset) ? 1 : 0);
         }
-        out.integer(acknowledged(offset, what));
+        out.integer(countAcks(offset, type));
     }
 
-    private boolean isLogged(long offset) {
-        return replication.loggedOffset() >= offset;
+    private boolean isFsynced(long offset) {
+        return replication.fsyncedOffset() >= offset;
     }
 
-    boolean isReached(long offset, boolean here, long replicas, What what) {
-        return acknowledged(offset, what) >= replicas && (!here || isLogged(offset));
+    boolean isReached(long offset, boolean local, long replicas, AckType type) {
+        return countAcks(offset, type) >= replicas && (!local || isFsynced(offset));
     }
 
-    int acknowledged(long offset, What what) {
-        return what == What.LOGGED
-                ? replication.replicas().logged(offset)
-                : replication.replicas().acknowledged(offset);
+    int countAcks(long offset, AckType type) {
+        return type == AckType.FSYNCED
+                ? replication.replicas().countFsynced(offset)
+                : replication.replicas().countAcked(offset);
     }
 
     /** Unblocks the clients whose condition is now met. */
-    void check() {
+    void unblockReady() {
         if (waiting.isEmpty()) {
             return;
         }
-        boolean logs = replication.config().flag(ConfigKey.APPENDONLY);
+        boolean aofEnabled = replication.config().flag(ConfigKey.APPENDONLY);
         for (Waiter waiter : List.copyOf(waiting.values())) {
-            if (waiter.here() && !logs) {
-                replication.engine().waiters().resume(waiter.client(), reply -> reply.error(NO_LOG));
+            if (waiter.local() && !aofEnabled) {
+                replication.engine().blockedClients().resume(waiter.client(), reply -> reply.error(AOF_DISABLED));
                 continue;
             }
-            if (isReached(waiter.offset(), waiter.here(), waiter.replicas(), waiter.what())) {
+            if (isReached(waiter.offset(), waiter.local(), waiter.replicas(), waiter.type())) {
                 replication
                         .engine()
-                        .waiters()
-                        .resume(waiter.client(), reply -> answer(reply.out(), waiter.offset(), waiter.what()));
+                        .blockedClients()
+                        .resume(waiter.client(), reply -> writeReply(reply.out(), waiter.offset(), waiter.type()));
             }
         }
     }

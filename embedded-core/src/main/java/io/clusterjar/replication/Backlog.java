@@ -11,7 +11,8 @@ import io.clusterjar.net.Stream;
 class Backlog {
     /** The minimum size, as in Redis. */
     static final int MIN_SIZE_BYTES = 16 * 1024;
-    private static final int FIRST_CAPACITY_BYTES = 4 * 1024;
+
+    private static final int INITIAL_CAPACITY_BYTES = 4 * 1024;
 
     private final int sizeBytes;
     /** The maximum capacity: {@link #sizeBytes}, unless an allocation has failed. */
@@ -29,7 +30,7 @@ class Backlog {
     Backlog(long sizeBytes, long endOffset) {
         this.sizeBytes = (int) Math.min(Integer.MAX_VALUE - 64, Math.max(MIN_SIZE_BYTES, sizeBytes));
         this.limitBytes = this.sizeBytes;
-        this.ring = new byte[Math.min(FIRST_CAPACITY_BYTES, this.sizeBytes)];
+        this.ring = new byte[Math.min(INITIAL_CAPACITY_BYTES, this.sizeBytes)];
         this.endOffset = endOffset;
     }
 
@@ -43,28 +44,28 @@ class Backlog {
 
     void append(byte[] bytes, int offset, int length) {
         grow(Math.min(length, limitBytes));
-        int rest = Math.min(length, limitBytes);
-        int from = offset + length - rest;
+        int remaining = Math.min(length, limitBytes);
+        int from = offset + length - remaining;
         endOffset += length;
-        while (rest > 0) {
-            int count = Math.min(rest, ring.length - next);
+        while (remaining > 0) {
+            int count = Math.min(remaining, ring.length - next);
             System.arraycopy(bytes, from, ring, next, count);
             next = (next + count) % ring.length;
             from += count;
-            rest -= count;
+            remaining -= count;
         }
         historyBytes = (int) Math.min(ring.length, (long) historyBytes + Math.min(length, limitBytes));
     }
 
     /** Grows the ring. Until it reaches full size, its content starts at index 0. */
-    private void grow(int more) {
-        if (ring.length == limitBytes || ring.length - historyBytes >= more) {
+    private void grow(int extraBytes) {
+        if (ring.length == limitBytes || ring.length - historyBytes >= extraBytes) {
             return;
         }
-        long wanted = Math.max((long) ring.length * 2, (long) historyBytes + more);
+        long capacity = Math.max((long) ring.length * 2, (long) historyBytes + extraBytes);
         byte[] larger;
         try {
-            larger = room((int) Math.min(limitBytes, wanted));
+            larger = allocate((int) Math.min(limitBytes, capacity));
         } catch (OutOfMemoryError e) {
             limitBytes = ring.length; // not fatal: a lagging replica just needs a full resync
             return;
@@ -76,7 +77,7 @@ class Backlog {
     }
 
     /** Allocates a larger ring. Tests override this to simulate an allocation failure. */
-    byte[] room(int lengthBytes) {
+    byte[] allocate(int lengthBytes) {
         return new byte[lengthBytes];
     }
 
@@ -109,16 +110,16 @@ class Backlog {
 
     /** Passes all bytes from {@code offset} onwards to {@code sink}, in at most two chunks. */
     void read(long offset, Sink sink) {
-        int rest = (int) (endOffset - offset);
-        int at = next - rest;
+        int remaining = (int) (endOffset - offset);
+        int at = next - remaining;
         if (at < 0) {
             at += ring.length;
         }
-        while (rest > 0) {
-            int count = Math.min(rest, ring.length - at);
+        while (remaining > 0) {
+            int count = Math.min(remaining, ring.length - at);
             sink.accept(ring, at, count);
             at = (at + count) % ring.length;
-            rest -= count;
+            remaining -= count;
         }
     }
 

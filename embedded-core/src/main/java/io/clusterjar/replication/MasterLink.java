@@ -1,22 +1,22 @@
 package io.clusterjar.replication;
 
 import io.clusterjar.base.NodeLog;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.client.RespLink;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.CloseCause;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.Transport;
+import io.clusterjar.persistence.ByteSource;
 import io.clusterjar.persistence.RdbInfo;
-import io.clusterjar.persistence.Source;
-import io.clusterjar.persistence.Spool;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.persistence.RdbSpool;
+import io.clusterjar.protocol.RespProtocolException;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.protocol.RespWriter;
 import java.io.UncheckedIOException;
@@ -64,12 +64,12 @@ final class MasterLink implements StreamHandler {
         ServerConfig config();
 
         /** Returns true if {@code PSYNC} should include {@code FAILOVER}. */
-        default boolean handsOver() {
+        default boolean isFailoverInProgress() {
             return false;
         }
 
         /** Returns the replication ID for {@code PSYNC}, or {@code ?}. */
-        String historyId();
+        String replicationId();
 
         /** Returns the offset for {@code PSYNC}, or -1. */
         long nextOffset();
@@ -81,9 +81,9 @@ final class MasterLink implements StreamHandler {
         default void onConnected() {}
 
         /** Called when a full resync starts. The old data remains until the RDB has arrived. */
-        void onFullSynchronisation();
+        void onFullResync();
 
-        Spool spool();
+        RdbSpool newSpool();
 
         /**
          * Loads and closes a received RDB.
@@ -91,7 +91,7 @@ final class MasterLink implements StreamHandler {
          * @param id the replication ID, or null if the master does not support {@code PSYNC}
          * @param whenLoaded receives the result, possibly before this method returns
          */
-        void onSnapshot(Source rdb, @Nullable String id, long offset, Loaded whenLoaded);
+        void onSnapshot(ByteSource rdb, @Nullable String id, long offset, LoadCallback whenLoaded);
 
         /** Finishes loading synchronously, because too much of the stream has been buffered. */
         void finishLoading();
@@ -100,10 +100,10 @@ final class MasterLink implements StreamHandler {
         void onCommands(byte[] bytes, int offset, int length);
 
         /** Returns true if received commands are waiting for a script to end. Closing the link would discard them. */
-        boolean holdsCommands();
+        boolean hasPendingCommands();
 
         /** The link is lost. {@code why} is a log line, or empty if there is nothing to add. */
-        void onLost(String why);
+        void onLost(String reason);
 
         /** Waits briefly for free memory after an {@link OutOfMemoryError}. */
         default void awaitMemory() {}
@@ -114,47 +114,47 @@ final class MasterLink implements StreamHandler {
     }
 
     @FunctionalInterface
-    interface Loaded {
-        void onLoaded(boolean successfully);
+    interface LoadCallback {
+        void onLoaded(boolean success);
     }
 
     private static final int MARK_BYTES = 40;
     /** The maximum amount of the stream that is buffered while the RDB loads. The rest waits at the master. */
-    private static final int MAX_HELD_BYTES = 1 << 20;
+    private static final int MAX_BUFFERED_BYTES = 1 << 20;
 
-    private static final byte[] SIGN = {'\n'};
+    private static final byte[] KEEPALIVE = {'\n'};
 
     private final Owner owner;
     private final Address master;
     private final Stream stream;
     /** Handles requests and replies until {@code PSYNC} is answered. */
-    private final RespLink talk;
+    private final RespLink handshake;
 
     private final StringBuilder line = new StringBuilder();
     private State state = State.CONNECTING;
     private @Nullable String masterId;
     private long masterOffset;
-    private @Nullable Incoming incoming;
+    private @Nullable RdbReceiver rdbReceiver;
     private long lastIoMs;
-    private boolean hasAsked;
+    private boolean psyncSent;
     private boolean wasConnected;
     private boolean plainSync;
     private boolean loading;
     /** The length of the RDB being loaded. */
     private long loadedBytes;
     /** Stream bytes received while the RDB loads. */
-    private final RespWriter held = new RespWriter();
+    private final RespWriter buffered = new RespWriter();
     /** The reason for a disconnection that is deferred until the RDB and pending commands are applied. */
-    private @Nullable String lostMeanwhile;
+    private @Nullable String deferredCloseReason;
 
     MasterLink(Owner owner, Net net, Address master) {
         this.owner = owner;
         this.master = master;
         this.lastIoMs = owner.nowMs();
         boolean tls = owner.config().flag(ConfigKey.TLS_REPLICATION);
-        Door door = new Door(master, StreamPlane.REPLICATION, tls ? Transport.TLS : Transport.TCP);
-        this.talk = new RespLink(handler -> net.connect(door, this), new Talk());
-        this.stream = talk.stream();
+        Listener endpoint = new Listener(master, StreamPlane.REPLICATION, tls ? Transport.TLS : Transport.TCP);
+        this.handshake = new RespLink(handler -> net.connect(endpoint, this), new HandshakeListener());
+        this.stream = handshake.stream();
     }
 
     Address master() {
@@ -174,22 +174,22 @@ final class MasterLink implements StreamHandler {
     }
 
     long receivedBytes() {
-        return incoming == null ? loadedBytes : incoming.receivedBytes();
+        return rdbReceiver == null ? loadedBytes : rdbReceiver.receivedBytes();
     }
 
     /** Returns the length of the RDB, or 0 if it is not known yet. */
     long snapshotBytes() {
-        return incoming == null ? loadedBytes : incoming.lengthBytes();
+        return rdbReceiver == null ? loadedBytes : rdbReceiver.lengthBytes();
     }
 
     /** Returns false for a master that supports only {@code SYNC}, and so no {@code REPLCONF ACK}. */
-    boolean wantsAcks() {
+    boolean supportsAcks() {
         return !plainSync;
     }
 
     /** Returns true once {@code PSYNC} has been sent. */
-    boolean hasAsked() {
-        return hasAsked;
+    boolean psyncSent() {
+        return psyncSent;
     }
 
     /** Returns true if this link has ever been in sync. */
@@ -202,45 +202,45 @@ final class MasterLink implements StreamHandler {
     }
 
     /** Sends a newline, which keeps the master from timing out. */
-    void sendSign() {
-        stream.write(SIGN, 0, SIGN.length);
+    void sendKeepalive() {
+        stream.write(KEEPALIVE, 0, KEEPALIVE.length);
     }
 
-    void send(String... words) {
+    void send(String... args) {
         RespWriter out = new RespWriter();
-        command(out, words);
+        command(out, args);
         stream.write(out.buffer(), 0, out.length());
     }
 
-    private static void command(RespWriter out, String... words) {
-        out.array(words.length);
-        for (String word : words) {
-            out.bulk(word);
+    private static void command(RespWriter out, String... args) {
+        out.array(args.length);
+        for (String arg : args) {
+            out.bulk(arg);
         }
     }
 
     /** Closes the link without notifying the owner. */
     void close() {
-        ended();
+        markClosed();
         stream.close();
     }
 
-    private void ended() {
+    private void markClosed() {
         state = State.CLOSED;
-        talk.handOver();
-        Incoming unfinished = incoming;
-        incoming = null;
+        handshake.detach();
+        RdbReceiver unfinished = rdbReceiver;
+        rdbReceiver = null;
         if (unfinished != null) {
             unfinished.close();
         }
     }
 
     /** Closes the link and reports it to the owner as lost. */
-    void drop(String why) {
+    void drop(String reason) {
         if (state != State.CLOSED) {
-            ended();
+            markClosed();
             stream.close();
-            owner.onLost(why);
+            owner.onLost(reason);
         }
     }
 
@@ -249,21 +249,21 @@ final class MasterLink implements StreamHandler {
         lastIoMs = owner.nowMs();
         state = State.HANDSHAKE;
         try {
-            talk.onOpen(opened);
-            ask(this::onPingReply, "PING");
+            handshake.onOpen(opened);
+            request(this::onPingReply, "PING");
         } catch (OutOfMemoryError e) {
-            starved(e);
+            onOutOfMemory(e);
         }
     }
 
     @Override
     public void onClose(Stream closed, CloseCause cause) {
-        String why = loading ? "" : MasterLinkLog.closed(state, cause);
-        if (loading || owner.holdsCommands()) {
-            lostMeanwhile = why; // apply what has arrived first, so that the next link can resync partially
+        String reason = loading ? "" : MasterLinkLog.closed(state, cause);
+        if (loading || owner.hasPendingCommands()) {
+            deferredCloseReason = reason; // apply what has arrived first, so that the next link can resync partially
         } else if (state != State.CLOSED) {
-            ended();
-            owner.onLost(why);
+            markClosed();
+            owner.onLost(reason);
         }
     }
 
@@ -274,9 +274,9 @@ final class MasterLink implements StreamHandler {
         int end = offset + length;
         while (at < end && state != State.CLOSED && state != State.CONNECTED) {
             try {
-                at += begin(from, bytes, at, end);
+                at += consumePreamble(from, bytes, at, end);
             } catch (OutOfMemoryError e) {
-                starved(e);
+                onOutOfMemory(e);
             }
         }
         if (at < end && state == State.CONNECTED) {
@@ -285,31 +285,31 @@ final class MasterLink implements StreamHandler {
     }
 
     /** Consumes bytes that precede the command stream and returns their number. */
-    private int begin(Stream from, byte[] bytes, int at, int end) {
+    private int consumePreamble(Stream from, byte[] bytes, int at, int end) {
         if (loading) {
-            hold(bytes, at, end - at);
+            buffer(bytes, at, end - at);
             return end - at;
         }
         if (state == State.TRANSFER) {
-            return incoming == null ? readLine(bytes, at, end) : receive(bytes, at, end);
+            return rdbReceiver == null ? readLine(bytes, at, end) : receive(bytes, at, end);
         }
-        converse(from, bytes, at, end - at);
+        onHandshakeData(from, bytes, at, end - at);
         return end - at;
     }
 
     /** Drops the link if no command has been applied yet, because a new attempt is then safe. */
-    private void starved(OutOfMemoryError error) {
+    private void onOutOfMemory(OutOfMemoryError error) {
         if (state == State.CONNECTED) {
             throw error; // a command may have left a value partly modified
         }
         owner.awaitMemory();
         drop("out of memory during the handshake with master " + master);
-        Warnings.log(owner.log(), "Out of memory during the handshake with the master; retrying", error);
+        SafeLog.log(owner.log(), "Out of memory during the handshake with the master; retrying", error);
     }
 
-    private void converse(Stream from, byte[] bytes, int offset, int length) {
-        talk.onData(from, bytes, offset, length);
-        if (state == State.HANDSHAKE && talk.bufferedBytes() > MAX_LINE_BYTES) {
+    private void onHandshakeData(Stream from, byte[] bytes, int offset, int length) {
+        handshake.onData(from, bytes, offset, length);
+        if (state == State.HANDSHAKE && handshake.bufferedBytes() > MAX_LINE_BYTES) {
             drop("line of more than " + MAX_LINE_BYTES + " bytes from master " + master);
         }
     }
@@ -331,7 +331,7 @@ final class MasterLink implements StreamHandler {
             String text = line.toString();
             line.setLength(0);
             if (!text.isEmpty()) { // an empty line is a keepalive
-                onSnapshotHead(text);
+                onRdbHeader(text);
             }
             return at + 1 - from;
         }
@@ -340,17 +340,17 @@ final class MasterLink implements StreamHandler {
 
     // ---- handshake
 
-    private void ask(Consumer<RespValue> answer, String... words) {
-        talk.submit(new RespLink.Request() {
+    private void request(Consumer<RespValue> callback, String... args) {
+        handshake.submit(new RespLink.Request() {
             @Override
             public void write(RespWriter out) {
-                command(out, words);
+                command(out, args);
             }
 
             @Override
             public void onReply(RespValue reply, int missing) {
                 if (state == State.HANDSHAKE) {
-                    answer.accept(reply);
+                    callback.accept(reply);
                 }
             }
         });
@@ -370,16 +370,16 @@ final class MasterLink implements StreamHandler {
         String password = owner.config().text(ConfigKey.MASTERAUTH);
         if (!password.isEmpty()) {
             String user = owner.config().text(ConfigKey.MASTERUSER);
-            String[] words = user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
-            ask(this::onAuthReply, words);
+            String[] args = user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
+            request(this::onAuthReply, args);
         }
         // Errors are ignored: an old master may not know these options.
-        ask(option -> {}, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
+        request(option -> {}, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
         String ip = owner.config().text(ConfigKey.REPLICA_ANNOUNCE_IP);
         if (!ip.isEmpty()) {
-            ask(option -> {}, "REPLCONF", "ip-address", ip);
+            request(option -> {}, "REPLCONF", "ip-address", ip);
         }
-        ask(option -> ask(this::onPsyncReply, psync()), "REPLCONF", "capa", "eof", "capa", "psync2");
+        request(option -> request(this::onPsyncReply, psync()), "REPLCONF", "capa", "eof", "capa", "psync2");
     }
 
     private int announcedPort() {
@@ -390,17 +390,17 @@ final class MasterLink implements StreamHandler {
     }
 
     private String[] psync() {
-        hasAsked = true;
+        psyncSent = true;
         String next = Long.toString(owner.nextOffset());
         owner.log()
                 .progress(
                         owner.nextOffset() < 0
                                 ? "Partial resynchronization not possible (no cached master)"
-                                : "Trying a partial resynchronization (request " + owner.historyId() + ":" + next
+                                : "Trying a partial resynchronization (request " + owner.replicationId() + ":" + next
                                         + ").");
-        return owner.handsOver()
-                ? new String[] {"PSYNC", owner.historyId(), next, "FAILOVER"}
-                : new String[] {"PSYNC", owner.historyId(), next};
+        return owner.isFailoverInProgress()
+                ? new String[] {"PSYNC", owner.replicationId(), next, "FAILOVER"}
+                : new String[] {"PSYNC", owner.replicationId(), next};
     }
 
     private void onAuthReply(RespValue reply) {
@@ -410,8 +410,8 @@ final class MasterLink implements StreamHandler {
     }
 
     private void onPsyncReply(RespValue reply) {
-        byte[] rest = talk.handOver();
-        synchronise(text(reply));
+        byte[] rest = handshake.detach();
+        handlePsyncReply(text(reply));
         onData(stream, rest, 0, rest.length);
     }
 
@@ -422,13 +422,13 @@ final class MasterLink implements StreamHandler {
                 : reply instanceof RespValue.ErrorReply error ? "-" + error.text() : "";
     }
 
-    private void synchronise(String text) {
-        String[] words = text.split(" ", -1);
-        String first = words[0].toUpperCase(Locale.ROOT);
-        if (first.equals("FULLRESYNC") && words.length >= 3 && words[1].length() == MARK_BYTES) {
-            masterId = words[1];
+    private void handlePsyncReply(String text) {
+        String[] args = text.split(" ", -1);
+        String first = args[0].toUpperCase(Locale.ROOT);
+        if (first.equals("FULLRESYNC") && args.length >= 3 && args[1].length() == MARK_BYTES) {
+            masterId = args[1];
             try {
-                masterOffset = Long.parseLong(words[2]);
+                masterOffset = Long.parseLong(args[2]);
             } catch (NumberFormatException e) {
                 masterOffset = -1;
             }
@@ -438,17 +438,17 @@ final class MasterLink implements StreamHandler {
             }
             owner.log().progress("Full resync from master: " + masterId + ":" + masterOffset);
             state = State.TRANSFER;
-            owner.onFullSynchronisation();
+            owner.onFullResync();
         } else if (first.equals("CONTINUE")) {
             state = State.CONNECTED;
             wasConnected = true;
-            String newId = words.length > 1 && words[1].length() == MARK_BYTES ? words[1] : null;
+            String newId = args.length > 1 && args[1].length() == MARK_BYTES ? args[1] : null;
             owner.onContinue(newId);
             owner.onConnected();
         } else if (text.startsWith("-NOMASTERLINK") || text.startsWith("-LOADING")) {
             owner.log().notice("Master is currently unable to PSYNC but should be in the future: " + text);
             drop("");
-        } else if (owner.handsOver()) {
+        } else if (owner.isFailoverInProgress()) {
             drop("Unexpected reply to PSYNC from master: " + text);
         } else {
             if (text.startsWith("-ERR")) {
@@ -459,27 +459,27 @@ final class MasterLink implements StreamHandler {
             owner.log().notice("Retrying with SYNC...");
             plainSync = true;
             state = State.TRANSFER;
-            owner.onFullSynchronisation();
-            byte[] old = "SYNC\r\n".getBytes(StandardCharsets.US_ASCII);
-            stream.write(old, 0, old.length);
+            owner.onFullResync();
+            byte[] syncRequest = "SYNC\r\n".getBytes(StandardCharsets.US_ASCII);
+            stream.write(syncRequest, 0, syncRequest.length);
         }
     }
 
-    private void onSnapshotHead(String text) {
+    private void onRdbHeader(String text) {
         if (text.startsWith("-")) {
             drop("MASTER aborted replication with an error: " + text.substring(1));
             return;
         }
         try {
-            Incoming announced = Incoming.announced(text, owner.spool());
-            incoming = announced;
+            RdbReceiver receiver = RdbReceiver.fromHeader(text, owner.newSpool());
+            rdbReceiver = receiver;
             owner.log()
                     .progress("MASTER <-> REPLICA sync: receiving "
-                            + (announced.isMarked()
+                            + (receiver.hasEofMark()
                                     ? "streamed RDB from master with EOF"
-                                    : announced.lengthBytes() + " bytes from master"));
-            if (announced.isComplete()) {
-                complete(announced);
+                                    : receiver.lengthBytes() + " bytes from master"));
+            if (receiver.isComplete()) {
+                onRdbReceived(receiver);
             }
         } catch (NumberFormatException e) {
             drop("Bad protocol from MASTER, the first byte is not '$' (we received '" + text
@@ -488,7 +488,7 @@ final class MasterLink implements StreamHandler {
     }
 
     private int receive(byte[] bytes, int from, int end) {
-        Incoming receiving = incoming;
+        RdbReceiver receiving = rdbReceiver;
         if (receiving == null) {
             return end - from;
         }
@@ -501,64 +501,64 @@ final class MasterLink implements StreamHandler {
             return end - from;
         }
         if (receiving.isComplete()) {
-            complete(receiving);
+            onRdbReceived(receiving);
         }
         return used;
     }
 
-    private void complete(Incoming received) {
-        incoming = null;
+    private void onRdbReceived(RdbReceiver received) {
+        rdbReceiver = null;
         loading = true;
         loadedBytes = received.receivedBytes();
-        boolean awaited = received.isMarked() && !plainSync;
-        owner.onSnapshot(received.take(), masterId, masterOffset, successfully -> loaded(successfully, awaited));
+        boolean ackRequired = received.hasEofMark() && !plainSync;
+        owner.onSnapshot(received.take(), masterId, masterOffset, success -> onLoadFinished(success, ackRequired));
     }
 
-    private void hold(byte[] bytes, int offset, int length) {
-        held.raw(bytes, offset, length);
-        if (held.length() > MAX_HELD_BYTES) {
+    private void buffer(byte[] bytes, int offset, int length) {
+        buffered.raw(bytes, offset, length);
+        if (buffered.length() > MAX_BUFFERED_BYTES) {
             owner.finishLoading();
         }
     }
 
-    private void loaded(boolean successfully, boolean awaited) {
+    private void onLoadFinished(boolean success, boolean ackRequired) {
         if (state == State.CLOSED) {
             return;
         }
         loading = false;
         lastIoMs = owner.nowMs();
-        if (!successfully) {
+        if (!success) {
             drop(""); // the owner has logged the reason
             return;
         }
         state = State.CONNECTED;
         wasConnected = true;
         owner.onConnected();
-        if (awaited) {
+        if (ackRequired) {
             send("REPLCONF", "ACK", Long.toString(masterOffset));
         }
-        if (held.length() > 0) {
-            owner.onCommands(held.buffer(), 0, held.length());
-            held.truncate(0);
+        if (buffered.length() > 0) {
+            owner.onCommands(buffered.buffer(), 0, buffered.length());
+            buffered.truncate(0);
         }
-        endIfLost();
+        closeIfLost();
     }
 
     /** Completes a deferred disconnection once all received commands have been applied. */
-    void endIfLost() {
-        String why = lostMeanwhile;
-        if (why != null && !owner.holdsCommands()) {
-            drop(why);
+    void closeIfLost() {
+        String reason = deferredCloseReason;
+        if (reason != null && !owner.hasPendingCommands()) {
+            drop(reason);
         }
     }
 
     /** Handshake callbacks. {@code onEnd} is empty because the link receives the stream's close event directly. */
-    private final class Talk implements RespLink.Owner {
+    private final class HandshakeListener implements RespLink.Owner {
         @Override
         public void onEnd(CloseCause cause) {}
 
         @Override
-        public void onNonsense(ProtocolError error) {
+        public void onProtocolError(RespProtocolException error) {
             drop("protocol error from master " + master + ": " + error.getMessage());
         }
     }

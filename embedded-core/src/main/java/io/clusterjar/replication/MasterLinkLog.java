@@ -70,13 +70,14 @@ final class MasterLinkLog {
     }
 
     /** Logs the end of a link. The replica retries every second, so an authentication failure warns only once. */
-    void lost(String why, boolean wasConnected) {
-        boolean denied = why.startsWith(MasterLink.AUTH_FAILED) || why.contains("NOAUTH") || why.contains("NOPERM");
-        if (denied && !why.equals(authFailure)) {
-            authFailure = why;
-            engine.log().warning(why);
-        } else if (!why.isEmpty()) {
-            engine.log().fault(why);
+    void lost(String reason, boolean wasConnected) {
+        boolean denied =
+                reason.startsWith(MasterLink.AUTH_FAILED) || reason.contains("NOAUTH") || reason.contains("NOPERM");
+        if (denied && !reason.equals(authFailure)) {
+            authFailure = reason;
+            engine.log().warning(reason);
+        } else if (!reason.isEmpty()) {
+            engine.log().fault(reason);
         }
         if (wasConnected) {
             engine.log().progress("Connection with master lost.");

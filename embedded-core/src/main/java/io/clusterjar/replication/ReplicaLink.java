@@ -14,9 +14,9 @@ final class ReplicaLink {
         /** {@code REPLCONF} has been received, but not {@code PSYNC}. */
         ANNOUNCED("wait_bgsave"),
         /** Waiting for a snapshot to start. */
-        WAITS("wait_bgsave"),
+        WAIT_BGSAVE_START("wait_bgsave"),
         /** The snapshot is being written, and the stream is buffered. */
-        SNAPSHOT("wait_bgsave"),
+        WAIT_BGSAVE_END("wait_bgsave"),
         /** The RDB is being sent or is not yet acknowledged, and the stream is buffered. */
         TRANSFER("send_bulk"),
         ONLINE("online");
@@ -40,30 +40,30 @@ final class ReplicaLink {
     private State state = State.ANNOUNCED;
     private int port;
     private String ip = "";
-    private boolean capableOfEof;
-    private boolean capableOfPsync2;
-    private boolean snapshotOnly;
-    private boolean withoutKeys;
+    private boolean supportsEof;
+    private boolean supportsPsync2;
+    private boolean rdbOnly;
+    private boolean functionsOnly;
     private boolean usesPsync;
-    private @Nullable Transfer transfer;
+    private @Nullable RdbSender transfer;
     private long ackOffset;
-    private long loggedOffset;
+    private long fsyncedOffset;
     private long ackTimeMs;
-    private long waitsSinceMs;
-    private boolean gotSnapshot;
-    private boolean wasHeard;
+    private long waitingSinceMs;
+    private boolean transferStarted;
+    private boolean ackedAfterTransfer;
     private long streamedBytes;
     private long lastQueuedBytes;
     // replaced rather than reset, to release a large buffer
-    private ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private ByteArrayOutputStream buffered = new ByteArrayOutputStream();
 
     ReplicaLink(Connection connection) {
         this.connection = connection;
-        Stream under = connection.stream();
-        if (under == null) {
+        Stream clientStream = connection.stream();
+        if (clientStream == null) {
             throw new CommandError("ERR replication requires a client connection");
         }
-        this.stream = under;
+        this.stream = clientStream;
     }
 
     Connection connection() {
@@ -99,37 +99,37 @@ final class ReplicaLink {
         this.ip = ip;
     }
 
-    boolean capableOfEof() {
-        return capableOfEof;
+    boolean supportsEof() {
+        return supportsEof;
     }
 
-    void capable(String capability) {
+    void addCapability(String capability) {
         if (capability.equals("eof")) {
-            capableOfEof = true;
+            supportsEof = true;
         } else if (capability.equals("psync2")) {
-            capableOfPsync2 = true;
+            supportsPsync2 = true;
         }
     }
 
-    boolean capableOfPsync2() {
-        return capableOfPsync2;
+    boolean supportsPsync2() {
+        return supportsPsync2;
     }
 
-    boolean snapshotOnly() {
-        return snapshotOnly;
+    boolean rdbOnly() {
+        return rdbOnly;
     }
 
-    void snapshotOnly(boolean snapshotOnly) {
-        this.snapshotOnly = snapshotOnly;
+    void rdbOnly(boolean rdbOnly) {
+        this.rdbOnly = rdbOnly;
     }
 
     /** Returns true if the replica sent {@code REPLCONF rdb-filter-only}. */
-    boolean withoutKeys() {
-        return withoutKeys;
+    boolean functionsOnly() {
+        return functionsOnly;
     }
 
-    void withoutKeys(boolean withoutKeys) {
-        this.withoutKeys = withoutKeys;
+    void functionsOnly(boolean functionsOnly) {
+        this.functionsOnly = functionsOnly;
     }
 
     boolean usesPsync() {
@@ -145,12 +145,12 @@ final class ReplicaLink {
     }
 
     /** Returns the offset that the replica has reported as fsynced to its AOF. */
-    long loggedOffset() {
-        return loggedOffset;
+    long fsyncedOffset() {
+        return fsyncedOffset;
     }
 
-    void logged(long offset) {
-        loggedOffset = Math.max(loggedOffset, offset);
+    void onFsyncAck(long offset) {
+        fsyncedOffset = Math.max(fsyncedOffset, offset);
     }
 
     long ackTimeMs() {
@@ -162,36 +162,36 @@ final class ReplicaLink {
         return nowMs / MILLIS_PER_SECOND - ackTimeMs / MILLIS_PER_SECOND;
     }
 
-    long waitsSinceMs() {
-        return waitsSinceMs;
+    long waitingSinceMs() {
+        return waitingSinceMs;
     }
 
     /** Returns true if an RDB transfer has started. */
-    boolean gotSnapshot() {
-        return gotSnapshot;
+    boolean transferStarted() {
+        return transferStarted;
     }
 
     /** Returns true if the replica has acknowledged since the RDB transfer started. */
-    boolean wasHeard() {
-        return wasHeard;
+    boolean ackedAfterTransfer() {
+        return ackedAfterTransfer;
     }
 
     /** Returns the replica's listening address, or null if it announced an invalid port. */
     @Nullable
-    Address place() {
+    Address listeningAddress() {
         return port < 0 || port > Address.MAX_PORT ? null : new Address(ip(), port);
     }
 
     /** Returns the replica's host as {@code client} sees it. */
     String ipFor(Connection client) {
-        Address place = place();
-        return place == null ? ip() : client.translate(place).host();
+        Address listening = listeningAddress();
+        return listening == null ? ip() : client.translate(listening).host();
     }
 
     /** Returns the replica's port as {@code client} sees it. */
     int portFor(Connection client) {
-        Address place = place();
-        return place == null ? port : client.translate(place).port();
+        Address listening = listeningAddress();
+        return listening == null ? port : client.translate(listening).port();
     }
 
     /** Returns the announced address as {@code ip:port}. */
@@ -199,60 +199,60 @@ final class ReplicaLink {
         return ip() + ":" + port;
     }
 
-    void acknowledged(long offset, long nowMs) {
-        wasHeard = true;
+    void onAck(long offset, long nowMs) {
+        ackedAfterTransfer = true;
         ackOffset = Math.max(ackOffset, offset);
         ackTimeMs = nowMs;
     }
 
-    void waits(long nowMs) {
-        state = State.WAITS;
-        waitsSinceMs = nowMs;
+    void markWaiting(long nowMs) {
+        state = State.WAIT_BGSAVE_START;
+        waitingSinceMs = nowMs;
     }
 
     /** Starts buffering the stream that follows the snapshot. */
-    void awaitsSnapshot() {
-        state = State.SNAPSHOT;
-        kept = new ByteArrayOutputStream();
+    void startBuffering() {
+        state = State.WAIT_BGSAVE_END;
+        buffered = new ByteArrayOutputStream();
     }
 
     /** Copies the buffered stream of a replica whose snapshot this one shares. */
-    void keepAs(ReplicaLink other) {
-        if (!snapshotOnly) {
-            kept.writeBytes(other.kept.toByteArray());
+    void copyBufferFrom(ReplicaLink other) {
+        if (!rdbOnly) {
+            buffered.writeBytes(other.buffered.toByteArray());
         }
     }
 
-    void transfers(Transfer newTransfer, long nowMs) {
+    void startTransfer(RdbSender newTransfer, long nowMs) {
         state = State.TRANSFER;
         transfer = newTransfer;
-        gotSnapshot = true;
-        wasHeard = false;
+        transferStarted = true;
+        ackedAfterTransfer = false;
         ackTimeMs = nowMs;
     }
 
     /** Returns the RDB transfer in progress, or null. */
     @Nullable
-    Transfer transfer() {
+    RdbSender transfer() {
         return transfer;
     }
 
-    void transferred() {
-        Transfer over = transfer;
+    void endTransfer() {
+        RdbSender finished = transfer;
         transfer = null;
-        if (over != null) {
-            over.close();
+        if (finished != null) {
+            finished.close();
         }
     }
 
     /** Returns to the initial state after a failed snapshot, so that the replica can retry. */
-    void refused() {
+    void resetSync() {
         state = State.ANNOUNCED;
     }
 
     /** Counts progress of the RDB transfer as activity, to prevent a timeout. */
-    void lookAtProgress(long nowMs) {
-        Transfer sending = transfer;
+    void checkProgress(long nowMs) {
+        RdbSender sending = transfer;
         long queued = stream().queuedBytes() - (sending == null ? 0 : sending.sentBytes());
         if (queued != lastQueuedBytes || connection.lastActiveMs() > ackTimeMs) {
             lastQueuedBytes = queued;
@@ -261,14 +261,14 @@ final class ReplicaLink {
     }
 
     /** Sends the buffered stream and switches to sending it directly. */
-    void goesOnline(long nowMs) {
+    void putOnline(long nowMs) {
         state = State.ONLINE;
         ackTimeMs = nowMs;
-        if (kept.size() > 0) {
-            byte[] bytes = kept.toByteArray();
-            kept = new ByteArrayOutputStream();
+        if (buffered.size() > 0) {
+            byte[] bytes = buffered.toByteArray();
+            buffered = new ByteArrayOutputStream();
             streamedBytes += bytes.length;
-            stream().takeOver(bytes, bytes.length);
+            stream().writeOwned(bytes, bytes.length);
         }
     }
 
@@ -281,8 +281,8 @@ final class ReplicaLink {
     void feed(byte[] bytes, int offset, int length) {
         if (state == State.ONLINE) {
             send(bytes, offset, length);
-        } else if ((state == State.TRANSFER || state == State.SNAPSHOT) && !snapshotOnly) {
-            kept.write(bytes, offset, length);
+        } else if ((state == State.TRANSFER || state == State.WAIT_BGSAVE_END) && !rdbOnly) {
+            buffered.write(bytes, offset, length);
         }
     }
 
@@ -290,11 +290,11 @@ final class ReplicaLink {
     long pendingBytes() {
         long unsent = Math.min(streamedBytes, stream().queuedBytes());
         // size() takes a lock, which is avoided when online
-        return state == State.ONLINE ? unsent : unsent + kept.size();
+        return state == State.ONLINE ? unsent : unsent + buffered.size();
     }
 
     /** Closes the connection of an online replica after its pending output is sent. */
-    void endInOrder() {
+    void closeGracefully() {
         if (state == State.ONLINE) {
             stream().close();
         }

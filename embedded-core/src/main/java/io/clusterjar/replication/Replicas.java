@@ -2,11 +2,11 @@ package io.clusterjar.replication;
 
 import io.clusterjar.base.NodeLog;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.Flaw;
+import io.clusterjar.config.InjectedBug;
 import io.clusterjar.engine.Connection;
-import io.clusterjar.engine.saving.Child;
+import io.clusterjar.engine.saving.SnapshotWriter;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.time.RandomSource;
 import io.clusterjar.time.Timers;
@@ -21,14 +21,14 @@ final class Replicas {
     private static final int MAX_IP_LENGTH = 256;
 
     private final Replication replication;
-    private final Transfers transfers;
-    private final FailedSnapshots failed = new FailedSnapshots();
+    private final FullResyncs transfers;
+    private final RdbVersionFallback versionFallback = new RdbVersionFallback();
     private final List<ReplicaLink> links = new ArrayList<>();
 
-    Replicas(Replication replication, Child child, Timers timers, RandomSource random) {
+    Replicas(Replication replication, SnapshotWriter snapshotWriter, Timers timers, RandomSource random) {
         this.replication = replication;
-        this.transfers = new Transfers(replication, child, timers, random);
-        child.whenFree(() -> startDueTransfers(replication.nowMs()));
+        this.transfers = new FullResyncs(replication, snapshotWriter, timers, random);
+        snapshotWriter.onIdle(() -> startDueTransfers(replication.nowMs()));
     }
 
     /** Returns the link for a connection, creating it on the first {@code REPLCONF} or {@code PSYNC}. */
@@ -44,12 +44,12 @@ final class Replicas {
             if (link.state() != ReplicaLink.State.ANNOUNCED) {
                 log().progress("Connection with replica " + link.address() + " lost.");
             }
-            link.transferred();
-            transfers.left(link);
-            if (link.gotSnapshot() && link.usesPsync() && !link.snapshotOnly()) {
-                failed.left(link.address(), link.wasHeard());
+            link.endTransfer();
+            transfers.onDisconnected(link);
+            if (link.transferStarted() && link.usesPsync() && !link.rdbOnly()) {
+                versionFallback.onDisconnected(link.address(), link.ackedAfterTransfer());
             }
-            replication.waiters().check();
+            replication.waiters().unblockReady();
         });
         return link;
     }
@@ -65,21 +65,21 @@ final class Replicas {
     }
 
     /** Returns the replicas that have requested synchronisation, including those online. */
-    List<ReplicaLink> synchronising() {
-        List<ReplicaLink> asked = new ArrayList<>();
+    List<ReplicaLink> attached() {
+        List<ReplicaLink> result = new ArrayList<>();
         for (ReplicaLink link : links) {
             if (link.state() != ReplicaLink.State.ANNOUNCED) {
-                asked.add(link);
+                result.add(link);
             }
         }
-        return asked;
+        return result;
     }
 
     int count() {
-        return synchronising().size();
+        return attached().size();
     }
 
-    int online() {
+    int countOnline() {
         int online = 0;
         for (ReplicaLink link : links) {
             if (link.isOnline()) {
@@ -90,7 +90,7 @@ final class Replicas {
     }
 
     /** Returns the number of online replicas within {@code min-replicas-max-lag}. */
-    int good() {
+    int countGood() {
         long maxLagSeconds = replication.config().number(ConfigKey.MIN_REPLICAS_MAX_LAG);
         long nowMs = replication.nowMs();
         int good = 0;
@@ -102,7 +102,7 @@ final class Replicas {
         return good;
     }
 
-    int acknowledged(long offset) {
+    int countAcked(long offset) {
         int count = 0;
         for (ReplicaLink link : links) {
             if (link.isOnline() && link.ackOffset() >= offset) {
@@ -112,10 +112,10 @@ final class Replicas {
         return count;
     }
 
-    int logged(long offset) {
+    int countFsynced(long offset) {
         int count = 0;
         for (ReplicaLink link : links) {
-            if (link.isOnline() && link.loggedOffset() >= offset) {
+            if (link.isOnline() && link.fsyncedOffset() >= offset) {
                 count++;
             }
         }
@@ -138,61 +138,62 @@ final class Replicas {
     }
 
     /** Closes the connections of online replicas after their pending output is sent. */
-    void endLinks() {
+    void closeGracefully() {
         for (ReplicaLink link : links) {
-            link.endInOrder();
+            link.closeGracefully();
         }
     }
 
     void disconnectAll() {
-        for (ReplicaLink link : synchronising()) {
+        for (ReplicaLink link : attached()) {
             link.connection().kill();
         }
     }
 
     // ---- synchronisation
 
-    boolean wantsFor70(ReplicaLink link) {
-        return failed.wantsFor70(link.address());
+    boolean needsRedis70Format(ReplicaLink link) {
+        return versionFallback.needsRedis70Format(link.address());
     }
 
     /** Handles {@code PSYNC}: continues from the backlog if possible, otherwise starts a full resync. */
-    void synchronise(ReplicaLink link, String id, long from) {
+    void handlePsync(ReplicaLink link, String id, long from) {
         replication.flush();
-        ReplicationHistory history = replication.history();
-        if (history.canContinue(id, from)) {
+        ReplicationState replState = replication.replState();
+        if (replState.canPartialResync(id, from)) {
             log().progress("Partial resynchronization request from " + link.address() + " accepted. Sending "
-                    + (history.offset() + 1 - from) + " bytes of backlog starting from offset " + from + ".");
+                    + (replState.offset() + 1 - from) + " bytes of backlog starting from offset " + from + ".");
             replication.engine().stats().syncPartialOk++;
-            link.sendLine(link.capableOfPsync2() ? "+CONTINUE " + history.id() + "\r\n" : "+CONTINUE\r\n");
-            Backlog backlog = history.backlog();
+            link.sendLine(link.supportsPsync2() ? "+CONTINUE " + replState.id() + "\r\n" : "+CONTINUE\r\n");
+            Backlog backlog = replState.backlog();
             if (backlog != null) {
-                boolean early = replication.config().has(Flaw.SENDS_A_BYTE_TWICE) && from > backlog.firstOffset();
+                boolean early =
+                        replication.config().isInjected(InjectedBug.SENDS_A_BYTE_TWICE) && from > backlog.firstOffset();
                 backlog.sendFrom(early ? from - 1 : from, link.stream());
             }
-            link.goesOnline(replication.nowMs());
+            link.putOnline(replication.nowMs());
             return;
         }
         if (!id.startsWith("?")) {
             replication.engine().stats().syncPartialErr++;
         }
-        log().progress(whyFullResync(link, id, from));
-        requestSnapshot(link);
+        log().progress(fullResyncReason(link, id, from));
+        requestFullResync(link);
     }
 
-    private String whyFullResync(ReplicaLink link, String id, long from) {
-        ReplicationHistory history = replication.history();
+    private String fullResyncReason(ReplicaLink link, String id, long from) {
+        ReplicationState replState = replication.replState();
         if (id.startsWith("?")) {
             return "Full resync requested by replica " + link.address();
         }
-        boolean current = id.equalsIgnoreCase(history.id());
-        if (!current && !id.equalsIgnoreCase(history.previousId())) {
+        boolean current = id.equalsIgnoreCase(replState.id());
+        if (!current && !id.equalsIgnoreCase(replState.secondaryId())) {
             return "Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '" + id
-                    + "', my replication IDs are '" + history.id() + "' and '" + history.previousId() + "')";
+                    + "', my replication IDs are '" + replState.id() + "' and '" + replState.secondaryId() + "')";
         }
-        if (!current && from > history.previousUpTo()) {
+        if (!current && from > replState.secondaryOffset()) {
             return "Partial resynchronization not accepted: Requested offset for second ID was " + from
-                    + ", but I can reply up to " + history.previousUpTo();
+                    + ", but I can reply up to " + replState.secondaryOffset();
         }
         return "Unable to partial resync with replica " + link.address() + " for lack of backlog (Replica request was: "
                 + from + ").";
@@ -200,7 +201,7 @@ final class Replicas {
 
     /** Completes the full resync of a replica and puts it online. */
     void finishFullResync(ReplicaLink link) {
-        link.goesOnline(replication.nowMs());
+        link.putOnline(replication.nowMs());
         log().progress("Synchronization with replica " + link.address() + " succeeded");
     }
 
@@ -209,17 +210,17 @@ final class Replicas {
     }
 
     /** Queues a replica for a full resync. */
-    void requestSnapshot(ReplicaLink link) {
+    void requestFullResync(ReplicaLink link) {
         replication.engine().stats().syncFull++;
-        link.waits(replication.nowMs());
-        if (replication.history().backlog() == null) {
+        link.markWaiting(replication.nowMs());
+        if (replication.replState().backlog() == null) {
             replication
-                    .history()
+                    .replState()
                     .openBacklog(replication.config().number(ConfigKey.REPL_BACKLOG_SIZE), !replication.isReplica());
         }
         boolean delayed = isDiskless(link) && replication.config().number(ConfigKey.REPL_DISKLESS_SYNC_DELAY) > 0;
         if (!delayed) {
-            transfers.begin(List.of(link));
+            transfers.start(List.of(link));
         } else {
             startDueTransfers(replication.nowMs());
         }
@@ -227,7 +228,7 @@ final class Replicas {
 
     /** Returns true if the replica gets a diskless transfer, delimited by an EOF mark instead of a length. */
     boolean isDiskless(ReplicaLink link) {
-        return link.capableOfEof() && replication.config().flag(ConfigKey.REPL_DISKLESS_SYNC);
+        return link.supportsEof() && replication.config().flag(ConfigKey.REPL_DISKLESS_SYNC);
     }
 
     private void startDueTransfers(long nowMs) {
@@ -236,25 +237,25 @@ final class Replicas {
         List<ReplicaLink> waiting = new ArrayList<>();
         boolean due = false;
         for (ReplicaLink link : links) {
-            if (link.state() == ReplicaLink.State.WAITS) {
+            if (link.state() == ReplicaLink.State.WAIT_BGSAVE_START) {
                 waiting.add(link);
-                due |= nowMs - link.waitsSinceMs() >= delayMs || !isDiskless(link);
+                due |= nowMs - link.waitingSinceMs() >= delayMs || !isDiskless(link);
             }
         }
-        boolean halfDone = replication.engine().innerCalls().isSuspended();
-        if (!waiting.isEmpty() && !halfDone && (due || (maxReplicas > 0 && waiting.size() >= maxReplicas))) {
-            transfers.begin(waiting);
+        boolean inScript = replication.engine().nestedCalls().isSuspended();
+        if (!waiting.isEmpty() && !inScript && (due || (maxReplicas > 0 && waiting.size() >= maxReplicas))) {
+            transfers.start(waiting);
         }
     }
 
     // ---- REPLCONF
 
     /** Applies the {@code REPLCONF} option at {@code index}, whose value is the next argument. */
-    void option(ReplicaLink link, Args args, int word) {
-        String option = args.text(word);
-        String value = args.text(word + 1);
+    void applyOption(ReplicaLink link, Args args, int index) {
+        String option = args.text(index);
+        String value = args.text(index + 1);
         switch (option.toLowerCase(Locale.ROOT)) {
-            case "listening-port" -> link.port((int) Words.integer(args, word + 1));
+            case "listening-port" -> link.port((int) NumericArgs.parseLong(args, index + 1));
             case "ip-address" -> {
                 if (value.length() >= MAX_IP_LENGTH) {
                     throw new CommandError("ERR REPLCONF ip-address provided by replica instance is too long: "
@@ -262,33 +263,33 @@ final class Replicas {
                 }
                 link.ip(value);
             }
-            case "capa" -> link.capable(value.toLowerCase(Locale.ROOT));
-            case "rdb-only" -> link.snapshotOnly(flag(args, word + 1));
+            case "capa" -> link.addCapability(value.toLowerCase(Locale.ROOT));
+            case "rdb-only" -> link.rdbOnly(flag(args, index + 1));
             case "rdb-filter-only" -> {
                 if (!value.isBlank() && !value.strip().equalsIgnoreCase("functions")) {
                     throw new CommandError("ERR Unsupported rdb-filter-only option: " + value);
                 }
-                link.withoutKeys(true);
+                link.functionsOnly(true);
             }
             default -> throw new CommandError("ERR Unrecognized REPLCONF option: " + option);
         }
     }
 
-    private static boolean flag(Args args, int word) {
-        long value = Words.integer(args, word);
+    private static boolean flag(Args args, int index) {
+        long value = NumericArgs.parseLong(args, index);
         if (value != 0 && value != 1) {
             throw new CommandError("ERR value is out of range, value must between 0 and 1");
         }
         return value == 1;
     }
 
-    void acknowledge(ReplicaLink link, long offset) {
-        link.acknowledged(offset, replication.nowMs());
+    void onAck(ReplicaLink link, long offset) {
+        link.onAck(offset, replication.nowMs());
         replication.failover().check();
         if (link.state() == ReplicaLink.State.TRANSFER && link.transfer() == null) {
             finishFullResync(link);
         }
-        replication.waiters().check();
+        replication.waiters().unblockReady();
     }
 
     // ---- cron
@@ -299,24 +300,24 @@ final class Replicas {
         for (ReplicaLink link : List.copyOf(links)) {
             switch (link.state()) {
                 case ANNOUNCED -> {}
-                case WAITS -> link.sendLine("\n");
-                case SNAPSHOT -> {
+                case WAIT_BGSAVE_START -> link.sendLine("\n");
+                case WAIT_BGSAVE_END -> {
                     link.sendLine("\n");
                     replication.engine().checkReplicaOutput(link.connection(), link.pendingBytes());
                 }
                 case TRANSFER -> {
-                    link.lookAtProgress(nowMs);
-                    check(link, nowMs, timeoutMs);
+                    link.checkProgress(nowMs);
+                    checkLimits(link, nowMs, timeoutMs);
                 }
-                case ONLINE -> check(link, nowMs, timeoutMs);
+                case ONLINE -> checkLimits(link, nowMs, timeoutMs);
             }
         }
     }
 
-    private void check(ReplicaLink link, long nowMs, long timeoutMs) {
+    private void checkLimits(ReplicaLink link, long nowMs, long timeoutMs) {
         // A loading replica sends newlines instead of ACKs. One that used SYNC never acknowledges.
-        long heardMs = Math.max(link.ackTimeMs(), link.connection().lastActiveMs());
-        if (link.usesPsync() && nowMs - heardMs > timeoutMs) {
+        long lastActiveMs = Math.max(link.ackTimeMs(), link.connection().lastActiveMs());
+        if (link.usesPsync() && nowMs - lastActiveMs > timeoutMs) {
             log().fault("Disconnecting timedout replica (" + (link.isOnline() ? "streaming" : "full") + " sync): "
                     + link.address());
             link.connection().kill();

@@ -1,16 +1,16 @@
 package io.clusterjar.replication;
 
 import io.clusterjar.base.RedisVersion;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.Flaw;
+import io.clusterjar.config.InjectedBug;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Engine;
-import io.clusterjar.engine.Feed;
 import io.clusterjar.engine.Pauses;
+import io.clusterjar.engine.PropagationSink;
 import io.clusterjar.engine.Replicator;
-import io.clusterjar.engine.saving.Child;
-import io.clusterjar.engine.saving.Loading;
+import io.clusterjar.engine.saving.SnapshotLoader;
+import io.clusterjar.engine.saving.SnapshotWriter;
 import io.clusterjar.engine.server.InfoText;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.Net;
@@ -32,28 +32,28 @@ import org.jspecify.annotations.Nullable;
  * <p>Writes are appended to the stream immediately and sent to the replicas at the end of the event-loop iteration,
  * before the replies to clients. Confined to the node's thread.
  */
-public final class Replication implements Replicator, Feed {
+public final class Replication implements Replicator, PropagationSink {
     private static final long CRON_PERIOD_MS = 1000;
     private static final byte[] PING = bytes("ping");
 
     private final Engine engine;
-    private final Loading loading;
+    private final SnapshotLoader loading;
     private final ServerConfig config;
     private final Clock clock;
     private final Timers timers;
-    private final ReplicationHistory history;
-    private final Snapshots snapshots;
+    private final ReplicationState replState;
+    private final SyncSnapshots snapshots;
     private final Replicas replicas;
-    private final ReplicaSide replicaSide;
+    private final ReplicaRole replicaRole;
     private final AckWaiters waiters;
-    private final Failover failover = new Failover(this);
-    private final RespWriter turn = new RespWriter();
-    private final Runnable beat = this::cron;
+    private final CoordinatedFailover failover = new CoordinatedFailover(this);
+    private final RespWriter pending = new RespWriter();
+    private final Runnable cronTick = this::cron;
     private Timers.@Nullable Timer cron;
-    private LongSupplier logged = () -> -1;
-    private boolean takesPart;
-    private boolean wantsAcks;
-    private long cronTurns;
+    private LongSupplier fsyncedOffsetSource = () -> -1;
+    private boolean started;
+    private boolean acksRequested;
+    private long cronTicks;
 
     private long noReplicasSinceMs;
 
@@ -61,58 +61,64 @@ public final class Replication implements Replicator, Feed {
      * Creates a master without replicas. {@code snapshotWriter} writes the RDBs for replicas, large ones are staged on
      * {@code disk}, and {@code loading} loads those received from a master.
      */
-    public Replication(Engine engine, Child child, Loading loading, ServerConfig config, Net net, Disk disk) {
+    public Replication(
+            Engine engine,
+            SnapshotWriter snapshotWriter,
+            SnapshotLoader loading,
+            ServerConfig config,
+            Net net,
+            Disk disk) {
         RandomSource random = engine.random();
         this.engine = engine;
         this.config = config;
         this.loading = loading;
         this.clock = engine.clock();
         this.timers = engine.timers();
-        this.history = new ReplicationHistory(random.fork("replication-id"), turn);
-        this.snapshots = new Snapshots(this, disk);
-        this.replicas = new Replicas(this, child, timers, random.fork("replication-mark"));
-        this.replicaSide = new ReplicaSide(this, net);
+        this.replState = new ReplicationState(random.fork("replication-id"), pending);
+        this.snapshots = new SyncSnapshots(this, disk);
+        this.replicas = new Replicas(this, snapshotWriter, timers, random.fork("replication-mark"));
+        this.replicaRole = new ReplicaRole(this, net);
         this.waiters = new AckWaiters(this);
         this.noReplicasSinceMs = clock.nowMs();
         config.onChange(
-                ConfigKey.REPL_BACKLOG_SIZE, () -> history.resizeBacklog(config.number(ConfigKey.REPL_BACKLOG_SIZE)));
+                ConfigKey.REPL_BACKLOG_SIZE, () -> replState.resizeBacklog(config.number(ConfigKey.REPL_BACKLOG_SIZE)));
     }
 
     /** Starts the cron and connects to the master, if there is one. */
     public void start() {
         stop();
-        snapshots.removeRemains();
-        cronTurns = 0;
+        snapshots.deleteTempFiles();
+        cronTicks = 0;
         scheduleCron();
-        takesPart = true;
-        replicaSide.begin();
+        started = true;
+        replicaRole.connectIfNeeded();
     }
 
-    boolean takesPart() {
-        return takesPart;
+    boolean isStarted() {
+        return started;
     }
 
     private void scheduleCron() {
-        cron = timers.after(CRON_PERIOD_MS, beat);
+        cron = timers.after(CRON_PERIOD_MS, cronTick);
     }
 
     private void stop() {
-        takesPart = false;
+        started = false;
         if (cron != null) {
             cron.cancel();
         }
     }
 
     /** Sends this iteration's writes and closes the replica links, just before shutdown. */
-    public void sayLast() {
+    public void flushAndCloseReplicas() {
         flush();
-        replicas.endLinks();
+        replicas.closeGracefully();
     }
 
     /** Stops replication. The runtime closes the replicas' connections. */
     public void close() {
         stop();
-        replicaSide.close();
+        replicaRole.close();
     }
 
     Engine engine() {
@@ -123,51 +129,51 @@ public final class Replication implements Replicator, Feed {
         return config;
     }
 
-    ReplicationHistory history() {
-        return history;
+    ReplicationState replState() {
+        return replState;
     }
 
     Replicas replicas() {
         return replicas;
     }
 
-    Snapshots snapshots() {
+    SyncSnapshots snapshots() {
         return snapshots;
     }
 
-    Loading loader() {
+    SnapshotLoader loader() {
         return loading;
     }
 
-    ReplicaSide replicaSide() {
-        return replicaSide;
+    ReplicaRole replicaRole() {
+        return replicaRole;
     }
 
     AckWaiters waiters() {
         return waiters;
     }
 
-    Failover failover() {
+    CoordinatedFailover failover() {
         return failover;
     }
 
     /** Returns true if all replicas, including those still synchronising, have acknowledged the current offset. */
     public boolean isAcknowledged() {
-        return replicas.acknowledged(offset()) == replicas.count();
+        return replicas.countAcked(offset()) == replicas.count();
     }
 
     /** Sets the source of the offset fsynced to the local AOF, which is -1 if the AOF is off. */
-    public void logsUpTo(LongSupplier log) {
-        logged = log;
+    public void setFsyncedOffsetSource(LongSupplier source) {
+        fsyncedOffsetSource = source;
     }
 
-    long loggedOffset() {
-        return logged.getAsLong();
+    long fsyncedOffset() {
+        return fsyncedOffsetSource.getAsLong();
     }
 
     /** Re-evaluates {@code WAITAOF} after the local fsynced offset has changed. */
-    public void logLasts() {
-        waiters.check();
+    public void onAofFsynced() {
+        waiters.unblockReady();
     }
 
     long nowMs() {
@@ -176,34 +182,34 @@ public final class Replication implements Replicator, Feed {
 
     /** Returns the stream's selected database, which a snapshot taken now must record. */
     int streamDb() {
-        return isReplica() ? replicaSide.streamDb() : Math.max(0, history.streamDb());
+        return isReplica() ? replicaRole.streamDb() : Math.max(0, replState.streamDb());
     }
 
     // ---- engine callbacks
 
     @Override
     public boolean isReplica() {
-        return replicaSide.isReplica();
+        return replicaRole.isReplica();
     }
 
     @Override
-    public boolean masterLinkUp() {
-        return replicaSide.isLinkUp();
+    public boolean isMasterLinkUp() {
+        return replicaRole.isLinkUp();
     }
 
     @Override
-    public boolean loading() {
-        return loading.refuses();
+    public boolean isLoading() {
+        return loading.rejectsClients();
     }
 
     @Override
-    public boolean loadingBeside() {
-        return loading.serves();
+    public boolean isAsyncLoading() {
+        return loading.isAsyncLoading();
     }
 
     @Override
     public long backlogBytes() {
-        Backlog backlog = history.backlog();
+        Backlog backlog = replState.backlog();
         return backlog == null ? 0 : backlog.historyBytes();
     }
 
@@ -214,8 +220,8 @@ public final class Replication implements Replicator, Feed {
 
     @Override
     public int goodReplicas() {
-        boolean asked = config.number(ConfigKey.MIN_REPLICAS_MAX_LAG) > 0;
-        return asked ? replicas.good() : Integer.MAX_VALUE; // a maximum lag of 0 disables the check
+        boolean enabled = config.number(ConfigKey.MIN_REPLICAS_MAX_LAG) > 0;
+        return enabled ? replicas.countGood() : Integer.MAX_VALUE; // a maximum lag of 0 disables the check
     }
 
     /** Returns true on a replica, which relays its master's stream and does not propagate local writes. */
@@ -225,36 +231,36 @@ public final class Replication implements Replicator, Feed {
     }
 
     @Override
-    public void feed(int database, Args words) {
-        if (history.backlog() == null && config.flag(ConfigKey.APPENDONLY)) {
-            history.assume(1); // there is no stream, but WAITAOF needs the offset to advance
+    public void feed(int database, Args args) {
+        if (replState.backlog() == null && config.flag(ConfigKey.APPENDONLY)) {
+            replState.advanceOffset(1); // there is no stream, but WAITAOF needs the offset to advance
         } else {
-            history.append(database, words);
+            replState.append(database, args);
         }
     }
 
     @Override
     public void relay(byte[] bytes, int offset, int length) {
-        history.append(bytes, offset, length);
+        replState.append(bytes, offset, length);
     }
 
     @Override
     public long offset() {
-        return history.offset();
+        return replState.offset();
     }
 
     /** Returns the offset, or 0 on a replica that has no data from its master, for example while loading. */
-    public long offsetOfData() {
-        return isReplica() && !replicaSide.canContinue() ? 0 : offset();
+    public long dataOffset() {
+        return isReplica() && !replicaRole.canPartialResync() ? 0 : offset();
     }
 
     @Override
-    public void endOfTurn() {
-        if (wantsAcks && !mustStandStill()) {
-            wantsAcks = false;
-            askForAcks();
+    public void endIteration() {
+        if (acksRequested && !isStreamPaused()) {
+            acksRequested = false;
+            sendGetAck();
         }
-        if (!config.has(Flaw.FEEDS_REPLICAS_LATE)) {
+        if (!config.isInjected(InjectedBug.FEEDS_REPLICAS_LATE)) {
             flush();
         }
     }
@@ -262,13 +268,13 @@ public final class Replication implements Replicator, Feed {
     // ---- role changes
 
     /** Returns true if {@code FAILOVER} has demoted this node and the target has not taken over yet. */
-    public boolean hasSteppedBack() {
-        return failover.state() == Failover.State.RUNS;
+    public boolean isDemotedForFailover() {
+        return failover.state() == CoordinatedFailover.State.IN_PROGRESS;
     }
 
     /** Returns the address of the master, or null. */
     public @Nullable Address master() {
-        return replicaSide.master();
+        return replicaRole.master();
     }
 
     /**
@@ -277,10 +283,10 @@ public final class Replication implements Replicator, Feed {
      */
     public void replicateFrom(Address master) {
         flush();
-        replicaSide.follow(master);
+        replicaRole.replicateFrom(master);
         engine.conditionsChanged();
         engine.pauses().end(Pauses.Purpose.MIGRATE); // the keys now belong to the master
-        engine.waiters().roleChanged();
+        engine.blockedClients().onRoleChanged();
     }
 
     /** Promotes a replica. The replication ID changes, so its own replicas are disconnected to resync partially. */
@@ -288,29 +294,29 @@ public final class Replication implements Replicator, Feed {
         if (!isReplica()) {
             return;
         }
-        replicaSide.leave();
-        if (loading.takeLoss()) {
+        replicaRole.unsetMaster();
+        if (loading.pollDataLoss()) {
             engine.dataReplaced(); // the AOF still has the discarded data, which was useful only to a replica
         }
         engine.conditionsChanged();
-        history.branch();
+        replState.shiftId();
         engine.log()
-                .notice("Setting secondary replication ID to " + history.previousId() + ", valid up to offset: "
-                        + history.previousUpTo() + ". New replication ID is " + history.id());
+                .notice("Setting secondary replication ID to " + replState.secondaryId() + ", valid up to offset: "
+                        + replState.secondaryOffset() + ". New replication ID is " + replState.id());
         replicas.disconnectAll();
         noReplicasSinceMs = clock.nowMs();
     }
 
     /** Resets to a master with no replicas, no backlog and a new replication ID. */
-    public void beginAnew() {
+    public void reset() {
         stop();
         failover.abort("The node was reset");
-        replicaSide.leave();
+        replicaRole.unsetMaster();
         engine.conditionsChanged();
         replicas.disconnectAll();
         flush();
-        history.restart();
-        history.closeBacklog();
+        replState.regenerateId();
+        replState.closeBacklog();
         noReplicasSinceMs = clock.nowMs();
     }
 
@@ -318,19 +324,19 @@ public final class Replication implements Replicator, Feed {
      * Advances the offset by one {@code PING}, as in a cluster that has run for a while. Replicas at offset 0 count as
      * loading and would be hidden from clients until the first real ping.
      */
-    public void assumePing() {
+    public void simulatePing() {
         RespWriter ping = new RespWriter();
         ping.array(1);
         ping.bulk(PING);
-        history.assume(ping.length());
+        replState.advanceOffset(ping.length());
     }
 
     /** Starts the stream with a {@code PING} if it is still empty. */
-    public void pingAtFirst() {
-        if (offset() == 0 && history.backlog() == null) {
-            assumePing();
+    public void ensureNonZeroOffset() {
+        if (offset() == 0 && replState.backlog() == null) {
+            simulatePing();
         } else if (offset() == 0) { // a replica is already attached
-            history.append(-1, Args.of(PING));
+            replState.append(-1, Args.of(PING));
         }
     }
 
@@ -339,50 +345,50 @@ public final class Replication implements Replicator, Feed {
      * the link has never been up.
      */
     public long lastMasterInteractionMs() {
-        return replicaSide.lastInteractionMs();
+        return replicaRole.lastInteractionMs();
     }
 
     /** Returns the metadata for a persisted file, including the replication ID if it allows a partial resync. */
-    public RdbInfo origin() {
-        boolean known = isReplica() ? replicaSide.canContinue() : history.backlog() != null;
+    public RdbInfo rdbInfo() {
+        boolean known = isReplica() ? replicaRole.canPartialResync() : replState.backlog() != null;
         return known
-                ? new RdbInfo(RedisVersion.TEXT, nowMs(), 0, streamDb(), history.id(), offset(), false)
+                ? new RdbInfo(RedisVersion.TEXT, nowMs(), 0, streamDb(), replState.id(), offset(), false)
                 : RdbInfo.of(RedisVersion.TEXT, nowMs(), 0);
     }
 
     /**
      * Restores the replication ID and offset of loaded data, if known, to allow partial resyncs after a restart.
      *
-     * @param gone the keys that were skipped as expired while loading; a master propagates their deletion
+     * @param expired the keys that were skipped as expired while loading; a master propagates their deletion
      */
-    public void resume(@Nullable RdbInfo origin, List<RdbLoader.Expired> gone, boolean asReplica) {
-        String id = origin == null ? null : origin.replicationId();
-        if (origin == null || id == null) {
+    public void restore(@Nullable RdbInfo info, List<RdbLoader.ExpiredKey> expired, boolean asReplica) {
+        String id = info == null ? null : info.replicationId();
+        if (info == null || id == null) {
             return;
         }
         long backlogBytes = config.number(ConfigKey.REPL_BACKLOG_SIZE);
         if (asReplica) {
-            history.adopt(id, origin.replicationOffsetBytes(), backlogBytes);
-            replicaSide.streamDb(origin.replicationDb());
+            replState.setFromMaster(id, info.replicationOffsetBytes(), backlogBytes);
+            replicaRole.streamDb(info.replicationDb());
             return;
         }
-        history.succeed(id, origin.replicationOffsetBytes(), backlogBytes);
-        gone.forEach(key -> history.append(key.database(), Args.of(bytes("DEL"), key.key())));
+        replState.restoreAsSecondary(id, info.replicationOffsetBytes(), backlogBytes);
+        expired.forEach(key -> replState.append(key.database(), Args.of(bytes("DEL"), key.key())));
         noReplicasSinceMs = nowMs();
     }
 
-    public String historyId() {
-        return history.id();
+    public String replicationId() {
+        return replState.id();
     }
 
     /** Returns the number of stream bytes not yet passed to the online replicas. */
-    public int unfedBytes() {
-        return replicas.online() == 0 ? 0 : turn.length();
+    public int unflushedBytes() {
+        return replicas.countOnline() == 0 ? 0 : pending.length();
     }
 
     /** Returns the number of full resyncs that this node has completed as a replica. */
     public long fullSyncs() {
-        return replicaSide.fullSyncs();
+        return replicaRole.fullSyncs();
     }
 
     public void writeInfo(InfoText out) {
@@ -390,52 +396,52 @@ public final class Replication implements Replicator, Feed {
     }
 
     @Override
-    public void loseTrack() {
+    public void forceFullResync() {
         flush();
-        history.restart();
+        replState.regenerateId();
         replicas.disconnectAll();
     }
 
     /** Implements {@code DEBUG CHANGE-REPL-ID}, which prevents partial resyncs. */
     public void changeId() {
-        history.restart();
+        replState.regenerateId();
     }
 
     // ---- stream
 
     /** Passes this iteration's stream bytes to the replicas. */
     void flush() {
-        if (turn.length() > 0) {
+        if (pending.length() > 0) {
             try {
-                engine.stats().netReplOutputBytes += (long) turn.length() * replicas.online();
-                replicas.feed(turn.buffer(), 0, turn.length());
+                engine.stats().netReplOutputBytes += (long) pending.length() * replicas.countOnline();
+                replicas.feed(pending.buffer(), 0, pending.length());
             } catch (OutOfMemoryError e) {
                 engine.memory().await();
                 replicas.disconnectAll(); // what each received is unknown; they reconnect and resync from the backlog
-                Warnings.log(
+                SafeLog.log(
                         engine.log(), "Out of memory sending the replication stream; disconnecting the replicas", e);
             }
-            turn.truncate(0);
+            pending.truncate(0);
         }
     }
 
     /** Schedules {@code REPLCONF GETACK} for the end of the iteration, or of the current pause. */
-    void wantAcks() {
-        wantsAcks = true;
+    void scheduleGetAck() {
+        acksRequested = true;
     }
 
     /** Returns true during a pause in which the offset must not advance, so that replicas can catch up. */
-    private boolean mustStandStill() {
+    private boolean isStreamPaused() {
         Pauses pauses = engine.pauses();
-        return pauses.any(Pauses.Purpose.FAILOVER)
-                || pauses.any(Pauses.Purpose.SHUTDOWN)
-                || pauses.any(Pauses.Purpose.CLIENT_COMMAND);
+        return pauses.isActive(Pauses.Purpose.FAILOVER)
+                || pauses.isActive(Pauses.Purpose.SHUTDOWN)
+                || pauses.isActive(Pauses.Purpose.CLIENT_COMMAND);
     }
 
     /** Appends {@code REPLCONF GETACK} to the stream. */
-    public void askForAcks() {
-        if (!isReplica() && replicas.online() > 0) {
-            history.append(-1, Args.of(bytes("REPLCONF"), bytes("GETACK"), bytes("*")));
+    public void sendGetAck() {
+        if (!isReplica() && replicas.countOnline() > 0) {
+            replState.append(-1, Args.of(bytes("REPLCONF"), bytes("GETACK"), bytes("*")));
         }
     }
 
@@ -447,23 +453,23 @@ public final class Replication implements Replicator, Feed {
 
     private void cron() {
         scheduleCron();
-        if (engine.cronPaused()) {
+        if (engine.isCronPaused()) {
             return;
         }
         try {
-            lookAfterLinks();
+            runCron();
         } catch (OutOfMemoryError e) {
             engine.memory().await();
-            loseTrack(); // a partial command may have been appended to the stream
-            Warnings.log(engine.log(), "Out of memory checking the replication links; retrying in 1s", e);
+            forceFullResync(); // a partial command may have been appended to the stream
+            SafeLog.log(engine.log(), "Out of memory checking the replication links; retrying in 1s", e);
         }
     }
 
-    private void lookAfterLinks() {
+    private void runCron() {
         long nowMs = clock.nowMs();
-        cronTurns++;
+        cronTicks++;
         flush();
-        replicaSide.cron(nowMs);
+        replicaRole.cron(nowMs);
         pingReplicas();
         replicas.cron(nowMs);
         failover.check();
@@ -472,12 +478,12 @@ public final class Replication implements Replicator, Feed {
 
     /** Pings at fixed cron ticks counted from the start, regardless of when the replicas connected. */
     private void pingReplicas() {
-        if (cronTurns % config.number(ConfigKey.REPL_PING_REPLICA_PERIOD) == 0
+        if (cronTicks % config.number(ConfigKey.REPL_PING_REPLICA_PERIOD) == 0
                 && !isReplica()
                 && replicas.count() > 0
                 // A failover waits for the replicas to reach a fixed offset.
-                && !engine.pauses().any(Pauses.Purpose.FAILOVER)) {
-            history.append(-1, Args.of(PING));
+                && !engine.pauses().isActive(Pauses.Purpose.FAILOVER)) {
+            replState.append(-1, Args.of(PING));
         }
     }
 
@@ -487,12 +493,12 @@ public final class Replication implements Replicator, Feed {
             return;
         }
         long ttlMs = config.number(ConfigKey.REPL_BACKLOG_TTL) * 1000;
-        if (history.backlog() != null && ttlMs > 0 && nowMs - noReplicasSinceMs > ttlMs) {
+        if (replState.backlog() != null && ttlMs > 0 && nowMs - noReplicasSinceMs > ttlMs) {
             engine.log()
                     .progress(
                             "Replication backlog freed after " + ttlMs / 1000 + " seconds without connected replicas.");
-            history.restart();
-            history.closeBacklog();
+            replState.regenerateId();
+            replState.closeBacklog();
         }
     }
 }

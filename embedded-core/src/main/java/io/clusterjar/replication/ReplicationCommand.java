@@ -14,11 +14,11 @@ import static io.clusterjar.command.CommandFlag.STALE;
 import static io.clusterjar.command.CommandFlag.STREAMS;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 
 /** Definitions of the replication commands. */
-enum ReplicationCommand implements CommandRow {
+enum ReplicationCommand implements CommandDefinition {
     PSYNC("psync", -3, ADMIN | NO_ASYNC_LOADING | NO_MULTI | NOSCRIPT | STREAMS, 0),
     SYNC("sync", 1, ADMIN | NO_ASYNC_LOADING | NO_MULTI | NOSCRIPT | STREAMS, 0),
     REPLCONF("replconf", -1, ADMIN | ALLOW_BUSY | LOADING | NOSCRIPT | STALE | STREAMS, 0),

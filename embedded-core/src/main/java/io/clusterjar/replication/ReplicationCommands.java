@@ -2,12 +2,12 @@ package io.clusterjar.replication;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.Timeouts;
-import io.clusterjar.command.Words;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.EngineCall;
@@ -27,14 +27,14 @@ public final class ReplicationCommands implements CommandGroup {
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return ReplicationCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
         EngineCall engineCall = EngineCall.of(call);
-        return switch ((ReplicationCommand) row) {
+        return switch ((ReplicationCommand) definition) {
             case PSYNC -> psync(engineCall);
             case SYNC -> sync(engineCall);
             case REPLCONF -> replconf(engineCall);
@@ -42,7 +42,7 @@ public final class ReplicationCommands implements CommandGroup {
             case FAILOVER -> failover(engineCall);
             case ROLE -> role(engineCall);
             case WAIT -> waitForReplicas(engineCall);
-            case WAITAOF -> waitForLogs(engineCall);
+            case WAITAOF -> waitForAof(engineCall);
         };
     }
 
@@ -51,7 +51,7 @@ public final class ReplicationCommands implements CommandGroup {
     private CallOutcome psync(EngineCall call) {
         Args args = call.args();
         String id = args.text(1);
-        if (isSynchronising(call.connection())) {
+        if (isAttachedReplica(call.connection())) {
             return call.noReply();
         }
         if (args.count() > 3 && args.is(3, "failover")) {
@@ -59,10 +59,10 @@ public final class ReplicationCommands implements CommandGroup {
         }
         ReplicaLink link = replication.replicas().linkOf(call.connection());
         checkCanSynchronise(link);
-        long from = Words.integer(args, 2);
-        becomeReplica(call, link);
+        long from = NumericArgs.parseLong(args, 2);
+        markAsReplica(call, link);
         link.usesPsync(true);
-        replication.replicas().synchronise(link, id, from);
+        replication.replicas().handlePsync(link, id, from);
         return call.noReply();
     }
 
@@ -72,7 +72,7 @@ public final class ReplicationCommands implements CommandGroup {
         if (!replication.isReplica()) {
             throw new CommandError("ERR PSYNC FAILOVER can't be sent to a master.");
         }
-        if (!id.equalsIgnoreCase(replication.history().id())) {
+        if (!id.equalsIgnoreCase(replication.replState().id())) {
             throw new CommandError("ERR PSYNC FAILOVER replid must match my replid.");
         }
         becomeMaster(call, "failover");
@@ -88,38 +88,38 @@ public final class ReplicationCommands implements CommandGroup {
         }
     }
 
-    private static void becomeReplica(EngineCall call, ReplicaLink link) {
+    private static void markAsReplica(EngineCall call, ReplicaLink link) {
         call.engine().log().progress("Replica " + link.address() + " asks for synchronization");
         call.connection().becomeReplica();
     }
 
     private CallOutcome sync(EngineCall call) {
-        if (isSynchronising(call.connection())) {
+        if (isAttachedReplica(call.connection())) {
             return call.noReply();
         }
         ReplicaLink link = replication.replicas().linkOf(call.connection());
         checkCanSynchronise(link);
-        becomeReplica(call, link);
-        replication.replicas().requestSnapshot(link);
+        markAsReplica(call, link);
+        replication.replicas().requestFullResync(link);
         return call.noReply();
     }
 
-    private boolean isSynchronising(Connection connection) {
+    private boolean isAttachedReplica(Connection connection) {
         ReplicaLink link = replication.replicas().find(connection);
         return link != null && link.state() != ReplicaLink.State.ANNOUNCED;
     }
 
     private void checkCanSynchronise(ReplicaLink link) {
-        if (replication.failover().state() != Failover.State.NONE) {
+        if (replication.failover().state() != CoordinatedFailover.State.NONE) {
             throw new CommandError("NOMASTERLINK Can't SYNC while failing over");
         }
-        if (replication.isReplica() && !replication.masterLinkUp()) {
+        if (replication.isReplica() && !replication.isMasterLinkUp()) {
             throw new CommandError("NOMASTERLINK Can't SYNC while not connected with my master");
         }
-        if (link.connection().pendingOutput()) {
+        if (link.connection().hasPendingOutput()) {
             throw new CommandError("ERR SYNC and PSYNC are invalid with pending output");
         }
-        if (link.withoutKeys() && !link.capableOfEof()) {
+        if (link.functionsOnly() && !link.supportsEof()) {
             throw new CommandError("ERR Filtered replica requires EOF capability");
         }
     }
@@ -134,24 +134,24 @@ public final class ReplicationCommands implements CommandGroup {
                 return acknowledge(call, i);
             }
             if (args.is(i, "getack")) {
-                replication.replicaSide().acknowledge();
+                replication.replicaRole().sendAck();
                 return call.noReply();
             }
             ReplicaLink link = replication.replicas().linkOf(call.connection());
-            replication.replicas().option(link, args, i);
+            replication.replicas().applyOption(link, args, i);
         }
         return call.reply().ok();
     }
 
-    private CallOutcome acknowledge(EngineCall call, int word) {
+    private CallOutcome acknowledge(EngineCall call, int index) {
         ReplicaLink link = replication.replicas().find(call.connection());
         if (link != null && link.state() != ReplicaLink.State.ANNOUNCED) {
             try {
                 Args args = call.args();
-                if (word + 3 < args.count() && args.is(word + 2, "fack")) {
-                    link.logged(Words.integer(args, word + 3));
+                if (index + 3 < args.count() && args.is(index + 2, "fack")) {
+                    link.onFsyncAck(NumericArgs.parseLong(args, index + 3));
                 }
-                replication.replicas().acknowledge(link, Words.integer(args, word + 1));
+                replication.replicas().onAck(link, NumericArgs.parseLong(args, index + 1));
             } catch (CommandError notANumber) {
                 return call.noReply(); // as in Redis, an ACK never gets a reply
             }
@@ -166,18 +166,18 @@ public final class ReplicationCommands implements CommandGroup {
         if (call.clusterEnabled()) {
             throw new CommandError("ERR REPLICAOF not allowed in cluster mode.");
         }
-        if (replication.failover().state() != Failover.State.NONE) {
+        if (replication.failover().state() != CoordinatedFailover.State.NONE) {
             throw new CommandError("ERR REPLICAOF not allowed while failing over.");
         }
         if (args.is(1, "no") && args.is(2, "one")) {
             becomeMaster(call, "user");
             return call.reply().ok();
         }
-        if (isSynchronising(call.connection())) {
+        if (isAttachedReplica(call.connection())) {
             throw new CommandError("ERR Command is not valid when client is a replica.");
         }
-        int port = (int) Words.integer(args, 2, 0, MAX_PORT, "ERR Invalid master port");
-        Address master = call.connection().meant(new Address(args.text(1), port));
+        int port = (int) NumericArgs.parseLong(args, 2, 0, MAX_PORT, "ERR Invalid master port");
+        Address master = call.connection().untranslate(new Address(args.text(1), port));
         if (master.equals(replication.master())) {
             return call.reply().status("OK Already connected to specified master");
         }
@@ -193,7 +193,7 @@ public final class ReplicationCommands implements CommandGroup {
         if (call.clusterEnabled()) {
             throw new CommandError("ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.");
         }
-        replication.failover().order(call);
+        replication.failover().execute(call);
         return call.reply().ok();
     }
 
@@ -202,7 +202,7 @@ public final class ReplicationCommands implements CommandGroup {
         Address master = replication.master();
         if (master == null) {
             List<ReplicaLink> online = new ArrayList<>();
-            for (ReplicaLink link : replication.replicas().synchronising()) {
+            for (ReplicaLink link : replication.replicas().attached()) {
                 if (link.isOnline()) {
                     online.add(link);
                 }
@@ -219,13 +219,13 @@ public final class ReplicationCommands implements CommandGroup {
             }
             return reply.done();
         }
-        Address seen = call.connection().translate(master);
+        Address translated = call.connection().translate(master);
         reply.array(5);
         reply.bulk("slave");
-        reply.bulk(seen.host());
-        reply.integer(seen.port());
-        reply.bulk(replication.replicaSide().stateLabel());
-        return reply.integer(replication.masterLinkUp() ? replication.offset() : -1);
+        reply.bulk(translated.host());
+        reply.integer(translated.port());
+        reply.bulk(replication.replicaRole().stateLabel());
+        return reply.integer(replication.isMasterLinkUp() ? replication.offset() : -1);
     }
 
     // ---- WAIT and WAITAOF
@@ -237,35 +237,38 @@ public final class ReplicationCommands implements CommandGroup {
                             + "replica is configured to be writable (which is not the default) writes to replicas "
                             + "are just local and are not propagated.");
         }
-        long wanted = Words.integer(call.args(), 1);
+        long numReplicas = NumericArgs.parseLong(call.args(), 1);
         long timeoutMs = Timeouts.ms(call, 2);
-        return await(call, false, wanted, timeoutMs, AckWaiters.What.APPLIED);
+        return await(call, false, numReplicas, timeoutMs, AckWaiters.AckType.APPLIED);
     }
 
-    private CallOutcome waitForLogs(EngineCall call) {
-        long local = Words.integer(call.args(), 1, 0, 1, "ERR value is out of range, value must between 0 and 1");
-        long wanted = Words.integer(call.args(), 2, 0, Long.MAX_VALUE, "ERR value is out of range, must be positive");
+    private CallOutcome waitForAof(EngineCall call) {
+        long local =
+                NumericArgs.parseLong(call.args(), 1, 0, 1, "ERR value is out of range, value must between 0 and 1");
+        long numReplicas =
+                NumericArgs.parseLong(call.args(), 2, 0, Long.MAX_VALUE, "ERR value is out of range, must be positive");
         long timeoutMs = Timeouts.ms(call, 3);
         if (replication.isReplica()) {
             throw new CommandError("ERR WAITAOF cannot be used with replica instances. Please also note that writes to"
                     + " replicas are just local and are not propagated.");
         }
         if (local == 1 && !call.config().flag(ConfigKey.APPENDONLY)) {
-            throw new CommandError(AckWaiters.NO_LOG);
+            throw new CommandError(AckWaiters.AOF_DISABLED);
         }
-        return await(call, local == 1, wanted, timeoutMs, AckWaiters.What.LOGGED);
+        return await(call, local == 1, numReplicas, timeoutMs, AckWaiters.AckType.FSYNCED);
     }
 
-    private CallOutcome await(EngineCall call, boolean here, long wanted, long timeoutMs, AckWaiters.What what) {
+    private CallOutcome await(
+            EngineCall call, boolean local, long numReplicas, long timeoutMs, AckWaiters.AckType type) {
         Connection client = call.connection();
         AckWaiters waiters = replication.waiters();
         long offset = client.lastWriteOffset();
-        if (waiters.isReached(offset, here, wanted, what) || !call.mayWait()) {
-            waiters.answer(call.reply().out(), offset, what);
+        if (waiters.isReached(offset, local, numReplicas, type) || !call.mayBlock()) {
+            waiters.writeReply(call.reply().out(), offset, type);
             return call.reply().done();
         }
-        waiters.add(client, offset, here, wanted, what);
-        replication.wantAcks();
-        return call.park(timeoutMs, () -> waiters.answer(client.out(), offset, what), () -> waiters.remove(client));
+        waiters.add(client, offset, local, numReplicas, type);
+        replication.scheduleGetAck();
+        return call.park(timeoutMs, () -> waiters.writeReply(client.out(), offset, type), () -> waiters.remove(client));
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.replication;
 
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.engine.saving.Loading;
+import io.clusterjar.engine.saving.SnapshotLoader;
 import io.clusterjar.persistence.RdbLoader;
 import org.jspecify.annotations.Nullable;
 
@@ -10,11 +10,13 @@ final class SnapshotLoading {
     private SnapshotLoading() {}
 
     /** Applies {@code repl-diskless-load}. Clients read the old data meanwhile if the replication ID is the same. */
-    static Loading.Manner manner(Replication replication, @Nullable String id) {
+    static SnapshotLoader.Mode loadMode(Replication replication, @Nullable String id) {
         if (!replication.config().text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb")) {
-            return Loading.Manner.IN_PLACE;
+            return SnapshotLoader.Mode.FLUSH_FIRST;
         }
-        return replication.history().id().equalsIgnoreCase(id) ? Loading.Manner.SERVING : Loading.Manner.BESIDE;
+        return replication.replState().id().equalsIgnoreCase(id)
+                ? SnapshotLoader.Mode.SWAP_ASYNC
+                : SnapshotLoader.Mode.SWAP;
     }
 
     /** Returns the database that is selected when the replication stream continues after the snapshot. */

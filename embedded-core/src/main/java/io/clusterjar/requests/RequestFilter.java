@@ -13,18 +13,18 @@ import java.util.stream.Collectors;
  *
  * @param commands lower-case names, such as {@code client|setname}
  * @param keys glob patterns; each must match a key of the request
- * @param words case-insensitive glob patterns; each must match an argument after the command name
+ * @param args case-insensitive glob patterns; each must match an argument after the command name
  * @param client the client name
- * @param place the client's network endpoint
+ * @param endpoint the client's network endpoint
  * @param nodes the names of the receiving nodes
  */
 public record RequestFilter(
         Set<String> commands,
         Access access,
         List<String> keys,
-        List<String> words,
+        List<String> args,
         String client,
-        String place,
+        String endpoint,
         Set<String> nodes) {
     public static final RequestFilter ANY =
             new RequestFilter(Set.of(), Access.ANY, List.of(), List.of(), "", "", Set.of());
@@ -37,69 +37,69 @@ public record RequestFilter(
     }
 
     public RequestFilter {
-        commands = commands.stream().map(RequestFilter::name).collect(Collectors.toCollection(TreeSet::new));
+        commands = commands.stream().map(RequestFilter::normalise).collect(Collectors.toCollection(TreeSet::new));
         keys = List.copyOf(keys);
-        words = List.copyOf(words);
+        args = List.copyOf(args);
         nodes = new TreeSet<>(nodes);
     }
 
     /** Converts a command name to the form used in the command table. */
-    private static String name(String command) {
+    private static String normalise(String command) {
         return command.strip().toLowerCase(Locale.ROOT).replaceAll("\\s+", "|");
     }
 
-    public RequestFilter commands(Set<String> only) {
-        return new RequestFilter(only, access, keys, words, client, place, nodes);
+    public RequestFilter withCommands(Set<String> selected) {
+        return new RequestFilter(selected, access, keys, args, client, endpoint, nodes);
     }
 
-    public RequestFilter access(Access only) {
-        return new RequestFilter(commands, only, keys, words, client, place, nodes);
+    public RequestFilter withAccess(Access selected) {
+        return new RequestFilter(commands, selected, keys, args, client, endpoint, nodes);
     }
 
-    public RequestFilter key(String pattern) {
-        return new RequestFilter(commands, access, and(keys, pattern), words, client, place, nodes);
+    public RequestFilter withKey(String pattern) {
+        return new RequestFilter(commands, access, append(keys, pattern), args, client, endpoint, nodes);
     }
 
-    public RequestFilter word(String pattern) {
-        return new RequestFilter(commands, access, keys, and(words, pattern), client, place, nodes);
+    public RequestFilter withArg(String pattern) {
+        return new RequestFilter(commands, access, keys, append(args, pattern), client, endpoint, nodes);
     }
 
-    public RequestFilter client(String name) {
-        return new RequestFilter(commands, access, keys, words, name, place, nodes);
+    public RequestFilter withClient(String name) {
+        return new RequestFilter(commands, access, keys, args, name, endpoint, nodes);
     }
 
-    public RequestFilter place(String endpoint) {
-        return new RequestFilter(commands, access, keys, words, client, endpoint, nodes);
+    public RequestFilter withEndpoint(String name) {
+        return new RequestFilter(commands, access, keys, args, client, name, nodes);
     }
 
-    public RequestFilter nodes(Set<String> names) {
-        return new RequestFilter(commands, access, keys, words, client, place, names);
+    public RequestFilter withNodes(Set<String> names) {
+        return new RequestFilter(commands, access, keys, args, client, endpoint, names);
     }
 
-    private static List<String> and(List<String> some, String another) {
-        List<String> all = new ArrayList<>(some);
-        all.add(another);
+    private static List<String> append(List<String> patterns, String pattern) {
+        List<String> all = new ArrayList<>(patterns);
+        all.add(pattern);
         return all;
     }
 
     /** Returns true if requests to the node can match. */
-    public boolean concerns(String node) {
+    public boolean appliesTo(String node) {
         return nodes.isEmpty() || nodes.contains(node);
     }
 
-    public boolean meets(Asked request) {
-        return (commands.isEmpty() || names(request.command()))
-                && (access != Access.READ || request.reads())
-                && (access != Access.WRITE || request.writes())
+    public boolean matches(RequestView request) {
+        return (commands.isEmpty() || matchesCommand(request.command()))
+                && (access != Access.READ || request.isReadOnly())
+                && (access != Access.WRITE || request.isWrite())
                 && (client.isEmpty() || client.equals(request.clientName()))
-                && (place.isEmpty() || place.equals(request.place()))
-                && concerns(request.node())
+                && (endpoint.isEmpty() || endpoint.equals(request.endpoint()))
+                && appliesTo(request.node())
                 && keys.stream().allMatch(key -> request.hasKey(Bytes.utf8(key)))
-                && words.stream().allMatch(word -> request.hasWord(Bytes.utf8(word)));
+                && args.stream().allMatch(arg -> request.hasArg(Bytes.utf8(arg)));
     }
 
     /** A container command matches all of its subcommands. */
-    private boolean names(String command) {
+    private boolean matchesCommand(String command) {
         int bar = command.indexOf('|');
         return commands.contains(command) || bar > 0 && commands.contains(command.substring(0, bar));
     }
@@ -121,7 +121,7 @@ public record RequestFilter(
                     .collect(Collectors.joining("/")));
         }
         keys.forEach(key -> out.append(' ').append(key));
-        words.forEach(word -> out.append(" with ").append(word));
+        args.forEach(arg -> out.append(" with ").append(arg));
         if (!client.isEmpty()) {
             out.append(" of client ").append(client);
         }

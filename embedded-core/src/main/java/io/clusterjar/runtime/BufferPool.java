@@ -9,48 +9,48 @@ import java.util.List;
  */
 final class BufferPool {
     private static final int SMALLEST_BYTES = 4 * 1024;
-    private static final int SIZES = 5;
-    private static final int KEPT_BYTES = 1024 * 1024;
+    private static final int SIZE_CLASSES = 5;
+    private static final int MAX_POOLED_BYTES = 1024 * 1024;
 
     private final List<ArrayList<byte[]>> bySize = new ArrayList<>();
 
     BufferPool() {
-        for (int i = 0; i < SIZES; i++) {
+        for (int i = 0; i < SIZE_CLASSES; i++) {
             bySize.add(new ArrayList<>());
         }
     }
 
     /** Returns a buffer of at least {@code minimumBytes}, with undefined content. */
-    byte[] take(int minimumBytes) {
-        int size = sizeFor(minimumBytes);
-        if (size >= SIZES) {
+    byte[] acquire(int minimumBytes) {
+        int size = sizeClass(minimumBytes);
+        if (size >= SIZE_CLASSES) {
             return new byte[minimumBytes];
         }
-        ArrayList<byte[]> kept = bySize.get(size);
-        return kept.isEmpty() ? new byte[SMALLEST_BYTES << size] : kept.remove(kept.size() - 1);
+        ArrayList<byte[]> pool = bySize.get(size);
+        return pool.isEmpty() ? new byte[SMALLEST_BYTES << size] : pool.remove(pool.size() - 1);
     }
 
     /** Returns a buffer to the pool. Ignores buffers of other sizes. */
-    void give(byte[] buffer) {
-        int size = sizeFor(buffer.length);
-        if (size < SIZES && buffer.length == SMALLEST_BYTES << size) {
-            ArrayList<byte[]> kept = bySize.get(size);
-            if ((long) (kept.size() + 1) * buffer.length <= KEPT_BYTES) {
-                keep(buffer, kept);
+    void release(byte[] buffer) {
+        int size = sizeClass(buffer.length);
+        if (size < SIZE_CLASSES && buffer.length == SMALLEST_BYTES << size) {
+            ArrayList<byte[]> pool = bySize.get(size);
+            if ((long) (pool.size() + 1) * buffer.length <= MAX_POOLED_BYTES) {
+                tryAdd(buffer, pool);
             }
         }
     }
 
-    private static void keep(byte[] buffer, ArrayList<byte[]> kept) {
+    private static void tryAdd(byte[] buffer, ArrayList<byte[]> pool) {
         try {
-            kept.add(buffer);
+            pool.add(buffer);
         } catch (OutOfMemoryError e) {
             return; // releasing must not fail; leave the buffer to the garbage collector
         }
     }
 
     /** Returns the smallest size class that holds {@code bytes}. */
-    private static int sizeFor(int bytes) {
+    private static int sizeClass(int bytes) {
         return bytes <= SMALLEST_BYTES ? 0 : 32 - Integer.numberOfLeadingZeros((bytes - 1) / SMALLEST_BYTES);
     }
 }

@@ -19,24 +19,24 @@ public final class ClusterTime {
     /**
      * A larger difference counts as a step of the system clock. Smaller ones are ignored, so that time does not jitter.
      */
-    private static final long SET_NS = 1_000_000_000;
+    private static final long STEP_THRESHOLD_NS = 1_000_000_000;
     /** Minimum interval between checks of the system clock. */
-    private static final long LOOK_EVERY_NS = 1_000_000_000;
+    private static final long SYNC_INTERVAL_NS = 1_000_000_000;
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final World world;
+    private final NodeRuntime runtime;
     /** The system's wall clock in milliseconds. Tests replace it. */
-    volatile LongSupplier machine = System::currentTimeMillis;
+    volatile LongSupplier systemClock = System::currentTimeMillis;
     /** Base time of the next check of the system clock. */
-    volatile long nextLookNs;
+    volatile long nextSyncNs;
 
     private volatile long epochNs;
     private volatile Anchor anchor;
     private volatile double speed;
     private volatile boolean frozen;
     /** Number of clock advances in progress. */
-    private int passages;
+    private int activeAdvances;
 
     /** Base time equals {@code baseNs} at real time {@code realNs}, and grows by {@code speed} from there. */
     private record Anchor(long baseNs, long realNs, double speed) {
@@ -45,10 +45,10 @@ public final class ClusterTime {
         }
     }
 
-    ClusterTime(World world, WallAnchor wall, double speed) {
-        this.world = world;
+    ClusterTime(NodeRuntime runtime, WallAnchor wall, double speed) {
+        this.runtime = runtime;
         this.epochNs = wall.epochNs();
-        this.nextLookNs = speed == 1 ? LOOK_EVERY_NS : NEVER;
+        this.nextSyncNs = speed == 1 ? SYNC_INTERVAL_NS : NEVER;
         this.speed = speed;
         this.anchor = new Anchor(0, wall.realNs(), speed);
     }
@@ -62,7 +62,7 @@ public final class ClusterTime {
     /** Returns the base wall time in epoch milliseconds, without any node's skew or drift. */
     public long nowMs() {
         long nowNs = nowNs();
-        follow(nowNs);
+        syncIfDue(nowNs);
         return (epochNs + nowNs) / NANOS_PER_MILLI;
     }
 
@@ -70,29 +70,29 @@ public final class ClusterTime {
      * Periodically detects steps of the system clock, such as by NTP or a suspend. Only active threads call it, so that
      * no thread wakes for this check.
      */
-    void follow(long nowNs) {
-        if (nowNs >= nextLookNs) {
-            look();
+    void syncIfDue(long nowNs) {
+        if (nowNs >= nextSyncNs) {
+            syncWithSystemClock();
         }
     }
 
     /** Allocates nothing, because loops call it even when the heap is full. */
-    private synchronized void look() {
+    private synchronized void syncWithSystemClock() {
         long beforeNs = nowNs();
-        long wallNs = (machine.getAsLong() + 1) * NANOS_PER_MILLI; // round up, so as never to lag behind
+        long wallNs = (systemClock.getAsLong() + 1) * NANOS_PER_MILLI; // round up, so as never to lag behind
         long afterNs = nowNs();
-        if (nextLookNs == NEVER || !isReal() || afterNs - beforeNs > NANOS_PER_MILLI) {
+        if (nextSyncNs == NEVER || !runsAtRealSpeed() || afterNs - beforeNs > NANOS_PER_MILLI) {
             return; // detached, or preempted between the reads; the next call retries
         }
-        nextLookNs = afterNs + LOOK_EVERY_NS;
-        if (Math.abs(wallNs - afterNs - epochNs) > SET_NS) {
+        nextSyncNs = afterNs + SYNC_INTERVAL_NS;
+        if (Math.abs(wallNs - afterNs - epochNs) > STEP_THRESHOLD_NS) {
             epochNs = wallNs - afterNs;
         }
     }
 
     /** Stops following the system's wall clock permanently. */
-    private synchronized void leaveMachine() {
-        nextLookNs = NEVER;
+    private synchronized void detachFromSystemClock() {
+        nextSyncNs = NEVER;
     }
 
     /** Returns the speed that applies when the clock is not frozen, or 0 in virtual time. */
@@ -110,58 +110,58 @@ public final class ClusterTime {
      *
      * @param factor greater than 0 and at most 1,000,000
      */
-    public void speed(double factor) {
+    public void setSpeed(double factor) {
         if (!(factor > 0 && factor <= 1_000_000)) {
             throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most 1000000");
         }
-        world.requireRealTime("speed");
+        runtime.requireRealTime("speed");
         if (factor != 1) {
-            requireOwn("sped up");
-            leaveMachine();
+            requireNoExternalPeers("sped up");
+            detachFromSystemClock();
         }
-        world.atSafepoint(() -> {
+        runtime.atSafepoint(() -> {
             speed = factor;
-            drop();
+            reanchor();
         });
     }
 
     /** Stops the clock until {@link #unfreeze}. It can still be advanced. Idempotent. */
     public void freeze() {
-        world.requireRealTime("freeze");
-        requireOwn("frozen");
-        leaveMachine();
-        freeze(true);
+        runtime.requireRealTime("freeze");
+        requireNoExternalPeers("frozen");
+        detachFromSystemClock();
+        setFrozen(true);
     }
 
     /** Resumes at the previous speed. */
     public void unfreeze() {
-        world.requireRealTime("unfreeze");
-        freeze(false);
+        runtime.requireRealTime("unfreeze");
+        setFrozen(false);
     }
 
-    private void freeze(boolean on) {
-        world.atSafepoint(() -> {
+    private void setFrozen(boolean on) {
+        runtime.atSafepoint(() -> {
             frozen = on;
-            drop();
+            reanchor();
         });
     }
 
     /** Sets a new anchor at the current time. Called at a safepoint. */
-    private void drop() {
-        double next = frozen || passages > 0 ? 0 : limitedSpeed();
+    private void reanchor() {
+        double next = frozen || activeAdvances > 0 ? 0 : limitedSpeed();
         if (next != 0 || anchor.speed != 0) { // a clock that stays stopped needs no new anchor
             anchor = new Anchor(nowNs(), System.nanoTime(), next);
         }
     }
 
     private double limitedSpeed() {
-        return speed > 1 && world.liveHosts().stream().anyMatch(NodeHost::limitsClockSpeed) ? 1 : speed;
+        return speed > 1 && runtime.liveHosts().stream().anyMatch(NodeHost::limitsClockSpeed) ? 1 : speed;
     }
 
     /** Applies a node's change of {@link io.clusterjar.time.Processor#limitClockSpeed}. */
     void speedLimitChanged() {
         if (speed > 1) {
-            world.atSafepoint(this::drop);
+            runtime.atSafepoint(this::reanchor);
         }
     }
 
@@ -178,7 +178,7 @@ public final class ClusterTime {
             throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must not be negative");
         }
         prepareAdvance();
-        world.advance(duration.toNanos(), () -> false);
+        runtime.advance(duration.toNanos(), () -> false);
     }
 
     /**
@@ -191,38 +191,39 @@ public final class ClusterTime {
             throw new IllegalArgumentException("max=" + Durations.format(max) + " must not be negative");
         }
         prepareAdvance();
-        return world.advance(max.toNanos(), condition);
+        return runtime.advance(max.toNanos(), condition);
     }
 
     /** Checks that the clock may be advanced, and detaches it from the machine's wall clock. */
     void prepareAdvance() {
-        requireOwn("advanced");
-        leaveMachine();
+        requireNoExternalPeers("advanced");
+        detachFromSystemClock();
     }
 
-    boolean isReal() {
+    boolean runsAtRealSpeed() {
         return anchor.speed == 1;
     }
 
     /** Runs all work that is due now, without advancing. */
     public void settle() {
-        world.advance(0, () -> false);
+        runtime.advance(0, () -> false);
     }
 
     /**
      * Rejects a clock change while external nodes are connected. They run in real time, so each side would time out the
      * other.
      */
-    private void requireOwn(String what) {
-        if (!world.hasOpenBus()) {
+    private void requireNoExternalPeers(String operation) {
+        if (!runtime.hasOpenBus()) {
             return;
         }
         List<Address> peers = new ArrayList<>();
-        world.atSafepoint(() -> peers.addAll(world.peersOutside()));
+        runtime.atSafepoint(() -> peers.addAll(runtime.externalPeers()));
         if (!peers.isEmpty()) {
-            throw new IllegalStateException("The clock cannot be " + what + " while an external node (connected from "
-                    + peers.get(0) + ") is in the cluster, because that node runs in real time."
-                    + " Reduce nodeTimeout for faster failovers");
+            throw new IllegalStateException(
+                    "The clock cannot be " + operation + " while an external node (connected from "
+                            + peers.get(0) + ") is in the cluster, because that node runs in real time."
+                            + " Reduce nodeTimeout for faster failovers");
         }
     }
 
@@ -241,20 +242,20 @@ public final class ClusterTime {
         return remainingNs <= 0 ? 0 : (long) Math.ceil(remainingNs / current.speed / NANOS_PER_MILLI);
     }
 
-    /** Stops the clock until {@link #release}, so that only {@link #leap} moves it. Called at a safepoint. */
-    void hold() {
-        passages++;
-        drop();
+    /** Stops the clock until {@link #endAdvance}, so that only {@link #jumpTo} moves it. Called at a safepoint. */
+    void beginAdvance() {
+        activeAdvances++;
+        reanchor();
     }
 
-    void leap(long toNs) {
+    void jumpTo(long toNs) {
         Anchor before = anchor;
         anchor = new Anchor(Math.max(toNs, before.baseNs), before.realNs, 0);
     }
 
     /** Called at a safepoint. */
-    void release() {
-        passages--;
-        drop();
+    void endAdvance() {
+        activeAdvances--;
+        reanchor();
     }
 }

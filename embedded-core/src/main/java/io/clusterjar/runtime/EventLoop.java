@@ -2,7 +2,7 @@ package io.clusterjar.runtime;
 
 import io.clusterjar.base.Fifo;
 import io.clusterjar.net.tcp.Poller;
-import io.clusterjar.net.virtual.Lane;
+import io.clusterjar.net.virtual.NetworkLoop;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -14,65 +14,65 @@ import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event loop with its nodes, timers, task queues and sockets. It owns no thread. {@link LiveWorld} runs it on a
- * dedicated thread and {@link SteppedWorld} on the caller's. A clock advance runs all loops on one thread.
+ * An event loop with its nodes, timers, task queues and sockets. It owns no thread. {@link RealTimeRuntime} runs it on
+ * a dedicated thread and {@link VirtualTimeRuntime} on the caller's. A clock advance runs all loops on one thread.
  */
-final class EventLoop implements Lane {
+final class EventLoop implements NetworkLoop {
     /** Limits an iteration's waiting for memory to one second in total. The allocation then fails. */
-    private static final int MAX_RESTS_A_TURN = 100;
+    private static final int MAX_BACKOFFS_PER_ITERATION = 100;
 
     private static final int INBOX_CHUNK = 256;
     private static final long TRACE_PRIME = 0x9E3779B97F4A7C15L;
     /** Nodes often send at the same instant. The limit lets their messages be consumed before more timers fire. */
-    private static final int MAX_TIMERS_A_TURN = 8;
+    private static final int MAX_TIMERS_PER_ITERATION = 8;
 
     private static final int MIN_TRACED_IN_STRIPES = 256;
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle NOW_NS = Fields.handle(MethodHandles.lookup(), "nowNs", long.class);
+    private static final VarHandle NOW_NS = VarHandles.find(MethodHandles.lookup(), "nowNs", long.class);
 
     final int index;
     final @Nullable Poller poller;
-    final Lease lease = new Lease();
+    final LoopLease lease = new LoopLease();
     final List<NodeHost> hosts = new ArrayList<>();
     final PendingSlices slices = new PendingSlices();
 
     private final ClusterTime time;
-    private final Trouble trouble;
+    private final FailureHandler failureHandler;
     private final MpscUnboundedVarHandleArrayQueue<Runnable> inbox =
             new MpscUnboundedVarHandleArrayQueue<>(INBOX_CHUNK);
     private final Fifo<Runnable> ready = new Fifo<>();
     private final TimerHeap timers = new TimerHeap();
     private final BufferPool buffers = new BufferPool();
-    private ArrayList<NodeHost> touched = new ArrayList<>();
+    private ArrayList<NodeHost> dirty = new ArrayList<>();
     private ArrayList<NodeHost> ending = new ArrayList<>();
     /** Failed nodes awaiting termination. The list is intrusive, so that it works when the heap is full. */
-    private @Nullable NodeHost firstDoomed;
+    private @Nullable NodeHost firstFailed;
 
     /** Null in virtual time, where behaviour must not depend on the heap. */
-    private final @Nullable Reserve reserve;
+    private final @Nullable MemoryReserve reserve;
 
-    private boolean shortOfMemory;
-    private int rests;
+    private boolean lowOnMemory;
+    private int backoffs;
     private volatile boolean sleeping;
     private volatile long nowNs;
-    private volatile long turns;
+    private volatile long iterations;
     private final boolean traced;
     private long traceHash;
-    private boolean inTurn;
-    private long deadlineBeforeVisitNs;
+    private boolean inIteration;
+    private long deadlineBeforeCallNs;
 
     /** Receives the failures of tasks that belong to no node. */
-    interface Trouble {
+    interface FailureHandler {
         void onTaskFailed(EventLoop loop, Throwable failure);
     }
 
-    EventLoop(int index, ClusterTime time, @Nullable Poller poller, Trouble trouble) {
-        this.trouble = trouble;
+    EventLoop(int index, ClusterTime time, @Nullable Poller poller, FailureHandler failureHandler) {
+        this.failureHandler = failureHandler;
         this.index = index;
         this.time = time;
         this.poller = poller;
         this.traced = poller == null;
-        this.reserve = poller == null ? null : new Reserve();
+        this.reserve = poller == null ? null : new MemoryReserve();
         this.nowNs = time.nowNs();
     }
 
@@ -81,9 +81,9 @@ final class EventLoop implements Lane {
         return nowNs;
     }
 
-    void readTime() {
+    void updateTime() {
         long read = time.nowNs();
-        time.follow(read);
+        time.syncIfDue(read);
         if (read > nowNs) {
             NOW_NS.setRelease(this, read); // other threads may see the new value late
         }
@@ -97,7 +97,7 @@ final class EventLoop implements Lane {
     /** Adds an event of the given node to the trace hash. */
     void trace(int ordinal) {
         if (traced) {
-            traceHash = mixed(traceHash, nowNs ^ (long) ordinal << 48);
+            traceHash = mix(traceHash, nowNs ^ (long) ordinal << 48);
         }
     }
 
@@ -115,33 +115,33 @@ final class EventLoop implements Lane {
             long c = hash >>> 1;
             long d = hash << 1;
             for (; at + 4 * Long.BYTES <= lengthBytes; at += 4 * Long.BYTES) {
-                a = mixed(a, (long) LONGS.get(bytes, at));
-                b = mixed(b, (long) LONGS.get(bytes, at + Long.BYTES));
-                c = mixed(c, (long) LONGS.get(bytes, at + 2 * Long.BYTES));
-                d = mixed(d, (long) LONGS.get(bytes, at + 3 * Long.BYTES));
+                a = mix(a, (long) LONGS.get(bytes, at));
+                b = mix(b, (long) LONGS.get(bytes, at + Long.BYTES));
+                c = mix(c, (long) LONGS.get(bytes, at + 2 * Long.BYTES));
+                d = mix(d, (long) LONGS.get(bytes, at + 3 * Long.BYTES));
             }
-            hash = mixed(mixed(mixed(a, b), c), d);
+            hash = mix(mix(mix(a, b), c), d);
         }
         for (; at + Long.BYTES <= lengthBytes; at += Long.BYTES) {
-            hash = mixed(hash, (long) LONGS.get(bytes, at));
+            hash = mix(hash, (long) LONGS.get(bytes, at));
         }
         for (; at < lengthBytes; at++) {
-            hash = mixed(hash, bytes[at]);
+            hash = mix(hash, bytes[at]);
         }
         traceHash = hash;
     }
 
-    private static long mixed(long hash, long value) {
+    private static long mix(long hash, long value) {
         return (Long.rotateLeft(hash, 23) ^ value) * TRACE_PRIME;
     }
 
     /** Returns the number of iterations that did work. Thread-safe. */
-    long turns() {
-        return turns;
+    long iterations() {
+        return iterations;
     }
 
-    boolean isInTurn() {
-        return inTurn;
+    boolean isInIteration() {
+        return inIteration;
     }
 
     /** Submits a task from any thread. */
@@ -153,13 +153,13 @@ final class EventLoop implements Lane {
     }
 
     /** Submits a task that must not be lost, retrying until there is memory for it. */
-    void postSurely(Runnable task) {
+    void postWithRetry(Runnable task) {
         while (true) {
             try {
                 post(task);
                 return;
             } catch (OutOfMemoryError e) {
-                Reserve.rest();
+                MemoryReserve.backOff();
             }
         }
     }
@@ -171,16 +171,16 @@ final class EventLoop implements Lane {
     }
 
     @Override
-    public void hand(Lane receiver, Runnable task) {
+    public void submit(NetworkLoop receiver, Runnable task) {
         try {
-            pass((EventLoop) receiver, task);
+            enqueue((EventLoop) receiver, task);
         } catch (OutOfMemoryError e) { // safe to retry: a queue grows before it changes
             awaitMemory();
-            pass((EventLoop) receiver, task);
+            enqueue((EventLoop) receiver, task);
         }
     }
 
-    private void pass(EventLoop receiver, Runnable task) {
+    private void enqueue(EventLoop receiver, Runnable task) {
         if (receiver == this) {
             ready.add(task);
         } else {
@@ -189,17 +189,17 @@ final class EventLoop implements Lane {
     }
 
     @Override
-    public Scheduled schedule(long atNs, Runnable task) {
+    public ScheduledTask schedule(long atNs, Runnable task) {
         try {
-            return timers.add(new Scheduled(timers, null, 0, atNs, task));
+            return timers.add(new ScheduledTask(timers, null, 0, atNs, task));
         } catch (OutOfMemoryError e) {
             awaitMemory();
-            return timers.add(new Scheduled(timers, null, 0, atNs, task));
+            return timers.add(new ScheduledTask(timers, null, 0, atNs, task));
         }
     }
 
-    Scheduled schedule(NodeHost host, long localNs, long atNs, Runnable task) {
-        return timers.add(new Scheduled(timers, host, localNs, atNs, task));
+    ScheduledTask schedule(NodeHost host, long localNs, long atNs, Runnable task) {
+        return timers.add(new ScheduledTask(timers, host, localNs, atNs, task));
     }
 
     @Override
@@ -212,27 +212,27 @@ final class EventLoop implements Lane {
     @Override
     public byte[] buffer(int minimumBytes) {
         try {
-            return buffers.take(minimumBytes);
+            return buffers.acquire(minimumBytes);
         } catch (OutOfMemoryError e) {
             awaitMemory();
-            return buffers.take(minimumBytes);
+            return buffers.acquire(minimumBytes);
         }
     }
 
     @Override
     public void recycle(byte[] buffer) {
-        buffers.give(buffer);
+        buffers.release(buffer);
     }
 
     /** Adds a node. Preallocates list capacity, so that ending an iteration allocates nothing. */
-    void admit(NodeHost host) {
+    void addHost(NodeHost host) {
         hosts.add(host);
-        touched.ensureCapacity(hosts.size() * 2);
+        dirty.ensureCapacity(hosts.size() * 2);
         ending.ensureCapacity(hosts.size() * 2);
     }
 
-    void touch(NodeHost host) {
-        touched.add(host);
+    void markDirty(NodeHost host) {
+        dirty.add(host);
     }
 
     long nextDeadlineNs() {
@@ -240,45 +240,45 @@ final class EventLoop implements Lane {
     }
 
     boolean hasWork() {
-        return !inbox.isEmpty() || !ready.isEmpty() || !touched.isEmpty() || firstDoomed != null || !slices.isEmpty();
+        return !inbox.isEmpty() || !ready.isEmpty() || !dirty.isEmpty() || firstFailed != null || !slices.isEmpty();
     }
 
     /** Runs one iteration without polling the sockets, and returns the amount of work done. */
-    int turn() {
-        shortOfMemory = false;
-        rests = 0;
-        readTime();
-        return rest();
+    int runIteration() {
+        lowOnMemory = false;
+        backoffs = 0;
+        updateTime();
+        return runTasks();
     }
 
     /** Polls the sockets, then runs one iteration. */
-    int turnWithSockets() {
+    int pollAndRunIteration() {
         slices.makeDue(nowNs);
         int sockets = pollSockets();
-        return sockets + turn();
+        return sockets + runIteration();
     }
 
     int pollSockets() {
         if (poller == null) {
             return 0;
         }
-        inTurn = true;
+        inIteration = true;
         try {
             if (!hasMemory() || !poller.selectNow()) {
                 return 0;
             }
-            readTime(); // after the poll, so that the time is not earlier than the client's send time
+            updateTime(); // after the poll, so that the time is not earlier than the client's send time
             return poller.handleReady();
         } catch (Throwable e) {
-            trouble.onTaskFailed(this, e);
+            failureHandler.onTaskFailed(this, e);
             return 1;
         } finally {
-            inTurn = false;
+            inIteration = false;
         }
     }
 
-    private int rest() {
-        inTurn = true;
+    private int runTasks() {
+        inIteration = true;
         int work = 0;
         try {
             Runnable task;
@@ -291,16 +291,16 @@ final class EventLoop implements Lane {
                 run(ready.remove());
                 work++;
             }
-            work += endTurns();
-            if (firstDoomed != null) {
-                buryDoomed();
+            work += endIterations();
+            if (firstFailed != null) {
+                terminateFailed();
                 work++;
             }
         } finally {
-            inTurn = false;
+            inIteration = false;
         }
         if (work > 0) {
-            countTurn();
+            countIteration();
         }
         return work;
     }
@@ -308,15 +308,15 @@ final class EventLoop implements Lane {
     private int runTimers() {
         int ran = 0;
         long sequenceLimit = timers.sequence();
-        Scheduled timer;
-        while (ran < MAX_TIMERS_A_TURN
+        ScheduledTask timer;
+        while (ran < MAX_TIMERS_PER_ITERATION
                 && timers.nextNs() <= nowNs
                 && hasMemory()
                 && (timer = timers.pollDue(nowNs, sequenceLimit)) != null) {
             try {
                 timer.run();
             } catch (Throwable e) {
-                trouble.onTaskFailed(this, e);
+                failureHandler.onTaskFailed(this, e);
             }
             ran++;
         }
@@ -327,23 +327,23 @@ final class EventLoop implements Lane {
         try {
             task.run();
         } catch (Throwable e) {
-            trouble.onTaskFailed(this, e);
+            failureHandler.onTaskFailed(this, e);
         }
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
-    private void countTurn() {
-        turns++;
+    private void countIteration() {
+        iterations++;
     }
 
-    private int endTurns() {
+    private int endIterations() {
         int ended = 0;
-        while (!touched.isEmpty() && hasMemory()) {
-            ArrayList<NodeHost> batch = touched;
-            touched = ending;
+        while (!dirty.isEmpty() && hasMemory()) {
+            ArrayList<NodeHost> batch = dirty;
+            dirty = ending;
             ending = batch;
             for (int i = 0; i < batch.size(); i++) {
-                batch.get(i).endTurn();
+                batch.get(i).endIteration();
             }
             ended += batch.size();
             batch.clear();
@@ -356,34 +356,34 @@ final class EventLoop implements Lane {
     /** Fails all nodes of this loop after an error that belongs to none of them. Allocates nothing. */
     void failAll(Throwable cause) {
         for (int i = 0; i < hosts.size(); i++) {
-            hosts.get(i).failed(cause);
+            hosts.get(i).markFailed(cause);
         }
     }
 
     /** Schedules a failed node for termination at the end of the iteration. Allocates nothing. */
-    void doom(NodeHost host) {
-        host.nextDoomed = firstDoomed;
-        firstDoomed = host;
+    void scheduleTermination(NodeHost host) {
+        host.nextFailed = firstFailed;
+        firstFailed = host;
     }
 
-    private void buryDoomed() {
-        boolean fails = false;
-        while (firstDoomed != null && !fails) {
-            NodeHost host = firstDoomed;
-            firstDoomed = host.nextDoomed;
+    private void terminateFailed() {
+        boolean outOfMemory = false;
+        while (firstFailed != null && !outOfMemory) {
+            NodeHost host = firstFailed;
+            firstFailed = host.nextFailed;
             try {
-                host.bury();
+                host.terminateFailed();
             } catch (OutOfMemoryError e) {
-                doom(host); // retry in the next iteration
-                fails = true;
-                shortOfMemory = true;
+                scheduleTermination(host); // retry in the next iteration
+                outOfMemory = true;
+                lowOnMemory = true;
             }
         }
     }
 
     /** Returns true if this iteration lacked memory. The caller should back off before the next one. */
-    boolean isShortOfMemory() {
-        return shortOfMemory;
+    boolean isLowOnMemory() {
+        return lowOnMemory;
     }
 
     /**
@@ -391,19 +391,19 @@ final class EventLoop implements Lane {
      * the retries are exhausted.
      */
     void awaitMemory(OutOfMemoryError error) {
-        if (reserve == null || rests == MAX_RESTS_A_TURN) {
+        if (reserve == null || backoffs == MAX_BACKOFFS_PER_ITERATION) {
             throw error;
         }
-        rests++;
-        Reserve.rest();
+        backoffs++;
+        MemoryReserve.backOff();
     }
 
     /** Returns true if there is enough memory to start a task. Otherwise pending work stays queued. */
     private boolean hasMemory() {
-        if (reserve == null || reserve.isThere()) {
+        if (reserve == null || reserve.isAvailable()) {
             return true;
         }
-        shortOfMemory = true;
+        lowOnMemory = true;
         return false;
     }
 
@@ -428,40 +428,40 @@ final class EventLoop implements Lane {
         } finally {
             sleeping = false;
         }
-        readTime();
-        inTurn = true;
+        updateTime();
+        inIteration = true;
         try {
-            return hasMemory() ? sockets.handleReady() : sockets.forgetReady();
+            return hasMemory() ? sockets.handleReady() : sockets.skipReady();
         } catch (Throwable e) {
-            trouble.onTaskFailed(this, e);
+            failureHandler.onTaskFailed(this, e);
             return 1;
         } finally {
-            inTurn = false;
+            inIteration = false;
         }
     }
 
     /** Called when an in-process caller has taken the lease of this sleeping loop. */
-    void beginVisit() {
-        readTime();
-        deadlineBeforeVisitNs = timers.nextNs();
+    void beginInProcessCall() {
+        updateTime();
+        deadlineBeforeCallNs = timers.nextNs();
     }
 
     /** Returns the lease, and wakes the loop if the caller added work or an earlier timer. */
-    void endVisit() {
-        boolean wake = hasWork() || timers.nextNs() < deadlineBeforeVisitNs;
-        lease.leave();
+    void endInProcessCall() {
+        boolean wake = hasWork() || timers.nextNs() < deadlineBeforeCallNs;
+        lease.exit();
         if (wake) {
             wakeup();
         }
     }
 
-    void forget(NodeHost host) {
+    void cancelTimers(NodeHost host) {
         timers.removeIf(timer -> timer.host == host);
     }
 
     /** Recomputes a node's timer deadlines after its clock rate has changed. */
     void rebase(NodeHost host) {
-        for (Scheduled timer : timers.snapshot()) {
+        for (ScheduledTask timer : timers.snapshot()) {
             if (timer.host == host) {
                 timer.atNs = host.clock().baseNs(timer.localNs);
             }
@@ -478,7 +478,7 @@ final class EventLoop implements Lane {
             abandoned.accept(task);
         }
         ready.clear();
-        touched.clear();
+        dirty.clear();
         timers.removeIf(timer -> true);
     }
 }

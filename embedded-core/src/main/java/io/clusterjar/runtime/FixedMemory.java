@@ -5,12 +5,12 @@ import io.clusterjar.base.Memory;
 /** A deterministic memory budget that grants every allocation up to a fixed size, regardless of the heap. */
 record FixedMemory(long limitBytes) implements Memory {
     @Override
-    public boolean lends(long bytes) {
+    public boolean canAllocate(long bytes) {
         return bytes <= limitBytes;
     }
 
     @Override
-    public boolean keeps(long bytes) {
+    public boolean canStore(long bytes) {
         return bytes <= limitBytes;
     }
 }

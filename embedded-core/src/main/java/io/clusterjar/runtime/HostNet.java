@@ -1,18 +1,18 @@
 package io.clusterjar.runtime;
 
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
-import io.clusterjar.net.Naming;
+import io.clusterjar.net.AddressMapper;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.TlsSettings;
 import io.clusterjar.net.Transport;
-import io.clusterjar.net.virtual.Directory;
+import io.clusterjar.net.virtual.ListenerRegistry;
 import io.clusterjar.net.virtual.VirtualStream;
-import io.clusterjar.runtime.real.Closing;
-import io.clusterjar.runtime.real.SocketDoor;
+import io.clusterjar.runtime.real.Closeables;
+import io.clusterjar.runtime.real.SocketListener;
 import io.clusterjar.runtime.real.SocketStream;
 import io.clusterjar.runtime.real.UnixListener;
 import io.clusterjar.runtime.tls.TlsContexts;
@@ -37,86 +37,91 @@ final class HostNet implements Net {
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
     private static final int LAST_EPHEMERAL_PORT = 60_999;
 
-    private final World world;
+    private final NodeRuntime runtime;
     private final NodeHost host;
     private final EventLoop loop;
-    private final List<HostDoor> doors = new ArrayList<>();
-    private final List<Listener> unixListeners = new ArrayList<>();
+    private final List<OpenListener> listeners = new ArrayList<>();
+    private final List<Binding> unixListeners = new ArrayList<>();
     /** Ports to reserve for a restart, even if the node closes their listeners before it stops. */
-    private final Set<Address> wantedAgain = new LinkedHashSet<>();
+    private final Set<Address> portsToReserve = new LinkedHashSet<>();
 
     private int ephemeralPort = FIRST_EPHEMERAL_PORT;
     /** Null until TLS is configured, so that the TLS classes are loaded only on demand. */
     private @Nullable TlsLayer tls;
 
-    HostNet(World world, NodeHost host, EventLoop loop) {
-        this.world = world;
+    HostNet(NodeRuntime runtime, NodeHost host, EventLoop loop) {
+        this.runtime = runtime;
         this.host = host;
         this.loop = loop;
     }
 
     @Override
-    public Stream connect(Door to, StreamHandler handler) {
+    public Stream connect(Listener to, StreamHandler handler) {
         requireAlive();
-        host.touch();
-        if (to.transport() == Transport.OWN_MACHINE) {
-            String here = host.endpoint();
-            return SocketStream.connect(host, world.network(), here, nextLocal(), to.at(), to.plane(), handler);
+        host.markDirty();
+        if (to.transport() == Transport.LOCAL_TCP) {
+            String self = host.endpoint();
+            return SocketStream.connect(host, runtime.network(), self, nextLocal(), to.address(), to.plane(), handler);
         }
-        Directory.Door there = world.directory().find(to.at());
+        ListenerRegistry.Entry entry = runtime.registry().find(to.address());
         Address local = nextLocal();
-        if (there == null && to.transport() != Transport.IN_WORLD && loop.poller != null) {
-            Function<StreamHandler, Stream> opening = heard ->
-                    SocketStream.connect(host, world.network(), Outside.ENDPOINT, local, to.at(), to.plane(), heard);
-            return to.transport() == Transport.TLS ? tls().connect(to.at(), handler, opening) : opening.apply(handler);
+        if (entry == null && to.transport() != Transport.VIRTUAL && loop.poller != null) {
+            Function<StreamHandler, Stream> opening = inner -> SocketStream.connect(
+                    host, runtime.network(), ExternalEndpoint.ENDPOINT, local, to.address(), to.plane(), inner);
+            return to.transport() == Transport.TLS
+                    ? tls().connect(to.address(), handler, opening)
+                    : opening.apply(handler);
         }
-        Directory.Door target = there == null ? Directory.nowhere(to.at(), new Outside(loop)) : there;
-        return VirtualStream.connect(world.network(), host, local, target, to.at(), to.plane(), handler);
+        ListenerRegistry.Entry target =
+                entry == null ? ListenerRegistry.closedEntry(to.address(), new ExternalEndpoint(loop)) : entry;
+        return VirtualStream.connect(runtime.network(), host, local, target, to.address(), to.plane(), handler);
     }
 
     /** Returns the next source address, which is never a wildcard. */
     private Address nextLocal() {
-        String name =
-                doors.isEmpty() ? DEFAULT_HOST : doors.get(0).address().nearby().host();
+        String name = listeners.isEmpty()
+                ? DEFAULT_HOST
+                : listeners.get(0).address().connectable().host();
         int port = ephemeralPort;
         ephemeralPort = port == LAST_EPHEMERAL_PORT ? FIRST_EPHEMERAL_PORT : port + 1;
         return new Address(name, port);
     }
 
     @Override
-    public Listener listen(Door asked, StreamAcceptor acceptor) {
+    public Binding listen(Listener requested, StreamAcceptor acceptor) {
         requireAlive();
-        boolean within =
-                asked.transport() == Transport.IN_WORLD || asked.plane() == StreamPlane.BUS && !world.hasOpenBus();
-        HostDoor door = !within && loop.poller != null ? openReal(asked, acceptor) : openVirtual(asked, acceptor);
-        doors.add(door);
-        for (ViewPorts view : world.views().values()) {
-            openFor(view, door);
+        boolean virtualOnly = requested.transport() == Transport.VIRTUAL
+                || requested.plane() == StreamPlane.BUS && !runtime.hasOpenBus();
+        OpenListener listener =
+                !virtualOnly && loop.poller != null ? openReal(requested, acceptor) : openVirtual(requested, acceptor);
+        listeners.add(listener);
+        for (ViewPorts view : runtime.views().values()) {
+            openFor(view, listener);
         }
-        return door;
+        return listener;
     }
 
     @Override
-    public Listener listenOnUnixSocket(String path, int permissions, StreamAcceptor acceptor) {
+    public Binding listenOnUnixSocket(String path, int permissions, StreamAcceptor acceptor) {
         requireAlive();
-        Listener listener = new UnixListener(
-                world.network(), host, ViewPorts.DEFAULT_ENDPOINT, Path.of(path), permissions, acceptor);
+        Binding listener = new UnixListener(
+                runtime.network(), host, ViewPorts.DEFAULT_ENDPOINT, Path.of(path), permissions, acceptor);
         unixListeners.add(listener);
         return listener;
     }
 
     @Override
-    public void speakFrom(String from) {
-        world.speaks(from, host.endpoint());
+    public void registerSourceAddress(String sourceHost) {
+        runtime.registerSourceAddress(sourceHost, host.endpoint());
     }
 
     /** Does nothing in virtual time, where no traffic is encrypted. */
     @Override
-    public void secure(TlsSettings settings) {
+    public void configureTls(TlsSettings settings) {
         if (loop.poller != null) {
             // A starting node may share cached contexts. A reconfiguration must read the files again.
-            TlsContexts contexts = tls == null ? world.tlsContexts(settings) : new TlsContexts(settings);
-            tls = new TlsLayer(contexts, (work, whenDone) -> host.aside(0, work, whenDone));
+            TlsContexts contexts = tls == null ? runtime.tlsContexts(settings) : new TlsContexts(settings);
+            tls = new TlsLayer(contexts, (work, onDone) -> host.runInBackground(0, work, onDone));
         }
     }
 
@@ -128,124 +133,125 @@ final class HostNet implements Net {
         return layer;
     }
 
-    private HostDoor openVirtual(Door asked, StreamAcceptor acceptor) {
-        Address at = asked.at();
-        Address address = at.port() == 0 ? at.withPort(world.ports().chooseVirtual(at.host())) : at;
-        return new HostDoor(address, asked.plane(), register(address, acceptor), acceptor);
+    private OpenListener openVirtual(Listener requested, StreamAcceptor acceptor) {
+        Address at = requested.address();
+        Address address = at.port() == 0 ? at.withPort(runtime.ports().allocateVirtual(at.host())) : at;
+        return new OpenListener(address, requested.plane(), register(address, acceptor), acceptor);
     }
 
-    private HostDoor openReal(Door asked, StreamAcceptor within) {
-        StreamAcceptor secured = asked.transport() == Transport.TLS ? stream -> tls().accept(stream, within) : within;
-        boolean bus = asked.plane() == StreamPlane.BUS;
+    private OpenListener openReal(Listener requested, StreamAcceptor plainAcceptor) {
+        StreamAcceptor secured =
+                requested.transport() == Transport.TLS ? stream -> tls().accept(stream, plainAcceptor) : plainAcceptor;
+        boolean bus = requested.plane() == StreamPlane.BUS;
         StreamAcceptor acceptor = !bus
                 ? secured
                 : stream -> {
-                    world.peerCame(stream.remote());
+                    runtime.onExternalPeer(stream.remote());
                     return secured.onAccept(stream);
                 };
-        ServerSocketChannel bound = world.ports().bind(asked.at(), !bus && world.hasOpenBus());
-        Address address = asked.at().withPort(bound.socket().getLocalPort());
-        Directory.Door registered;
+        ServerSocketChannel bound = runtime.ports().bind(requested.address(), !bus && runtime.hasOpenBus());
+        Address address = requested.address().withPort(bound.socket().getLocalPort());
+        ListenerRegistry.Entry registered;
         try {
-            registered = register(address, within);
+            registered = register(address, plainAcceptor);
         } catch (UncheckedIOException e) {
-            Closing.close(bound);
+            Closeables.close(bound);
             throw e;
         }
-        HostDoor door = new HostDoor(address, asked.plane(), registered, acceptor);
-        door.sockets.add(new SocketDoor(
-                world.network(),
+        OpenListener listener = new OpenListener(address, requested.plane(), registered, acceptor);
+        listener.sockets.add(new SocketListener(
+                runtime.network(),
                 host,
                 address,
                 bound,
-                bus ? Outside.ENDPOINT : ViewPorts.DEFAULT_ENDPOINT,
-                Naming.PLAIN,
-                asked.plane(),
+                bus ? ExternalEndpoint.ENDPOINT : ViewPorts.DEFAULT_ENDPOINT,
+                AddressMapper.IDENTITY,
+                requested.plane(),
                 acceptor));
-        return door;
+        return listener;
     }
 
-    private Directory.Door register(Address address, StreamAcceptor acceptor) {
-        Directory.Door door = world.directory().open(address, host, acceptor);
-        if (door == null) {
+    private ListenerRegistry.Entry register(Address address, StreamAcceptor acceptor) {
+        ListenerRegistry.Entry listener = runtime.registry().open(address, host, acceptor);
+        if (listener == null) {
             throw new UncheckedIOException(new IOException("cannot listen on " + address + ": Address already in use"));
         }
-        return door;
+        return listener;
     }
 
     /** Opens a port for the view on each client listener. Called at a safepoint. */
     void openFor(ViewPorts view) {
-        for (HostDoor door : doors) {
-            openFor(view, door);
+        for (OpenListener listener : listeners) {
+            openFor(view, listener);
         }
     }
 
-    private void openFor(ViewPorts view, HostDoor door) {
-        if (door.plane != StreamPlane.CLIENT || door.sockets.isEmpty()) {
+    private void openFor(ViewPorts view, OpenListener listener) {
+        if (listener.plane != StreamPlane.CLIENT || listener.sockets.isEmpty()) {
             return; // without sockets, a view uses the nodes' own addresses
         }
-        Address known = view.translate(door.address);
-        int port = known.equals(door.address) ? 0 : known.port();
-        ServerSocketChannel bound = world.ports().bind(door.address.withPort(port), false);
-        Address here = door.address.withPort(bound.socket().getLocalPort());
-        door.sockets.add(
-                new SocketDoor(world.network(), host, here, bound, view.endpoint(), view, door.plane, door.acceptor));
-        view.remember(door.address, here);
-        world.directory().alias(here, door.registered);
+        Address known = view.translate(listener.address);
+        int port = known.equals(listener.address) ? 0 : known.port();
+        ServerSocketChannel bound = runtime.ports().bind(listener.address.withPort(port), false);
+        Address ownAddress = listener.address.withPort(bound.socket().getLocalPort());
+        listener.sockets.add(new SocketListener(
+                runtime.network(), host, ownAddress, bound, view.endpoint(), view, listener.plane, listener.acceptor));
+        view.addMapping(listener.address, ownAddress);
+        runtime.registry().alias(ownAddress, listener.registered);
     }
 
     void closeFor(ViewPorts view) {
-        for (HostDoor door : doors) {
-            for (SocketDoor socket : new ArrayList<>(door.sockets)) {
-                if (socket.clients().equals(view.endpoint())) {
-                    door.sockets.remove(socket);
-                    world.directory().forget(socket.at());
+        for (OpenListener listener : listeners) {
+            for (SocketListener socket : new ArrayList<>(listener.sockets)) {
+                if (socket.clientEndpoint().equals(view.endpoint())) {
+                    listener.sockets.remove(socket);
+                    runtime.registry().removeAlias(socket.address());
                     socket.close();
                 }
             }
         }
-        settle();
+        releasePorts();
     }
 
     /** Updates the sockets after the node was paused or resumed. */
     void refreshSockets() {
-        for (HostDoor door : doors) {
-            door.sockets.forEach(SocketDoor::refresh);
+        for (OpenListener listener : listeners) {
+            listener.sockets.forEach(SocketListener::refresh);
         }
         host.refreshStreams();
     }
 
     /** Makes the node's ports drop connection attempts after a power loss. */
-    void vanish() {
-        Map<Address, List<SocketChannel>> left = new LinkedHashMap<>();
-        for (HostDoor door : new ArrayList<>(doors)) {
-            for (SocketDoor socket : door.sockets) {
-                left.put(socket.at(), socket.vanish());
+    void onPowerLoss() {
+        Map<Address, List<SocketChannel>> backlogs = new LinkedHashMap<>();
+        for (OpenListener listener : new ArrayList<>(listeners)) {
+            for (SocketListener socket : listener.sockets) {
+                backlogs.put(socket.address(), socket.onPowerLoss());
             }
-            door.sockets.clear();
-            door.shut();
+            listener.sockets.clear();
+            listener.closeSockets();
         }
-        settle();
-        left.forEach((port, waiting) -> world.ports().kept().keepSilent(port, host.endpoint(), waiting));
+        releasePorts();
+        backlogs.forEach((port, waiting) -> runtime.ports().reserved().reserveSilent(port, host.endpoint(), waiting));
     }
 
     /** Marks the open ports to be reserved after the node stops. Called at a safepoint. */
-    void keepPorts() {
-        for (HostDoor door : doors) {
-            door.sockets.forEach(socket -> wantedAgain.add(socket.at()));
+    void reservePorts() {
+        for (OpenListener listener : listeners) {
+            listener.sockets.forEach(socket -> portsToReserve.add(socket.address()));
         }
     }
 
     /** Closes all listeners and reserves their ports after the node has died. */
     void close() {
-        keepPorts();
-        new ArrayList<>(doors).forEach(HostDoor::shut);
-        unixListeners.forEach(Listener::close);
-        settle();
-        wantedAgain.forEach(port -> world.ports().kept().keep(port, host.endpoint()));
+        reservePorts();
+        new ArrayList<>(listeners).forEach(OpenListener::closeSockets);
+        unixListeners.forEach(Binding::close);
+        releasePorts();
+        portsToReserve.forEach(port -> runtime.ports().reserved().reserveIfRefusing(port, host.endpoint()));
     }
 
-    private void settle() {
+    private void releasePorts() {
         if (loop.poller != null) {
             loop.poller.releasePorts();
         }
@@ -257,14 +263,14 @@ final class HostNet implements Net {
         }
     }
 
-    private final class HostDoor implements Listener {
+    private final class OpenListener implements Binding {
         private final Address address;
-        private final Directory.Door registered;
+        private final ListenerRegistry.Entry registered;
         private final StreamAcceptor acceptor;
         private final StreamPlane plane;
-        private final List<SocketDoor> sockets = new ArrayList<>();
+        private final List<SocketListener> sockets = new ArrayList<>();
 
-        HostDoor(Address address, StreamPlane plane, Directory.Door registered, StreamAcceptor acceptor) {
+        OpenListener(Address address, StreamPlane plane, ListenerRegistry.Entry registered, StreamAcceptor acceptor) {
             this.address = address;
             this.plane = plane;
             this.registered = registered;
@@ -278,15 +284,15 @@ final class HostNet implements Net {
 
         @Override
         public void close() {
-            shut();
-            settle();
+            closeSockets();
+            releasePorts();
         }
 
-        private void shut() {
+        private void closeSockets() {
             registered.close();
-            sockets.forEach(SocketDoor::close);
+            sockets.forEach(SocketListener::close);
             sockets.clear();
-            doors.remove(this);
+            listeners.remove(this);
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.clusterjar.runtime;
 import io.clusterjar.base.Fifo;
 import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Memory;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.StreamPlane;
@@ -39,57 +39,57 @@ public final class NodeHost implements SocketOwner {
         DEAD
     }
 
-    private final World world;
+    private final NodeRuntime runtime;
     private final String endpoint;
     private final int ordinal;
     private final EventLoop loop;
     private final SkewedClock clock;
-    private final LiveTimers liveTimers = new LiveTimers(this);
+    private final RealTimeTimers realTimeTimers = new RealTimeTimers(this);
     private final RandomSource random;
     private final HostNet net;
     private final Memory memory;
-    private final Set<Flushable> streams = new LinkedHashSet<>();
+    private final Set<OwnedStream> streams = new LinkedHashSet<>();
     /** Events queued while the node is suspended. Tests replace it with a queue that cannot grow. */
     Fifo<Runnable> backlog = new Fifo<>();
 
-    private List<Flushable> unflushed = new ArrayList<>();
-    private List<Flushable> flushing = new ArrayList<>();
-    private Runnable endOfTurn = () -> {};
+    private List<OwnedStream> unflushed = new ArrayList<>();
+    private List<OwnedStream> flushing = new ArrayList<>();
+    private Runnable endOfIteration = () -> {};
     private @Nullable Consumer<Throwable> onFailure;
     private volatile State state = State.RUNNING;
     /** True during a {@link #sleep}, regardless of the state. */
     private volatile boolean asleep;
 
-    private boolean fallsAsleep;
-    private Runnable whenAwake = () -> {};
+    private boolean sleepPending;
+    private Runnable onWake = () -> {};
     private @Nullable Throwable failure;
-    private boolean touched;
-    private boolean ended;
+    private boolean dirty;
+    private boolean terminated;
 
     /** The next failed node in the loop's termination list. */
     @Nullable
-    NodeHost nextDoomed;
+    NodeHost nextFailed;
 
-    NodeHost(World world, String endpoint, int ordinal, EventLoop loop, RandomSource random) {
+    NodeHost(NodeRuntime runtime, String endpoint, int ordinal, EventLoop loop, RandomSource random) {
         this.ordinal = ordinal;
-        this.world = world;
+        this.runtime = runtime;
         this.endpoint = endpoint;
         this.loop = loop;
         this.random = random;
-        this.clock = new SkewedClock(this, loop, world.time());
-        this.net = new HostNet(world, this, loop);
-        this.memory = world.memory();
+        this.clock = new SkewedClock(this, loop, runtime.time());
+        this.net = new HostNet(runtime, this, loop);
+        this.memory = runtime.memory();
     }
 
     /**
      * Sets the node's callbacks. Called before the node runs, at a safepoint or on its loop.
      *
-     * @param atEndOfTurn runs after each batch of events, before the node's output is flushed
-     * @param whenFailed receives an unexpected exception after it has killed the node
+     * @param onEndOfIteration runs after each batch of events, before the node's output is flushed
+     * @param failureHandler receives an unexpected exception after it has killed the node
      */
-    public void attach(Runnable atEndOfTurn, Consumer<Throwable> whenFailed) {
-        this.endOfTurn = atEndOfTurn;
-        this.onFailure = whenFailed;
+    public void attach(Runnable onEndOfIteration, Consumer<Throwable> failureHandler) {
+        this.endOfIteration = onEndOfIteration;
+        this.onFailure = failureHandler;
     }
 
     @Override
@@ -102,11 +102,11 @@ public final class NodeHost implements SocketOwner {
     }
 
     public Timers timers() {
-        return world.followsRealTime() ? liveTimers : this::after;
+        return runtime.followsRealTime() ? realTimeTimers : this::after;
     }
 
     boolean limitsClockSpeed() {
-        return liveTimers.limitsClockSpeed();
+        return realTimeTimers.limitsClockSpeed();
     }
 
     /** Returns a random source derived from the seed, the endpoint name and the incarnation. */
@@ -122,8 +122,8 @@ public final class NodeHost implements SocketOwner {
      * Runs {@code task} on the loop after the current work, even if the node is suspended or dead. Called on the loop
      * or at a safepoint.
      */
-    public void soon(Runnable task) {
-        loop.schedule(world.time().nowNs(), task);
+    public void runSoon(Runnable task) {
+        loop.schedule(runtime.time().nowNs(), task);
     }
 
     /**
@@ -131,21 +131,21 @@ public final class NodeHost implements SocketOwner {
      *
      * @param atLeastMs the minimum duration on the node's clock
      * @param work runs on a background thread, or immediately in virtual time; null for a plain delay
-     * @param whenDone called on the loop with the failure or null, unless the node has died
+     * @param onDone called on the loop with the failure or null, unless the node has died
      */
-    public void aside(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> whenDone) {
+    public void runInBackground(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> onDone) {
         if (work == null) {
-            after(atLeastMs, () -> whenDone.accept(null));
+            after(atLeastMs, () -> onDone.accept(null));
             return;
         }
-        long endNs = clock.turnNs() + atLeastMs * NANOS_PER_MILLI;
+        long endNs = clock.iterationNs() + atLeastMs * NANOS_PER_MILLI;
         // Allocate the callbacks first. The heap may be full afterwards, and the completion must not be lost.
         @Nullable Throwable[] thrown = new Throwable[1];
-        Runnable end = () -> whenDone.accept(thrown[0]);
-        Runnable back = () -> after(Math.max(0, (endNs - clock.turnNs()) / NANOS_PER_MILLI), end);
-        world.aside(() -> {
-            thrown[0] = Calls.thrownBy(work);
-            loop.postSurely(back);
+        Runnable complete = () -> onDone.accept(thrown[0]);
+        Runnable onLoop = () -> after(Math.max(0, (endNs - clock.iterationNs()) / NANOS_PER_MILLI), complete);
+        runtime.runInBackground(() -> {
+            thrown[0] = Callables.thrownBy(work);
+            loop.postWithRetry(onLoop);
         });
     }
 
@@ -154,12 +154,12 @@ public final class NodeHost implements SocketOwner {
     }
 
     @Override
-    public @Nullable String speaker(String from) {
-        return world.speaker(from);
+    public @Nullable String endpointOfSource(String sourceHost) {
+        return runtime.endpointOfSource(sourceHost);
     }
 
-    World world() {
-        return world;
+    NodeRuntime runtime() {
+        return runtime;
     }
 
     EventLoop loop() {
@@ -176,7 +176,7 @@ public final class NodeHost implements SocketOwner {
     }
 
     @Override
-    public EventLoop lane() {
+    public EventLoop eventLoop() {
         return loop;
     }
 
@@ -186,7 +186,7 @@ public final class NodeHost implements SocketOwner {
     }
 
     @Override
-    public boolean standsStill() {
+    public boolean isSuspended() {
         return state == State.PAUSED || asleep;
     }
 
@@ -200,35 +200,35 @@ public final class NodeHost implements SocketOwner {
      * iteration its clock shows the time as passed. It is then suspended, and its output is held, until base time
      * catches up. Sleeps in one iteration add up to at most fifty years. Other nodes on the loop keep running.
      *
-     * @param whenAwake called on the loop when the node wakes, unless it has died
+     * @param onWake called on the loop when the node wakes, unless it has died
      */
-    public void sleep(long durationMs, Runnable whenAwake) {
+    public void sleep(long durationMs, Runnable onWake) {
         if (durationMs <= 0 || state == State.DEAD) {
             return;
         }
-        clock.leap(Math.min(durationMs, TimeLimits.MAX_TIME.toMillis()) * NANOS_PER_MILLI);
-        this.whenAwake = whenAwake;
+        clock.jumpAhead(Math.min(durationMs, TimeLimits.MAX_TIME.toMillis()) * NANOS_PER_MILLI);
+        this.onWake = onWake;
         asleep = true;
-        fallsAsleep = true;
-        touch(); // the sleep starts at the end of the iteration
+        sleepPending = true;
+        markDirty(); // the sleep starts at the end of the iteration
     }
 
-    private void fallAsleep() {
+    private void beginSleep() {
         net.refreshSockets();
-        loop.schedule(clock.awaitBase(), () -> {
+        loop.schedule(clock.holdUntilBaseCatchesUp(), () -> {
             asleep = false;
             if (state != State.DEAD) {
-                goOn(whenAwake);
+                continueRunning(onWake);
             }
         });
     }
 
     /** Suspends the node like SIGSTOP. Peers can still connect and send, but it runs no handlers or timers. */
     public void pause() {
-        world.atSafepoint(() -> {
+        runtime.atSafepoint(() -> {
             if (state == State.RUNNING) {
                 state = State.PAUSED;
-                liveTimers.limitClockSpeed(false);
+                realTimeTimers.limitClockSpeed(false);
                 net.refreshSockets();
             }
         });
@@ -236,23 +236,23 @@ public final class NodeHost implements SocketOwner {
 
     /** Resumes the node and processes the queued events. */
     public void resume() {
-        world.atSafepoint(() -> {
+        runtime.atSafepoint(() -> {
             if (state == State.PAUSED) {
                 state = State.RUNNING;
-                goOn(() -> {});
+                continueRunning(() -> {});
             }
         });
     }
 
     /** Continues after a pause or sleep. Any error fails the node, which would otherwise hang. */
-    private void goOn(Runnable first) {
+    private void continueRunning(Runnable first) {
         try {
             net.refreshSockets();
             first.run();
-            touch(); // flush held output in this iteration, and process the backlog in the next
-            loop.hand(loop, () -> loop.hand(loop, this::handleBacklog));
+            markDirty(); // flush held output in this iteration, and process the backlog in the next
+            loop.submit(loop, () -> loop.submit(loop, this::handleBacklog));
         } catch (Throwable e) {
-            failed(e);
+            markFailed(e);
         }
     }
 
@@ -261,12 +261,12 @@ public final class NodeHost implements SocketOwner {
      * if data was unread. The name and ports can be reused when this returns.
      */
     public void kill() {
-        world.atSafepoint(this::die);
+        runtime.atSafepoint(this::killNow);
     }
 
     /** Reserves the ports for a restart. Called before a clean shutdown, in which the node closes its own listeners. */
-    public void keepPorts() {
-        net.keepPorts();
+    public void reservePorts() {
+        net.reservePorts();
     }
 
     /**
@@ -274,104 +274,104 @@ public final class NodeHost implements SocketOwner {
      * again. Segments of old connections then get a reset.
      */
     public void losePower() {
-        world.atSafepoint(() -> {
-            if (end(Flushable::vanish, net::vanish)) {
-                world.network().powerOff(endpoint);
+        runtime.atSafepoint(() -> {
+            if (terminate(OwnedStream::onPowerLoss, net::onPowerLoss)) {
+                runtime.network().powerOff(endpoint);
             }
         });
     }
 
-    void die() {
-        end(Flushable::abandon, net::close);
+    void killNow() {
+        terminate(OwnedStream::abandon, net::close);
     }
 
     /** Terminates the node when the runtime closes, leaving no sockets in the kernel. */
-    void leave() {
-        end(
+    void shutdown() {
+        terminate(
                 stream -> {
-                    if (!stream.clearAway()) {
+                    if (!stream.releaseSocket()) {
                         stream.abandon();
                     }
                 },
                 net::close);
     }
 
-    private boolean end(Consumer<Flushable> ending, Runnable closing) {
-        if (ended) {
+    private boolean terminate(Consumer<OwnedStream> closeStream, Runnable closeListeners) {
+        if (terminated) {
             return false;
         }
         state = State.DEAD;
-        letGo();
-        unflushed.forEach(ending);
+        releaseReferences();
+        unflushed.forEach(closeStream);
         unflushed.clear();
-        new ArrayList<>(streams).forEach(ending);
-        closing.run();
-        world.forget(this);
-        liveTimers.limitClockSpeed(false);
-        ended = true;
+        new ArrayList<>(streams).forEach(closeStream);
+        closeListeners.run();
+        runtime.removeHost(this);
+        realTimeTimers.limitClockSpeed(false);
+        terminated = true;
         return true;
     }
 
     /** Drops all references to the node's data. Runs first, because the rest of the termination may need the memory. */
-    private void letGo() {
-        endOfTurn = () -> {};
+    private void releaseReferences() {
+        endOfIteration = () -> {};
         backlog.clear();
-        loop.forget(this);
+        loop.cancelTimers(this);
     }
 
     /** Returns true if the dead node still has sockets, which are silent or still draining over a faulty link. */
-    boolean hasRemains() {
+    boolean hasLingeringSockets() {
         return !streams.isEmpty();
     }
 
-    void clearAway() {
-        new ArrayList<>(streams).forEach(Flushable::clearAway);
+    void releaseSockets() {
+        new ArrayList<>(streams).forEach(OwnedStream::releaseSocket);
     }
 
     private void handleBacklog() {
         // An event may pause the node again. Later events then wait for the next resume.
-        while (isAwake() && !backlog.isEmpty()) {
+        while (isRunnable() && !backlog.isEmpty()) {
             run(backlog.remove());
         }
     }
 
     @Override
     public void deliver(Runnable event) {
-        if (isAwake() && backlog.isEmpty()) {
+        if (isRunnable() && backlog.isEmpty()) {
             run(event);
         } else if (state != State.DEAD && failure == null) {
             try {
                 backlog.add(event);
             } catch (OutOfMemoryError e) {
-                failed(e); // a crash is safer than a lost event
+                markFailed(e); // a crash is safer than a lost event
             }
         }
     }
 
-    private boolean isAwake() {
+    private boolean isRunnable() {
         return state == State.RUNNING && !asleep && failure == null;
     }
 
     private void run(Runnable event) {
-        if (!isAwake()) {
+        if (!isRunnable()) {
             return;
         }
         try {
-            touch();
+            markDirty();
             loop.trace(ordinal);
             event.run();
         } catch (Throwable e) {
-            failed(e);
+            markFailed(e);
         }
     }
 
     @Override
     public boolean isReady() {
-        return isAwake() && backlog.isEmpty();
+        return isRunnable() && backlog.isEmpty();
     }
 
-    void addPeersOutside(List<Address> peers) {
-        for (Flushable stream : streams) {
+    void addExternalPeers(List<Address> peers) {
+        for (OwnedStream stream : streams) {
             if (stream instanceof SocketStream socket && socket.plane() == StreamPlane.BUS && socket.isConnected()) {
                 peers.add(socket.remote());
             }
@@ -379,72 +379,72 @@ public final class NodeHost implements SocketOwner {
     }
 
     void refreshStreams() {
-        new ArrayList<>(streams).forEach(Flushable::serve); // a stream may close and remove itself
+        new ArrayList<>(streams).forEach(OwnedStream::updateIo); // a stream may close and remove itself
     }
 
     @Override
     public void fail(Throwable cause) {
-        failed(cause);
+        markFailed(cause);
     }
 
     /**
      * Records an unexpected exception. The node runs nothing more and is terminated at the end of the iteration.
      * Allocates nothing.
      */
-    void failed(Throwable cause) {
+    void markFailed(Throwable cause) {
         if (failure == null && state != State.DEAD) {
             failure = cause;
-            loop.doom(this);
+            loop.scheduleTermination(this);
         }
     }
 
     /** Terminates a failed node. Can be called again if it throws {@code OutOfMemoryError}. */
-    void bury() {
+    void terminateFailed() {
         Throwable cause = Objects.requireNonNull(failure);
         try {
-            die();
+            killNow();
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (Throwable e) { // a socket or port that could not be closed
-            world.forget(this);
-            ended = true;
+            runtime.removeHost(this);
+            terminated = true;
             if (e != cause) {
                 cause.addSuppressed(e);
             }
         }
         if (onFailure == null) {
-            Warnings.log(LOG, Level.ERROR, "", endpoint, ": stopped after an internal failure", cause);
+            SafeLog.log(LOG, Level.ERROR, "", endpoint, ": stopped after an internal failure", cause);
         } else {
             onFailure.accept(cause);
         }
     }
 
     @Override
-    public void touch() {
-        if (!touched) {
-            loop.touch(this);
-            touched = true;
+    public void markDirty() {
+        if (!dirty) {
+            loop.markDirty(this);
+            dirty = true;
         }
     }
 
-    void endTurn() {
-        touched = false;
+    void endIteration() {
+        dirty = false;
         try {
-            if (fallsAsleep) {
-                fallsAsleep = false;
-                fallAsleep();
+            if (sleepPending) {
+                sleepPending = false;
+                beginSleep();
             }
-            if (!isAwake()) {
+            if (!isRunnable()) {
                 return; // output is held until the node resumes
             }
-            endOfTurn.run();
+            endOfIteration.run();
             if (asleep) {
                 return; // the disk is slow; output that depends on the write is held until the node wakes
             }
         } catch (Throwable e) {
-            failed(e);
+            markFailed(e);
         }
-        List<Flushable> batch = unflushed;
+        List<OwnedStream> batch = unflushed;
         unflushed = flushing;
         flushing = batch;
         try {
@@ -452,12 +452,12 @@ public final class NodeHost implements SocketOwner {
                 flush(batch.get(i));
             }
         } catch (Throwable e) {
-            failed(e);
+            markFailed(e);
         }
         batch.clear();
     }
 
-    private void flush(Flushable stream) {
+    private void flush(OwnedStream stream) {
         try {
             stream.flush();
         } catch (OutOfMemoryError e) { // safe to retry: unsent data is still queued
@@ -467,18 +467,18 @@ public final class NodeHost implements SocketOwner {
     }
 
     @Override
-    public void flushLater(Flushable sender) {
+    public void flushLater(OwnedStream sender) {
         unflushed.add(sender);
-        touch();
+        markDirty();
     }
 
     @Override
-    public void adopt(Flushable stream) {
+    public void addStream(OwnedStream stream) {
         streams.add(stream);
     }
 
     @Override
-    public void release(Flushable stream) {
+    public void removeStream(OwnedStream stream) {
         streams.remove(stream);
     }
 
@@ -490,7 +490,7 @@ public final class NodeHost implements SocketOwner {
             return () -> {};
         }
         // Cap the delay to avoid overflow.
-        long localNs = clock.turnNs() + Math.min(delayMs, TimeLimits.MAX_TIME.toMillis()) * NANOS_PER_MILLI;
+        long localNs = clock.iterationNs() + Math.min(delayMs, TimeLimits.MAX_TIME.toMillis()) * NANOS_PER_MILLI;
         while (true) {
             try {
                 return loop.schedule(this, localNs, clock.baseNs(localNs), task);

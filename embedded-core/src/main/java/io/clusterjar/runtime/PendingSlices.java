@@ -8,9 +8,9 @@ import java.util.List;
  * otherwise the loop's thread makes them due at once.
  */
 final class PendingSlices {
-    private final List<Scheduled> timers = new ArrayList<>();
+    private final List<ScheduledTask> timers = new ArrayList<>();
 
-    void add(Scheduled timer) {
+    void add(ScheduledTask timer) {
         dropFinished();
         timers.add(timer);
     }
@@ -23,7 +23,7 @@ final class PendingSlices {
     void makeDue(long nowNs) {
         dropFinished();
         for (int i = 0; i < timers.size(); i++) {
-            Scheduled timer = timers.get(i);
+            ScheduledTask timer = timers.get(i);
             if (timer.atNs > nowNs) {
                 timer.heap.remove(timer);
                 timer.atNs = nowNs;
@@ -34,7 +34,7 @@ final class PendingSlices {
 
     private void dropFinished() {
         for (int i = timers.size() - 1; i >= 0; i--) {
-            if (timers.get(i).index == Scheduled.NOT_QUEUED) {
+            if (timers.get(i).index == ScheduledTask.NOT_QUEUED) {
                 timers.remove(i);
             }
         }

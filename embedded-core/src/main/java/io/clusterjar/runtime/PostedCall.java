@@ -8,35 +8,35 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostedCall<T extends @Nullable Object> implements Runnable {
     private final NodeHost host;
-    private final Callable<T> question;
-    private @Nullable T answer;
+    private final Callable<T> action;
+    private @Nullable T result;
     private @Nullable Throwable failure;
     private boolean done;
 
-    PostedCall(NodeHost host, Callable<T> question) {
+    PostedCall(NodeHost host, Callable<T> action) {
         this.host = host;
-        this.question = question;
+        this.action = action;
     }
 
     @Override
     public void run() {
         try {
-            host.touch();
-            done(question.call(), null);
+            host.markDirty();
+            complete(action.call(), null);
         } catch (Exception | Error e) {
-            done(null, e);
+            complete(null, e);
         }
     }
 
     /** Fails the call because the runtime has closed. */
     void abandon() {
-        done(null, new WorldClosedException("The deployment is closed"));
+        complete(null, new RuntimeClosedException("The deployment is closed"));
     }
 
-    private synchronized void done(@Nullable T found, @Nullable Throwable thrown) {
+    private synchronized void complete(@Nullable T value, @Nullable Throwable thrown) {
         if (!done) {
             done = true;
-            answer = found;
+            result = value;
             failure = thrown;
             notifyAll();
         }
@@ -56,7 +56,7 @@ final class PostedCall<T extends @Nullable Object> implements Runnable {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        Calls.rethrow(failure);
-        return answer;
+        Callables.rethrow(failure);
+        return result;
     }
 }

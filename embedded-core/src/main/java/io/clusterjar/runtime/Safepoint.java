@@ -7,34 +7,34 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stops all loops of a real-time runtime, so that an action can run alone. Each loop checks for requests between
- * iterations. Once all have stopped, one of them runs the requests in arrival order; that thread is the conductor.
+ * iterations. Once all have stopped, one of them runs the requests in arrival order; that thread is the leader.
  *
  * <p>Loops must pass a safepoint even when the heap is full, so they block on monitors, which do not allocate.
  */
 final class Safepoint {
-    private static final VarHandle CONDUCTOR = Fields.handle(MethodHandles.lookup(), "conductor", Thread.class);
+    private static final VarHandle LEADER = VarHandles.find(MethodHandles.lookup(), "leader", Thread.class);
 
     private final List<EventLoop> loops;
     private volatile @Nullable Request first;
     private @Nullable Request last;
     /** Number of stopped loops, including those that wait for their own request inside a callback. */
-    private int standing;
+    private int stoppedLoops;
     /** Number of loops stopped between iterations. */
-    private int standingBetweenTurns;
+    private int stoppedBetweenIterations;
     /** Number of requests waiting inside a node's callback. */
-    private int ownRequests;
+    private int callbackRequests;
 
-    private volatile boolean wanted;
-    private volatile @Nullable Thread conductor;
+    private volatile boolean requested;
+    private volatile @Nullable Thread leader;
     private volatile boolean closed;
-    private boolean ended;
+    private boolean terminated;
 
     /** An action that runs while all loops are stopped. */
     interface Action {
         void run();
 
         /** Called on any thread when the requester is interrupted. The action decides when to stop. */
-        default void interrupted() {}
+        default void onInterrupt() {}
     }
 
     private static final class Request {
@@ -54,67 +54,67 @@ final class Safepoint {
 
     // ---- loop side
 
-    boolean isWanted() {
-        return wanted;
+    boolean isRequested() {
+        return requested;
     }
 
     /** Blocks the loop while requests are pending. Returns true if the runtime has terminated. */
-    boolean stand(EventLoop loop) {
+    boolean block(EventLoop loop) {
         Request request;
         synchronized (this) {
-            standing++;
-            standingBetweenTurns++;
+            stoppedLoops++;
+            stoppedBetweenIterations++;
             notifyAll();
             request = nextRequest();
         }
         while (request != null) {
-            carryOut(request);
+            execute(request);
             synchronized (this) {
-                done(request);
+                complete(request);
                 request = nextRequest();
             }
         }
-        loop.readTime();
-        return hasEnded();
+        loop.updateTime();
+        return isTerminated();
     }
 
     /** Waits for a request for this thread to run. Returns null when the loop may continue. */
     private @Nullable Request nextRequest() {
-        while (wanted && !ended) {
+        while (requested && !terminated) {
             Request request = first;
-            if (request != null && standingBetweenTurns == loops.size() && conductor == null) {
+            if (request != null && stoppedBetweenIterations == loops.size() && leader == null) {
                 first = request.next;
-                conductor = Thread.currentThread();
+                leader = Thread.currentThread();
                 return request;
             }
             waitForChange();
         }
-        standing--;
-        standingBetweenTurns--;
+        stoppedLoops--;
+        stoppedBetweenIterations--;
         return null;
     }
 
-    private void carryOut(Request request) {
+    private void execute(Request request) {
         try {
             for (int i = 0; i < loops.size(); i++) {
-                loops.get(i).readTime();
+                loops.get(i).updateTime();
             }
             if (closed) {
-                throw new WorldClosedException("The deployment was closed during the call");
+                throw new RuntimeClosedException("The deployment was closed during the call");
             }
             request.action.run();
         } catch (Throwable e) { // includes the undeclared checked exceptions of other JVM languages
             request.failure = e;
         }
         if (Thread.interrupted()) {
-            request.action.interrupted(); // an interrupt left on the loop's thread would close its sockets
+            request.action.onInterrupt(); // an interrupt left on the loop's thread would close its sockets
         }
     }
 
-    private void done(Request request) {
-        conductor = null;
+    private void complete(Request request) {
+        leader = null;
         request.done = true;
-        wanted = closed || first != null || ownRequests > 0; // loops stay stopped once closed
+        requested = closed || first != null || callbackRequests > 0; // loops stay stopped once closed
         notifyAll();
     }
 
@@ -130,13 +130,13 @@ final class Safepoint {
 
     // ---- requester side
 
-    /** Returns true if this thread is the conductor. */
-    boolean isInside() {
-        return conductor == Thread.currentThread();
+    /** Returns true if this thread is the leader. */
+    boolean isLeader() {
+        return leader == Thread.currentThread();
     }
 
     /** Returns true if requests are waiting. Long actions poll this to yield. */
-    boolean isWantedByOthers() {
+    boolean hasWaiters() {
         return first != null;
     }
 
@@ -152,13 +152,13 @@ final class Safepoint {
                 last.next = request;
             }
             last = request;
-            halt();
-            while (!request.done && !ended) {
+            requestStop();
+            while (!request.done && !terminated) {
                 try {
                     wait();
                 } catch (InterruptedException e) {
                     interrupted = true;
-                    action.interrupted();
+                    action.onInterrupt();
                 }
             }
         }
@@ -166,9 +166,9 @@ final class Safepoint {
             Thread.currentThread().interrupt();
         }
         if (!request.done) {
-            throw new WorldClosedException("The deployment was closed during the call");
+            throw new RuntimeClosedException("The deployment was closed during the call");
         }
-        Calls.rethrow(request.failure);
+        Callables.rethrow(request.failure);
     }
 
     /** Runs an action on the calling loop's thread, from inside a callback, once the other loops have stopped. */
@@ -176,38 +176,38 @@ final class Safepoint {
         Request request = new Request(action);
         synchronized (this) {
             requireOpen();
-            ownRequests++;
-            standing++;
-            halt();
+            callbackRequests++;
+            stoppedLoops++;
+            requestStop();
             notifyAll();
-            while (standing < loops.size() || conductor != null) {
+            while (stoppedLoops < loops.size() || leader != null) {
                 waitForChange();
             }
-            ownRequests--;
-            conductor = Thread.currentThread();
+            callbackRequests--;
+            leader = Thread.currentThread();
         }
-        carryOut(request);
+        execute(request);
         synchronized (this) {
-            done(request);
-            standing--;
+            complete(request);
+            stoppedLoops--;
         }
-        Calls.rethrow(request.failure);
+        Callables.rethrow(request.failure);
     }
 
     /**
-     * Makes an in-process caller the conductor. A release write is enough: the caller only checks for itself, and the
+     * Makes an in-process caller the leader. A release write is enough: the caller only checks for itself, and the
      * leases order everything else.
      */
-    void guestCame() {
-        CONDUCTOR.setRelease(this, Thread.currentThread());
+    void enterInProcess() {
+        LEADER.setRelease(this, Thread.currentThread());
     }
 
-    void guestLeft() {
-        CONDUCTOR.setRelease(this, (Thread) null);
+    void exitInProcess() {
+        LEADER.setRelease(this, (Thread) null);
     }
 
-    private void halt() {
-        wanted = true;
+    private void requestStop() {
+        requested = true;
         for (int i = 0; i < loops.size(); i++) {
             loops.get(i).wakeup();
         }
@@ -217,7 +217,7 @@ final class Safepoint {
 
     private void requireOpen() {
         if (closed) {
-            throw new WorldClosedException("The deployment is closed");
+            throw new RuntimeClosedException("The deployment is closed");
         }
     }
 
@@ -225,19 +225,19 @@ final class Safepoint {
         return closed;
     }
 
-    /** Rejects further requests. Called by the conductor. */
+    /** Rejects further requests. Called by the leader. */
     void close() {
         closed = true;
     }
 
     /** Lets the loops exit. */
-    synchronized void end() {
-        ended = true;
-        halt();
+    synchronized void terminate() {
+        terminated = true;
+        requestStop();
         notifyAll();
     }
 
-    private synchronized boolean hasEnded() {
-        return ended;
+    private synchronized boolean isTerminated() {
+        return terminated;
     }
 }

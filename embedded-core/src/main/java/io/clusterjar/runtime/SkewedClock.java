@@ -22,11 +22,11 @@ public final class SkewedClock implements Clock {
     private double rate = 1;
     private long skewNs;
     /** Drift that applies to wall time only. */
-    private long gainedBeforeNs;
+    private long inheritedDriftNs;
     /** Time slept in this iteration, which has already passed for this node. */
     private long aheadNs;
     /** The reading at the start of the last sleep. The clock never returns less. */
-    private long leastNs = Long.MIN_VALUE;
+    private long floorNs = Long.MIN_VALUE;
 
     SkewedClock(NodeHost host, EventLoop loop, ClusterTime time) {
         this.host = host;
@@ -37,22 +37,22 @@ public final class SkewedClock implements Clock {
     /** Returns the wall time of the current iteration. */
     @Override
     public long nowMs() {
-        return Math.floorDiv(time.epochNs() + turnNs() + gainedBeforeNs + skewNs, 1_000_000L);
+        return Math.floorDiv(time.epochNs() + iterationNs() + inheritedDriftNs + skewNs, 1_000_000L);
     }
 
     @Override
     public long nowUs() {
-        return Math.floorDiv(time.epochNs() + monotonicNs() + gainedBeforeNs + skewNs, 1_000L);
+        return Math.floorDiv(time.epochNs() + monotonicNs() + inheritedDriftNs + skewNs, 1_000L);
     }
 
     @Override
     public long monotonicNs() {
-        return shown(Math.max(loop.nowNs(), time.nowNs()));
+        return readingAt(Math.max(loop.nowNs(), time.nowNs()));
     }
 
     /** Sets the offset of wall time, replacing any previous offset. */
     public void skew(Duration skew) {
-        host.world().atSafepoint(() -> skewNs = skew.toNanos());
+        host.runtime().atSafepoint(() -> skewNs = skew.toNanos());
     }
 
     public Duration skew() {
@@ -60,13 +60,13 @@ public final class SkewedClock implements Clock {
     }
 
     /** Returns the total drift of wall time. Called on the node's loop or at a safepoint. */
-    public long gainedNs() {
-        return gainedBeforeNs + driftedNs();
+    public long wallDriftNs() {
+        return inheritedDriftNs + driftedNs();
     }
 
     /** Sets the total drift of wall time, excluding the skew. Called at a safepoint. */
-    public void gainedNs(long aheadOfBaseNs) {
-        gainedBeforeNs = aheadOfBaseNs - driftedNs();
+    public void setWallDriftNs(long aheadOfBaseNs) {
+        inheritedDriftNs = aheadOfBaseNs - driftedNs();
     }
 
     private long driftedNs() {
@@ -88,7 +88,7 @@ public final class SkewedClock implements Clock {
         if (!(factor > 0 && factor <= MAX_RATE)) {
             throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most 1000");
         }
-        host.world().atSafepoint(() -> {
+        host.runtime().atSafepoint(() -> {
             long baseNs = loop.nowNs();
             anchorLocalNs = localNs(baseNs);
             anchorBaseNs = baseNs;
@@ -97,24 +97,24 @@ public final class SkewedClock implements Clock {
         });
     }
 
-    long turnNs() {
-        return shown(loop.nowNs());
+    long iterationNs() {
+        return readingAt(loop.nowNs());
     }
 
-    private long shown(long baseNs) {
-        return Math.max(localNs(baseNs) + aheadNs, leastNs);
+    private long readingAt(long baseNs) {
+        return Math.max(localNs(baseNs) + aheadNs, floorNs);
     }
 
     /** Moves the clock ahead for the rest of the iteration, by at most {@link TimeLimits#MAX_TIME} in total. */
-    void leap(long durationNs) {
+    void jumpAhead(long durationNs) {
         aheadNs = Math.min(aheadNs + durationNs, TimeLimits.MAX_TIME.toNanos());
     }
 
     /** Holds the clock at its current reading, and returns the base time at which it continues. */
-    long awaitBase() {
-        leastNs = monotonicNs();
+    long holdUntilBaseCatchesUp() {
+        floorNs = monotonicNs();
         aheadNs = 0;
-        return baseNs(leastNs);
+        return baseNs(floorNs);
     }
 
     long localNs(long baseNs) {

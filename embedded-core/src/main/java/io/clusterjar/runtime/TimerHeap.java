@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class TimerHeap {
     static final long NONE = Long.MAX_VALUE;
 
-    private static final int FIRST_CAPACITY = 64;
+    private static final int INITIAL_CAPACITY = 64;
     private static final int CHILDREN = 4;
 
-    private Scheduled[] heap = new Scheduled[FIRST_CAPACITY];
+    private ScheduledTask[] heap = new ScheduledTask[INITIAL_CAPACITY];
     private int size;
     private long sequence;
 
-    Scheduled add(Scheduled timer) {
+    ScheduledTask add(ScheduledTask timer) {
         timer.sequence = sequence++;
         push(timer);
         return timer;
@@ -37,11 +37,11 @@ final class TimerHeap {
      * null.
      */
     @Nullable
-    Scheduled pollDue(long nowNs, long sequenceLimit) {
+    ScheduledTask pollDue(long nowNs, long sequenceLimit) {
         if (size == 0 || heap[0].atNs > nowNs || heap[0].sequence >= sequenceLimit) {
             return null;
         }
-        Scheduled first = heap[0];
+        ScheduledTask first = heap[0];
         remove(first);
         return first;
     }
@@ -55,20 +55,20 @@ final class TimerHeap {
         return size;
     }
 
-    void remove(Scheduled timer) {
+    void remove(ScheduledTask timer) {
         int index = timer.index;
-        if (index == Scheduled.NOT_QUEUED) {
+        if (index == ScheduledTask.NOT_QUEUED) {
             return;
         }
-        timer.index = Scheduled.NOT_QUEUED;
+        timer.index = ScheduledTask.NOT_QUEUED;
         size--;
-        Scheduled last = heap[size];
+        ScheduledTask last = heap[size];
         clear(size);
         if (index < size) {
             if (index > 0 && last.isBefore(heap[parent(index)])) {
-                rise(last, index);
+                siftUp(last, index);
             } else {
-                sink(last, index);
+                siftDown(last, index);
             }
         }
     }
@@ -79,12 +79,12 @@ final class TimerHeap {
     }
 
     /** Removes all matching timers. Allocates nothing. */
-    void removeIf(Predicate<Scheduled> predicate) {
+    void removeIf(Predicate<ScheduledTask> predicate) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
-            Scheduled timer = heap[i];
+            ScheduledTask timer = heap[i];
             if (predicate.test(timer)) {
-                timer.index = Scheduled.NOT_QUEUED;
+                timer.index = ScheduledTask.NOT_QUEUED;
             } else {
                 place(timer, kept++);
             }
@@ -94,30 +94,30 @@ final class TimerHeap {
         }
         size = kept;
         for (int i = size - 1; i >= 0; i--) {
-            sink(heap[i], i);
+            siftDown(heap[i], i);
         }
     }
 
     /** Returns the timers in no particular order. Call {@link #reorder} after changing their deadlines. */
-    List<Scheduled> snapshot() {
+    List<ScheduledTask> snapshot() {
         return new ArrayList<>(Arrays.asList(heap).subList(0, size));
     }
 
     /** Restores the order after deadlines were changed. */
     void reorder() {
-        List<Scheduled> all = snapshot();
+        List<ScheduledTask> all = snapshot();
         size = 0;
         all.forEach(this::push);
     }
 
-    private void push(Scheduled timer) {
+    private void push(ScheduledTask timer) {
         if (size == heap.length) {
             heap = Arrays.copyOf(heap, size * 2);
         }
-        rise(timer, size++);
+        siftUp(timer, size++);
     }
 
-    private void place(Scheduled timer, int index) {
+    private void place(ScheduledTask timer, int index) {
         heap[index] = timer;
         timer.index = index;
     }
@@ -126,7 +126,7 @@ final class TimerHeap {
         return (index - 1) / CHILDREN;
     }
 
-    private void rise(Scheduled timer, int from) {
+    private void siftUp(ScheduledTask timer, int from) {
         int index = from;
         while (index > 0) {
             int parent = parent(index);
@@ -139,12 +139,12 @@ final class TimerHeap {
         place(timer, index);
     }
 
-    private void sink(Scheduled timer, int from) {
+    private void siftDown(ScheduledTask timer, int from) {
         int index = from;
         while (true) {
             int first = CHILDREN * index + 1;
             int next = index;
-            Scheduled earliest = timer;
+            ScheduledTask earliest = timer;
             for (int child = first; child < size && child < first + CHILDREN; child++) {
                 if (heap[child].isBefore(earliest)) {
                     earliest = heap[child];

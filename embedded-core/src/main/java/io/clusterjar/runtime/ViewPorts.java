@@ -1,7 +1,7 @@
 package io.clusterjar.runtime;
 
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Naming;
+import io.clusterjar.net.AddressMapper;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
  * The network side of a client view: an endpoint for faults, with its own listening port for each node. Any thread may
  * call it; changes run at safepoints.
  */
-public final class ViewPorts implements AutoCloseable, Naming {
+public final class ViewPorts implements AutoCloseable, AddressMapper {
     /** The endpoint of clients that use the nodes' own ports. */
     public static final String DEFAULT_ENDPOINT = "client:clients";
 
     private static final String PREFIX = "client:";
 
-    private final World world;
+    private final NodeRuntime runtime;
     private final String name;
-    /** Maps node addresses to this view's addresses, both in {@link Address#nearby} form. */
+    /** Maps node addresses to this view's addresses, both in {@link Address#connectable} form. */
     private final Map<Address, Address> addresses = new ConcurrentHashMap<>();
 
-    ViewPorts(World world, String name) {
-        this.world = world;
+    ViewPorts(NodeRuntime runtime, String name) {
+        this.runtime = runtime;
         this.name = name;
     }
 
@@ -40,8 +40,8 @@ public final class ViewPorts implements AutoCloseable, Naming {
     }
 
     /** Colocates the view with a node, so that the node's faults also apply to it. Null removes the colocation. */
-    public void placeWith(@Nullable String node) {
-        world.network().place(endpoint(), node);
+    public void colocateWith(@Nullable String node) {
+        runtime.network().colocate(endpoint(), node);
     }
 
     /** Returns this view's address for a node, or the argument if the node is unknown. Also works after closing. */
@@ -52,40 +52,40 @@ public final class ViewPorts implements AutoCloseable, Naming {
     /** Closes the view's ports. Open streams are not affected. Idempotent. */
     @Override
     public void close() {
-        world.atSafepoint(() -> {
-            if (world.views().remove(name, this)) {
-                for (NodeHost host : world.liveHosts()) {
+        runtime.atSafepoint(() -> {
+            if (runtime.views().remove(name, this)) {
+                for (NodeHost host : runtime.liveHosts()) {
                     host.hostNet().closeFor(this);
                 }
-                world.network().place(endpoint(), null);
+                runtime.network().colocate(endpoint(), null);
             }
         });
     }
 
     @Override
     public Address translate(Address node) {
-        return addresses.getOrDefault(node.nearby(), node);
+        return addresses.getOrDefault(node.connectable(), node);
     }
 
     @Override
-    public Address meant(Address told) {
-        Address here = told.nearby();
+    public Address translateBack(Address mapped) {
+        Address viewAddress = mapped.connectable();
         for (Map.Entry<Address, Address> node : addresses.entrySet()) {
-            if (node.getValue().equals(here)) {
+            if (node.getValue().equals(viewAddress)) {
                 return node.getKey();
             }
         }
-        return told;
+        return mapped;
     }
 
     /** Assigns and reserves a port for a stopped node that will listen at {@code node}. Called at a safepoint. */
-    public void expect(Address node) {
-        if (world.followsRealTime() && !addresses.containsKey(node.nearby())) {
-            remember(node, world.ports().keepAnother(node));
+    public void reservePortFor(Address node) {
+        if (runtime.followsRealTime() && !addresses.containsKey(node.connectable())) {
+            addMapping(node, runtime.ports().reserveAnother(node));
         }
     }
 
-    void remember(Address node, Address here) {
-        addresses.put(node.nearby(), here.nearby());
+    void addMapping(Address node, Address viewAddress) {
+        addresses.put(node.connectable(), viewAddress.connectable());
     }
 }

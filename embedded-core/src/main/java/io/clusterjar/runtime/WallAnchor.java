@@ -5,7 +5,7 @@ import java.time.Instant;
 /** One instant on two clocks: wall time in epoch nanoseconds, and {@link System#nanoTime}. */
 record WallAnchor(long epochNs, long realNs) {
     /** Maximum time between the two clock reads. A slower attempt is repeated. */
-    private static final long CLOSE_NS = 20_000;
+    private static final long MAX_GAP_NS = 20_000;
 
     private static final int ATTEMPTS = 100;
 
@@ -25,7 +25,7 @@ record WallAnchor(long epochNs, long realNs) {
         do {
             beforeNs = System.nanoTime();
             wall = Instant.now();
-        } while (System.nanoTime() - beforeNs > CLOSE_NS && ++attempts < ATTEMPTS);
+        } while (System.nanoTime() - beforeNs > MAX_GAP_NS && ++attempts < ATTEMPTS);
         return new WallAnchor(wall.getEpochSecond() * 1_000_000_000 + wall.getNano(), beforeNs);
     }
 }

@@ -11,12 +11,12 @@ import static io.clusterjar.command.CommandFlag.PUBSUB;
 import static io.clusterjar.command.CommandFlag.STALE;
 
 import io.clusterjar.command.AclCategory;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandFlag;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 
 /** Definitions of {@code SENTINEL} and of the commands that a sentinel implements differently from a data node. */
-enum SentinelCommand implements CommandRow {
+enum SentinelCommand implements CommandDefinition {
     INFO("info", -1, LOADING | STALE, AclCategory.DANGEROUS),
     ROLE("role", 1, FAST | LOADING | NOSCRIPT | STALE, AclCategory.ADMIN | AclCategory.DANGEROUS),
     PUBLISH("publish", 3, PUBSUB | LOADING | STALE | FAST | MAY_REPLICATE, 0),

@@ -9,8 +9,8 @@ import io.clusterjar.engine.EngineCall;
 import io.clusterjar.net.Address;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.sentinel.brain.MonitoredMaster;
-import io.clusterjar.sentinel.brain.RedisInstance;
-import io.clusterjar.sentinel.brain.Scripts;
+import io.clusterjar.sentinel.brain.MonitoredServer;
+import io.clusterjar.sentinel.brain.ScriptQueue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -21,7 +21,7 @@ import java.util.Set;
 /** Builds the replies to {@code INFO}, {@code SENTINEL INFO-CACHE} and {@code SENTINEL PENDING-SCRIPTS}. */
 final class SentinelReports {
     private static final List<String> SECTIONS = List.of("server", "clients", "stats", "cpu");
-    private static final String OWN_SECTION = "sentinel";
+    private static final String SENTINEL_SECTION = "sentinel";
 
     private final SentinelServer server;
 
@@ -29,41 +29,44 @@ final class SentinelReports {
         this.server = server;
     }
 
-
     /** Returns the requested sections, or all sections if none is named. */
     String info(EngineCall call) {
         Args args = call.args();
         boolean all = args.count() == 1;
-        Set<String> wanted = new LinkedHashSet<>();
+        Set<String> requested = new LinkedHashSet<>();
         for (int i = 1; i < args.count(); i++) {
-            String word = args.text(i).toLowerCase(Locale.ROOT);
-            all |= word.equals("all") || word.equals("default") || word.equals("everything");
-            wanted.add(word);
+            String section = args.text(i).toLowerCase(Locale.ROOT);
+            all |= section.equals("all") || section.equals("default") || section.equals("everything");
+            requested.add(section);
         }
         List<String> sections = new ArrayList<>(SECTIONS);
         if (!all) {
-            sections.retainAll(wanted);
+            sections.retainAll(requested);
         }
         String text = sections.isEmpty() ? "" : server.info(sections, call.connection());
-        return all || wanted.contains(OWN_SECTION)
-                ? text + (text.isEmpty() ? "" : "\r\n") + Bytes.fromUtf8(Bytes.latin1(own(call.connection())))
+        return all || requested.contains(SENTINEL_SECTION)
+                ? text
+                        + (text.isEmpty() ? "" : "\r\n")
+                        + Bytes.fromUtf8(Bytes.latin1(sentinelSection(call.connection())))
                 : text;
     }
 
-    private String own(Connection asker) {
+    private String sentinelSection(Connection client) {
         StringBuilder out = new StringBuilder("# Sentinel\r\n");
-        line(out, "sentinel_masters", server.brain().masters().size());
-        line(out, "sentinel_tilt", server.brain().isTilted() ? 1 : 0);
-        line(out, "sentinel_tilt_since_seconds", server.brain().tiltSeconds());
-        line(out, "sentinel_running_scripts", server.brain().scripts().running());
-        line(
+        appendField(out, "sentinel_masters", server.stateMachine().masters().size());
+        appendField(out, "sentinel_tilt", server.stateMachine().isTilted() ? 1 : 0);
+        appendField(out, "sentinel_tilt_since_seconds", server.stateMachine().tiltSeconds());
+        appendField(
+                out, "sentinel_running_scripts", server.stateMachine().scripts().running());
+        appendField(
                 out,
                 "sentinel_scripts_queue_length",
-                server.brain().scripts().jobs().size());
-        line(out, "sentinel_simulate_failure_flags", server.brain().simulatedFailures());
+                server.stateMachine().scripts().jobs().size());
+        appendField(
+                out, "sentinel_simulate_failure_flags", server.stateMachine().simulatedFailures());
         int number = 0;
-        for (MonitoredMaster master : server.brain().masters()) {
-            Address address = server.shown(master.address(), asker);
+        for (MonitoredMaster master : server.stateMachine().masters()) {
+            Address address = server.clientAddress(master.address(), client);
             String status = master.isObjectivelyDown() ? "odown" : master.isDown() ? "sdown" : "ok";
             out.append("master").append(number++).append(":name=").append(master.name());
             out.append(",status=").append(status);
@@ -74,17 +77,17 @@ final class SentinelReports {
         return out.toString();
     }
 
-    private static void line(StringBuilder out, String name, long value) {
+    private static void appendField(StringBuilder out, String name, long value) {
         out.append(name).append(':').append(value).append("\r\n");
     }
 
-
     CallOutcome infoCache(Call call) {
-        Collection<MonitoredMaster> masters = server.brain().masters();
+        Collection<MonitoredMaster> masters = server.stateMachine().masters();
         if (call.args().count() > 2) {
             masters = new LinkedHashSet<>();
             for (int i = 2; i < call.args().count(); i++) {
-                MonitoredMaster master = server.brain().master(call.args().text(i));
+                MonitoredMaster master =
+                        server.stateMachine().master(call.args().text(i));
                 if (master != null) {
                     masters.add(master);
                 }
@@ -95,15 +98,15 @@ final class SentinelReports {
         for (MonitoredMaster master : masters) {
             reply.bulk(master.name());
             reply.array(master.replicas().size() + 1);
-            cached(reply, master);
-            master.replicas().forEach(replica -> cached(reply, replica));
+            writeCachedInfo(reply, master);
+            master.replicas().forEach(replica -> writeCachedInfo(reply, replica));
         }
         return reply.done();
     }
 
-    private void cached(Reply reply, RedisInstance instance) {
+    private void writeCachedInfo(Reply reply, MonitoredServer instance) {
         reply.array(2);
-        reply.integer(server.brain().options().ageMs(instance));
+        reply.integer(server.stateMachine().options().infoAgeMs(instance));
         String info = instance.info();
         if (info == null) {
             reply.nullBulk();
@@ -112,16 +115,15 @@ final class SentinelReports {
         }
     }
 
-
-    CallOutcome scripts(Call call) {
-        List<Scripts.Job> jobs = server.brain().scripts().jobs();
+    CallOutcome pendingScripts(Call call) {
+        List<ScriptQueue.Job> jobs = server.stateMachine().scripts().jobs();
         Reply reply = call.reply();
         reply.array(jobs.size());
-        for (Scripts.Job job : jobs) {
+        for (ScriptQueue.Job job : jobs) {
             reply.map(5);
             reply.bulk("argv");
-            reply.array(job.words().size());
-            job.words().forEach(reply::bulk);
+            reply.array(job.args().size());
+            job.args().forEach(reply::bulk);
             reply.bulk("flags");
             reply.bulk(job.isRunning() ? "running" : "scheduled");
             reply.bulk("pid");

@@ -1,10 +1,10 @@
 package io.clusterjar.sentinel;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.client.LocalStream;
+import io.clusterjar.client.InProcessStream;
 import io.clusterjar.command.CommandSpec;
-import io.clusterjar.config.ConfigFile;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigRewriter;
 import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Connection;
@@ -14,20 +14,20 @@ import io.clusterjar.engine.ServerMode;
 import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.server.EngineCommands;
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
-import io.clusterjar.node.ClientDoors;
-import io.clusterjar.node.Encryption;
-import io.clusterjar.node.NodeLife;
+import io.clusterjar.net.Listener;
+import io.clusterjar.node.ClientListeners;
 import io.clusterjar.node.NodePorts;
-import io.clusterjar.node.Resident;
+import io.clusterjar.node.ProcessControl;
+import io.clusterjar.node.ServerInstance;
+import io.clusterjar.node.TlsConfigurer;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.sentinel.brain.InstanceAddress;
 import io.clusterjar.sentinel.brain.MonitoredMaster;
 import io.clusterjar.sentinel.brain.ScriptProcess;
 import io.clusterjar.sentinel.brain.SentinelActions;
-import io.clusterjar.sentinel.brain.SentinelBrain;
+import io.clusterjar.sentinel.brain.SentinelConnection;
+import io.clusterjar.sentinel.brain.SentinelStateMachine;
 import io.clusterjar.sentinel.brain.SentinelTrace;
-import io.clusterjar.sentinel.brain.Wire;
 import io.clusterjar.time.RandomSource;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * A sentinel: an engine restricted to Sentinel commands, the state machine and the configuration file. Accessed only on
  * the node's thread or at a safepoint.
  */
-public final class SentinelServer implements Resident {
+public final class SentinelServer implements ServerInstance {
     static final String HELLO_CHANNEL = "__sentinel__:hello";
 
     private static final String FILE = "sentinel.conf";
@@ -51,17 +51,17 @@ public final class SentinelServer implements Resident {
     private final NodePorts ports;
     private final ServerConfig config;
     private final SentinelTrace trace;
-    private final NodeLife life;
-    private final Surroundings surroundings;
+    private final ProcessControl control;
+    private final SentinelEnvironment environment;
     private final Engine engine;
     private final EngineCommands commands;
-    private final ClientDoors doors;
+    private final ClientListeners listeners;
     private final RandomSource random;
     private final String fileName;
 
-    private SentinelBrain brain;
+    private SentinelStateMachine stateMachine;
     /** Master addresses before the last reset, by name. Subscribers get {@code +switch-master} if one has changed. */
-    private final Map<String, InstanceAddress> before = new HashMap<>();
+    private final Map<String, InstanceAddress> previousMasters = new HashMap<>();
 
     /** The file as read at start-up. A rewrite preserves its encoding and line endings. */
     private final ConfigSource source;
@@ -83,9 +83,9 @@ public final class SentinelServer implements Resident {
             ServerConfig config,
             Address address,
             SentinelTrace trace,
-            NodeLife life,
-            Surroundings surroundings) {
-        this(ports, config, address, trace, life, surroundings, null);
+            ProcessControl control,
+            SentinelEnvironment environment) {
+        this(ports, config, address, trace, control, environment, null);
     }
 
     /**
@@ -99,43 +99,46 @@ public final class SentinelServer implements Resident {
             ServerConfig config,
             Address address,
             SentinelTrace trace,
-            NodeLife life,
-            Surroundings surroundings,
+            ProcessControl control,
+            SentinelEnvironment environment,
             @Nullable List<List<String>> directives) {
         this.ports = ports;
         this.config = config;
         this.trace = trace;
-        this.life = life;
-        this.surroundings = surroundings;
+        this.control = control;
+        this.environment = environment;
         random = ports.random().fork("sentinel");
         engine = new Engine(
                 new Engine.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory()),
                 config,
                 ServerMode.SENTINEL);
         engine.setLog(trace.nodeLog());
-        brain = newBrain();
-        engine.add(new SentinelCommands(this));
+        stateMachine = newStateMachine();
+        engine.addCommands(new SentinelCommands(this));
         commands = new EngineCommands(engine);
-        engine.commands().rename(config.renamed());
-        Encryption.begin(ports.net(), config, trace.nodeLog());
-        doors = new ClientDoors(ports.net(), config, address, engine);
-        String told = config.filePath();
-        fileName = told == null ? FILE : told.substring(Math.max(told.lastIndexOf('/'), told.lastIndexOf('\\')) + 1);
+        engine.commands().rename(config.commandRenames());
+        TlsConfigurer.install(ports.net(), config, trace.nodeLog());
+        listeners = new ClientListeners(ports.net(), config, address, engine);
+        String configuredPath = config.filePath();
+        fileName = configuredPath == null
+                ? FILE
+                : configuredPath.substring(
+                        Math.max(configuredPath.lastIndexOf('/'), configuredPath.lastIndexOf('\\')) + 1);
         config.filePath(ports.disk().path() + "/" + fileName);
-        byte[] before = ports.disk().read(fileName);
-        source = ConfigSource.decode(fileName, before == null ? Bytes.EMPTY : before);
+        byte[] content = ports.disk().read(fileName);
+        source = ConfigSource.decode(fileName, content == null ? Bytes.EMPTY : content);
         file = source.text();
-        brain.options().file().read(directives == null ? SentinelConf.read(file) : directives);
-        commands.host(new SentinelHost(life, ports.disk()));
+        stateMachine.options().directives().read(directives == null ? SentinelConfRewriter.read(file) : directives);
+        commands.setHost(new SentinelHost(control, ports.disk()));
         commands.users().load();
     }
 
-    private SentinelBrain newBrain() {
+    private SentinelStateMachine newStateMachine() {
         StringBuilder id = new StringBuilder(ID_LENGTH);
         for (int i = 0; i < ID_LENGTH; i++) {
             id.append(Character.forDigit(random.nextInt(16), 16));
         }
-        return new SentinelBrain(id.toString(), new Actions(), trace, random, config::has);
+        return new SentinelStateMachine(id.toString(), new Actions(), trace, random, config::isInjected);
     }
 
     // ---- lifecycle
@@ -144,20 +147,20 @@ public final class SentinelServer implements Resident {
      * Monitors new or relocated masters, in addition to the other masters in the file. Lines omit the {@code sentinel}
      * keyword.
      *
-     * @param whom directives for the masters and their known replicas and sentinels
+     * @param topology directives for the masters and their known replicas and sentinels
      * @param options further directives, which override those in the file
      * @throws IllegalArgumentException if a directive is invalid
      */
-    public void adopt(List<String> whom, List<String> options) {
+    public void configureMasters(List<String> topology, List<String> options) {
         List<List<String>> lines = new ArrayList<>();
-        whom.forEach(line -> lines.add(SentinelConf.words(line)));
-        options.forEach(line -> lines.add(SentinelConf.words(line)));
+        topology.forEach(line -> lines.add(SentinelConfRewriter.parseLine(line)));
+        options.forEach(line -> lines.add(SentinelConfRewriter.parseLine(line)));
         if (!file.isEmpty()) {
-            lines.addAll(SentinelConf.rest(file, List.copyOf(lines)));
-            brain.close();
-            brain = newBrain();
+            lines.addAll(SentinelConfRewriter.retained(file, List.copyOf(lines)));
+            stateMachine.close();
+            stateMachine = newStateMachine();
         }
-        brain.options().file().read(lines);
+        stateMachine.options().directives().read(lines);
         save();
     }
 
@@ -166,43 +169,48 @@ public final class SentinelServer implements Resident {
      *
      * @throws IllegalArgumentException if a directive is invalid
      */
-    public void tell(List<String> lines) {
-        brain.options().file().read(lines.stream().map(SentinelConf::words).toList());
+    public void applyDirectives(List<String> lines) {
+        stateMachine
+                .options()
+                .directives()
+                .read(lines.stream().map(SentinelConfRewriter::parseLine).toList());
     }
 
     /** Returns true if this or an earlier incarnation has saved a configuration file. */
-    public boolean remembers() {
+    public boolean hasConfigFile() {
         return !file.isEmpty();
     }
 
     @Override
     public void start() {
         save();
-        brain.start();
-        tellOfOtherMasters();
+        stateMachine.start();
+        publishMasterChanges();
         tick();
     }
 
-    private void tellOfOtherMasters() {
-        for (MonitoredMaster master : brain.masters()) {
-            InstanceAddress old = before.getOrDefault(master.name(), master.address());
+    private void publishMasterChanges() {
+        for (MonitoredMaster master : stateMachine.masters()) {
+            InstanceAddress old = previousMasters.getOrDefault(master.name(), master.address());
             if (!old.equals(master.address())) {
-                String message = brain.switched(master, old);
+                String message = stateMachine.switchMasterMessage(master, old);
                 trace.onSentinelWarning("+switch-master", message);
                 publish("+switch-master", message);
             }
         }
-        before.clear();
+        previousMasters.clear();
     }
 
     private void publish(String type, String message) {
         commands.pubSub()
-                .publish(Bytes.latin1(type), client -> Bytes.latin1(EventText.translate(message, client::translate)));
+                .publish(
+                        Bytes.latin1(type),
+                        client -> Bytes.latin1(EventAddresses.translate(message, client::translate)));
     }
 
     /** Runs the timer with a random period, so that sentinels that start together do not stay in lockstep. */
     private void tick() {
-        brain.onTimer();
+        stateMachine.onTimer();
         timer = ports.timers().after(1000 / (MIN_HZ + random.nextInt(MIN_HZ)), this::tick);
     }
 
@@ -214,86 +222,85 @@ public final class SentinelServer implements Resident {
     }
 
     @Override
-    public boolean survives(OutOfMemoryError error) {
-        return engine.survives(error);
+    public boolean canRecoverFrom(OutOfMemoryError error) {
+        return engine.tryRecover(error);
     }
 
     @Override
-    public void endTurn() {
-        engine.endTurn();
+    public void endIteration() {
+        engine.endIteration();
     }
 
     @Override
-    public void prepareToEnd() {
+    public void prepareShutdown() {
         // the configuration is saved on every change
     }
 
     @Override
     public void close() {
         stopTimer();
-        brain.close();
+        stateMachine.close();
         engine.close();
-        doors.close();
+        listeners.close();
     }
 
     @Override
-    public void died() {
-        brain.scripts().close();
+    public void onTerminated() {
+        stateMachine.scripts().close();
     }
 
     @Override
-    public void beginAnew(ServerConfig first) {
+    public void reset(ServerConfig initialConfig) {
         stopTimer();
-        engine.leaveThoseOfBefore();
-        brain.masters().forEach(master -> before.put(master.name(), master.address()));
-        brain.close();
-        brain = newBrain();
+        engine.dropRequestsOnReset();
+        stateMachine.masters().forEach(master -> previousMasters.put(master.name(), master.address()));
+        stateMachine.close();
+        stateMachine = newStateMachine();
         file = "";
-        config.restore(doors.atHome(first));
-        commands.beginAnew();
+        config.restore(listeners.withInitialAddresses(initialConfig));
+        commands.reset();
     }
 
     @Override
     public void releaseMovedPorts() {
-        doors.releaseMovedPorts();
+        listeners.releaseMovedPorts();
     }
 
     void exit() {
-        life.exit();
+        control.exit();
     }
-
 
     /** Saves the configuration and state. Logs the error and returns false on failure. */
     boolean save() {
         List<String> users = config.text(ConfigKey.ACLFILE).isEmpty()
                 ? engine.access().users().all().stream().map(User::toString).toList()
                 : List.of();
-        String text = SentinelConf.rewrite(
-                ConfigFile.rewrite(config, file, users), brain.options().file().lines());
+        String text = SentinelConfRewriter.rewrite(
+                ConfigRewriter.rewrite(config, file, users),
+                stateMachine.options().directives().lines());
         try {
             ports.disk().replace(fileName, source.encode(text));
             file = text;
             return true;
         } catch (UncheckedIOException e) {
-            trace.onNotSaved("Sentinel was not able to save the new configuration on disk: " + e.getMessage());
+            trace.onSaveFailed("Sentinel was not able to save the new configuration on disk: " + e.getMessage());
             return false;
         }
     }
 
-
     @Override
     public Address address() {
-        return doors.address();
+        return listeners.address();
     }
 
     @Override
-    public LocalStream connectLocally() {
-        return new LocalStream(address(), doors.acceptor());
+    public InProcessStream connectLocally() {
+        return new InProcessStream(address(), listeners.acceptor());
     }
 
     /** Executes a command as a superuser and returns the RESP2 reply. */
-    public byte[] execute(Args words) {
-        return engine.execute(0, words);
+    public byte[] execute(Args args) {
+        return engine.execute(0, args);
     }
 
     /** Simulates a new client connection. */
@@ -305,21 +312,21 @@ public final class SentinelServer implements Resident {
         return engine.commands().specs();
     }
 
-    public SentinelBrain brain() {
-        return brain;
+    public SentinelStateMachine stateMachine() {
+        return stateMachine;
     }
 
     /** Translates an address for the client view of {@code client}. */
-    Address shown(InstanceAddress address, Connection client) {
-        return client.translate(new Address(brain.shown(address), address.port()));
+    Address clientAddress(InstanceAddress address, Connection client) {
+        return client.translate(new Address(stateMachine.announcedHost(address), address.port()));
     }
 
     long nowMs() {
         return ports.clock().nowMs();
     }
 
-    String info(List<String> sections, Connection asker) {
-        return commands.info().text(sections, asker);
+    String info(List<String> sections, Connection client) {
+        return commands.info().render(sections, client);
     }
 
     private final class Actions implements SentinelActions {
@@ -329,15 +336,16 @@ public final class SentinelServer implements Resident {
         }
 
         @Override
-        public Wire dial(String ip, int port, Runnable onEnd) {
+        public SentinelConnection connect(String ip, int port, Runnable onClose) {
             Address to = new Address(ip, port);
             boolean tls = config.flag(ConfigKey.TLS_REPLICATION);
-            return new SentinelWire(ports.net(), tls ? Door.ofTlsClients(to) : Door.ofClients(to), onEnd);
+            return new RespSentinelConnection(
+                    ports.net(), tls ? Listener.ofTlsClients(to) : Listener.ofClients(to), onClose);
         }
 
         @Override
         public @Nullable String resolve(String hostname) {
-            return surroundings.resolve(hostname);
+            return environment.resolve(hostname);
         }
 
         @Override
@@ -365,23 +373,23 @@ public final class SentinelServer implements Resident {
 
         @Override
         public void crash() {
-            life.crash();
+            control.crash();
         }
 
         @Override
         public boolean isExecutable(String path) {
-            return surroundings.isExecutable(ofMachine(path));
+            return environment.isExecutable(decodeUtf8(path));
         }
 
         @Override
-        public ScriptProcess run(List<String> words) {
-            List<String> told = words.stream().map(Actions::ofMachine).toList();
-            trace.onScript(told);
-            return surroundings.run(told);
+        public ScriptProcess run(List<String> args) {
+            List<String> decoded = args.stream().map(Actions::decodeUtf8).toList();
+            trace.onScript(decoded);
+            return environment.run(decoded);
         }
 
         /** Decodes the state machine's one-char-per-byte text as UTF-8. */
-        private static String ofMachine(String bytes) {
+        private static String decodeUtf8(String bytes) {
             return Bytes.fromUtf8(Bytes.latin1(bytes));
         }
     }

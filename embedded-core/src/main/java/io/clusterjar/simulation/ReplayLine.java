@@ -54,7 +54,7 @@ public record ReplayLine(
     private static final String UNRELEASED = "unreleased";
 
     /** Returns the running clusterjar version. */
-    static String ownVersion() {
+    static String currentVersion() {
         String version = ReplayLine.class.getPackage().getImplementationVersion();
         return version == null ? UNRELEASED : version;
     }
@@ -73,27 +73,27 @@ public record ReplayLine(
         String rest = text.substring(start + PREFIX.length()).trim();
         int stepsAt = rest.indexOf(" steps=");
         String head = stepsAt < 0 ? rest : rest.substring(0, stepsAt);
-        Map<String, String> words = new LinkedHashMap<>();
-        for (String word : head.split("\\s+")) {
-            int equals = word.indexOf('=');
+        Map<String, String> fields = new LinkedHashMap<>();
+        for (String token : head.split("\\s+")) {
+            int equals = token.indexOf('=');
             if (equals > 0) {
-                words.put(word.substring(0, equals), word.substring(equals + 1));
+                fields.put(token.substring(0, equals), token.substring(equals + 1));
             }
         }
-        String version = words.getOrDefault("v", "none");
+        String version = fields.getOrDefault("v", "none");
         if (!version.equals(Integer.toString(VERSION))) {
             throw new IllegalArgumentException("line=" + text + " has format version " + version + ", expected "
                     + VERSION + "; replay it with the clusterjar version that printed it");
         }
         try {
             return new ReplayLine(
-                    word(words, "by", text),
-                    Long.parseUnsignedLong(word(words, "spec", text), 16),
-                    Long.parseLong(word(words, "seed", text)),
-                    Duration.ofMillis(Long.parseLong(word(words, "duration", text))),
-                    word(words, "size", text),
-                    Long.parseUnsignedLong(word(words, "plan", text), 16),
-                    Long.parseUnsignedLong(word(words, "trace", text), 16),
+                    requireField(fields, "by", text),
+                    Long.parseUnsignedLong(requireField(fields, "spec", text), 16),
+                    Long.parseLong(requireField(fields, "seed", text)),
+                    Duration.ofMillis(Long.parseLong(requireField(fields, "duration", text))),
+                    requireField(fields, "size", text),
+                    Long.parseUnsignedLong(requireField(fields, "plan", text), 16),
+                    Long.parseUnsignedLong(requireField(fields, "trace", text), 16),
                     stepsAt < 0
                             ? Optional.empty()
                             : Optional.of(FaultPlan.parse(rest.substring(stepsAt + " steps=".length()))));
@@ -102,8 +102,8 @@ public record ReplayLine(
         }
     }
 
-    private static String word(Map<String, String> words, String name, String text) {
-        String value = words.get(name);
+    private static String requireField(Map<String, String> fields, String name, String text) {
+        String value = fields.get(name);
         if (value == null) {
             throw new IllegalArgumentException("line=" + text + " is missing " + name + "=");
         }
@@ -111,19 +111,19 @@ public record ReplayLine(
     }
 
     /** Returns a message suffix if another clusterjar version printed the line, otherwise an empty string. */
-    String otherVersion() {
-        return by.equals(ownVersion())
+    String versionHint() {
+        return by.equals(currentVersion())
                 ? ""
-                : "; clusterjar " + by + " printed the line, and this is " + ownVersion()
+                : "; clusterjar " + by + " printed the line, and this is " + currentVersion()
                         + ", which may run the same seed differently";
     }
 
     /** Returns an explanation if the replay differs from the recorded run. */
-    Optional<String> remarkOn(long traceOfReplay) {
-        if (traceOfReplay == trace) {
+    Optional<String> describeDivergence(long replayTrace) {
+        if (replayTrace == trace) {
             return Optional.empty();
         }
-        String reason = otherVersion();
+        String reason = versionHint();
         return Optional.of("the replay differs from the original run"
                 + (reason.isEmpty()
                         ? ": the code under test has changed, or it uses nondeterministic input "
@@ -132,7 +132,7 @@ public record ReplayLine(
     }
 
     /** Identifies the inputs of the run, regardless of version and outcome. */
-    String which() {
+    String inputKey() {
         return spec + " " + seed + " " + duration + " " + size + " " + planHash;
     }
 

@@ -77,13 +77,13 @@ public record SeedResult(
     String report(String files) {
         StringBuilder out = new StringBuilder("seed ").append(seed);
         out.append(violation
-                .map(broken ->
-                        " violates " + broken + "\nfailed after " + Durations.format(violatedAt) + "; reproduce with "
+                .map(failure ->
+                        " violates " + failure + "\nfailed after " + Durations.format(violatedAt) + "; reproduce with "
                                 + (hasFaultsOfItsSeed()
                                         ? "-D" + Seeds.PROPERTY + "=" + seed + " or CLUSTERJAR_SEED=" + seed
                                         : "simulation.replay(line):"))
                 .orElse(" passes"));
-        remark.ifPresent(said -> out.append('\n').append(said));
+        remark.ifPresent(text -> out.append('\n').append(text));
         out.append('\n').append(replayLine).append('\n').append(files).append("faults:\n");
         plan.steps().forEach(step -> out.append("  ").append(step).append('\n'));
         out.append(passed() ? "events:\n" : "state at failure:\n");
@@ -103,7 +103,7 @@ public record SeedResult(
                 && seed == that.seed
                 && traceHash == that.traceHash
                 && plan.equals(that.plan)
-                && words(violation).equals(words(that.violation))
+                && violationText(violation).equals(violationText(that.violation))
                 && violatedAt.equals(that.violatedAt)
                 && replayLine.equals(that.replayLine)
                 && probes.equals(that.probes)
@@ -111,7 +111,7 @@ public record SeedResult(
                 && events.equals(that.events);
     }
 
-    private static Optional<String> words(Optional<InvariantViolation> violation) {
+    private static Optional<String> violationText(Optional<InvariantViolation> violation) {
         return violation.map(InvariantViolation::toString);
     }
 

@@ -10,7 +10,7 @@ import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.launch.DeploymentListener;
 import io.clusterjar.launch.Launcher;
 import io.clusterjar.persistence.FaultyDisk;
-import io.clusterjar.runtime.SteppedWorld;
+import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -40,7 +40,7 @@ final class SeedRun implements Run, DeploymentListener {
 
     private static final String PLAN = "plan";
     private static final String SIMULATION = "simulation-works";
-    private static final String NODE_LIVES = "node-lives";
+    private static final String NODE_SURVIVES = "node-lives";
 
     /** Sampling period of the watches. It divides no node timer period, so samples fall on different timer phases. */
     private static final long SAMPLE_PERIOD_NS = 97_000_000;
@@ -50,21 +50,21 @@ final class SeedRun implements Run, DeploymentListener {
     private final FaultPlan plan;
     private final @Nullable ReplayLine expected;
     private final RedisDeployment deployment;
-    private final SteppedWorld world;
+    private final VirtualTimeRuntime runtime;
     private final SeededRandom random;
     private final long startNs;
-    private final List<Watched> watches = new ArrayList<>();
+    private final List<NamedWatch> watches = new ArrayList<>();
     private final List<ClusterListener> listeners = new ArrayList<>();
     private final Map<Class<?>, Object> shared = new LinkedHashMap<>();
     private final Set<String> probes = new LinkedHashSet<>();
-    private final Set<String> clientsOfPlan = new LinkedHashSet<>();
+    private final Set<String> planClients = new LinkedHashSet<>();
     private final Map<String, SimulatedClient> clients = new LinkedHashMap<>();
-    private final List<Fault> inForce = new ArrayList<>();
+    private final List<Fault> activeFaults = new ArrayList<>();
     private final History history = new History(this::sinceStartNs);
-    private final Threads threads;
+    private final WorkloadThreads threads;
     private boolean changed;
     private long nextSampleNs;
-    private boolean over;
+    private boolean faultPhaseOver;
     private @Nullable InvariantViolation violation;
     private long violatedNs;
 
@@ -81,25 +81,25 @@ final class SeedRun implements Run, DeploymentListener {
         this.expected = expected;
         this.deployment = deployment;
         Launcher launcher = Backstage.of(deployment, Launcher.class);
-        this.world = SteppedWorld.of(launcher.world());
+        this.runtime = VirtualTimeRuntime.of(launcher.runtime());
         this.random = new SeededRandom(seed).fork("run");
-        this.startNs = world.time().nowNs();
-        this.threads = new Threads(world.strands());
+        this.startNs = runtime.time().nowNs();
+        this.threads = new WorkloadThreads(runtime.threads());
         shared.put(History.class, history);
-        world.strands().onFailure(this::failed);
-        launcher.lives().listener(this);
-        world.afterTurn(this::afterTurn);
+        runtime.threads().onFailure(this::handleFailure);
+        launcher.lifecycle().setListener(this);
+        runtime.afterIteration(this::afterIteration);
     }
 
-    static SeedResult of(SimulationSettings settings, long seed, FaultPlan plan) {
+    static SeedResult execute(SimulationSettings settings, long seed, FaultPlan plan) {
         try (PreparedRun prepared = PreparedRun.of(settings, seed, plan)) {
             return prepared.play(settings.workload);
         }
     }
 
     SeedResult play(Workload workload) {
-        guarded(() -> {
-            settings.invariants.forEach(this::watch);
+        runGuarded(() -> {
+            settings.invariants.forEach(this::addWatch);
             for (FaultStep step : plan.steps()) {
                 if (step.at().compareTo(settings.duration) < 0) {
                     schedule(step.at(), () -> inject(step));
@@ -107,37 +107,37 @@ final class SeedRun implements Run, DeploymentListener {
             }
             workload.start(this);
         });
-        passUntil(() -> settings.endsWithThreads && threads.haveEnded(), settings.duration);
+        advanceUntil(() -> settings.endsWithThreads && threads.haveEnded(), settings.duration);
         if (violation == null) {
-            over = true;
-            guarded(this::heal);
+            faultPhaseOver = true;
+            runGuarded(this::heal);
             awaitThreads();
         }
         if (violation == null) {
-            new Convergence(this, settings.convergence).await();
+            new ConvergenceCheck(this, settings.convergence).await();
         }
         if (violation == null) {
-            guarded(() -> watches.forEach(watched -> watched.ask(Invariant.Watch::atEnd)));
+            runGuarded(() -> watches.forEach(watch -> watch.invoke(Invariant.Watch::atEnd)));
         }
         if (violation == null) {
-            checkClientsOfPlan();
+            checkPlanClients();
         }
         return result();
     }
 
-    private void watch(Invariant invariant) {
+    private void addWatch(Invariant invariant) {
         String name = invariant.name();
-        watches.add(new Watched(name, invariant.begin(this)));
+        watches.add(new NamedWatch(name, invariant.begin(this)));
     }
 
     /**
      * A watch and the name of its invariant. Only a failed assertion counts as a violation of that invariant. Otherwise
      * the shrinker could mistake a watch that crashes on a smaller cluster for the original failure.
      */
-    private record Watched(String invariant, Invariant.Watch watch) {
-        void ask(Consumer<Invariant.Watch> question) {
+    private record NamedWatch(String invariant, Invariant.Watch watch) {
+        void invoke(Consumer<Invariant.Watch> callback) {
             try {
-                question.accept(watch);
+                callback.accept(watch);
             } catch (AssertionError e) {
                 throw new InvariantViolation(invariant, String.valueOf(e), e);
             }
@@ -145,28 +145,28 @@ final class SeedRun implements Run, DeploymentListener {
     }
 
     private SeedResult result() {
-        InvariantViolation broken = violation;
-        List<String> events = broken == null
+        InvariantViolation failure = violation;
+        List<String> events = failure == null
                 ? deployment.recentEvents()
                 : deployment.describe().lines().toList(); // includes the recent events
-        Duration length = Duration.ofNanos((broken == null ? world.time().nowNs() : violatedNs) - startNs);
-        long trace = world.traceHash();
+        Duration length = Duration.ofNanos((failure == null ? runtime.time().nowNs() : violatedNs) - startNs);
+        long trace = runtime.traceHash();
         return new SeedResult(
                 seed,
                 plan,
-                Optional.ofNullable(broken),
+                Optional.ofNullable(failure),
                 length,
                 settings.replayLine(seed, plan, trace).toString(),
                 trace,
                 probes,
-                expected == null ? Optional.empty() : expected.remarkOn(trace),
+                expected == null ? Optional.empty() : expected.describeDivergence(trace),
                 events);
     }
 
     // ---- faults
 
     private void inject(FaultStep step) {
-        if (over) {
+        if (faultPhaseOver) {
             return;
         }
         Backstage.of(deployment, Launcher.class).recorder().record(EventKind.DEPLOYMENT, null, null, "plan: " + step);
@@ -174,108 +174,111 @@ final class SeedRun implements Run, DeploymentListener {
         if (fault.isActive()) { // inactive if the selector matched nothing
             reached("fault-" + step.fault().verb());
         }
-        inForce.add(fault);
-        clientsOfPlan.addAll(step.fault().clientNames());
+        activeFaults.add(fault);
+        planClients.addAll(step.fault().clientNames());
         schedule(step.lasting(), () -> {
-            if (!over) {
+            if (!faultPhaseOver) {
                 fault.close();
-                inForce.removeIf(former -> !former.isActive());
+                activeFaults.removeIf(active -> !active.isActive());
             }
         });
     }
 
     /** Fails the run if the plan names a client that the workload never created. */
-    private void checkClientsOfPlan() {
-        Set<String> there = world.clientNames();
-        for (String name : clientsOfPlan) {
-            if (!there.contains(name)) {
+    private void checkPlanClients() {
+        Set<String> existing = runtime.clientNames();
+        for (String name : planClients) {
+            if (!existing.contains(name)) {
                 fail(
                         PLAN,
                         "client(" + name + ") is in the fault plan but was never created; the clients of this run are "
-                                + there);
+                                + existing);
             }
         }
     }
 
     /** Heals all faults. Repairs that take several operator steps continue in the background. */
     private void heal() {
-        inForce.forEach(Fault::close);
+        activeFaults.forEach(Fault::close);
         deployment.healAll();
     }
 
     /** Returns the faults of the plan that are still active. */
-    List<String> unmended() {
-        return inForce.stream().filter(Fault::isActive).map(Fault::description).toList();
+    List<String> unhealedFaults() {
+        return activeFaults.stream()
+                .filter(Fault::isActive)
+                .map(Fault::description)
+                .toList();
     }
 
     // ---- virtual time
 
     /** Advances virtual time unless the run has already failed. */
-    void pass(Duration duration) {
-        passUntil(() -> false, duration);
+    void advance(Duration duration) {
+        advanceUntil(() -> false, duration);
     }
 
-    private void passUntil(BooleanSupplier enough, Duration limit) {
+    private void advanceUntil(BooleanSupplier condition, Duration limit) {
         if (violation == null) {
-            deployment.clock().advanceUntil(() -> violation != null || enough.getAsBoolean(), limit);
+            deployment.clock().advanceUntil(() -> violation != null || condition.getAsBoolean(), limit);
         }
     }
 
     private void awaitThreads() {
-        passUntil(threads::areDone, settings.convergence);
+        advanceUntil(threads::areDone, settings.convergence);
         if (violation == null && !threads.areDone()) {
             fail(
                     WORKLOAD,
                     "threads did not finish within " + Durations.format(settings.convergence) + " of healing: "
-                            + threads.waiting());
+                            + threads.describeBlocked());
         }
     }
 
-    boolean isBroken() {
+    boolean hasFailed() {
         return violation != null;
     }
 
-    private void afterTurn() {
+    private void afterIteration() {
         if (changed && violation == null) {
             changed = false;
-            guarded(() -> watches.forEach(watched -> watched.ask(Invariant.Watch::onChange)));
+            runGuarded(() -> watches.forEach(watch -> watch.invoke(Invariant.Watch::onChange)));
         }
-        long nowNs = world.time().nowNs();
+        long nowNs = runtime.time().nowNs();
         if (nowNs >= nextSampleNs && violation == null) {
             nextSampleNs = nowNs + SAMPLE_PERIOD_NS;
-            guarded(() -> watches.forEach(watched -> watched.ask(Invariant.Watch::onSample)));
+            runGuarded(() -> watches.forEach(watch -> watch.invoke(Invariant.Watch::onSample)));
         }
     }
 
-    private void guarded(Runnable action) {
+    private void runGuarded(Runnable action) {
         try {
             action.run();
         } catch (RuntimeException | Error e) {
-            failed(e);
+            handleFailure(e);
         }
     }
 
     /** Handles an exception from a simulated thread, a client callback or the simulation runtime. */
-    private void failed(String who, Throwable failure) {
-        if (who.equals(SteppedWorld.BENEATH)) {
-            broken(new InvariantViolation(SIMULATION, who + " failed: " + failure, failure));
+    private void handleFailure(String source, Throwable failure) {
+        if (source.equals(VirtualTimeRuntime.BACKGROUND_SOURCE)) {
+            recordViolation(new InvariantViolation(SIMULATION, source + " failed: " + failure, failure));
         } else {
-            failed(failure);
+            handleFailure(failure);
         }
     }
 
     /** Handles an exception from the workload. */
-    private void failed(Throwable failure) {
-        broken(
+    private void handleFailure(Throwable failure) {
+        recordViolation(
                 failure instanceof InvariantViolation violated
                         ? violated
                         : new InvariantViolation(WORKLOAD, String.valueOf(failure), failure));
     }
 
-    private void broken(InvariantViolation found) {
+    private void recordViolation(InvariantViolation found) {
         if (violation == null) {
             violation = found;
-            violatedNs = world.time().nowNs();
+            violatedNs = runtime.time().nowNs();
         }
     }
 
@@ -289,59 +292,60 @@ final class SeedRun implements Run, DeploymentListener {
     @Override
     public void onEvent(String node, String event) {
         probes.add(event);
-        tell(listener -> listener.onEvent(node, event));
+        notifyListeners(listener -> listener.onEvent(node, event));
     }
 
     @Override
     public void onVote(String voter, String candidateId, long epoch) {
-        tell(listener -> listener.onVote(voter, candidateId, epoch));
+        notifyListeners(listener -> listener.onVote(voter, candidateId, epoch));
     }
 
     @Override
     public void onElectionStarted(String node, long epoch, int rank) {
-        tell(listener -> listener.onElectionStarted(node, epoch, rank));
+        notifyListeners(listener -> listener.onElectionStarted(node, epoch, rank));
     }
 
     @Override
     public void onElected(String node, long epoch, int votes) {
-        tell(listener -> listener.onElected(node, epoch, votes));
+        notifyListeners(listener -> listener.onElected(node, epoch, votes));
     }
 
     @Override
     public void onLeaderVote(String node, String master, String leaderId, long epoch) {
-        tell(listener -> listener.onLeaderVote(node, master, leaderId, epoch));
+        notifyListeners(listener -> listener.onLeaderVote(node, master, leaderId, epoch));
     }
 
     @Override
     public void onLeader(String node, String master, long epoch, boolean forced) {
-        tell(listener -> listener.onLeader(node, master, epoch, forced));
+        notifyListeners(listener -> listener.onLeader(node, master, epoch, forced));
     }
 
     @Override
     public void onPromoted(String node, String master, String address, long epoch) {
-        tell(listener -> listener.onPromoted(node, master, address, epoch));
+        notifyListeners(listener -> listener.onPromoted(node, master, address, epoch));
     }
 
     @Override
     public void onMasterSwitched(String node, String master, String address, long epoch) {
-        tell(listener -> listener.onMasterSwitched(node, master, address, epoch));
+        notifyListeners(listener -> listener.onMasterSwitched(node, master, address, epoch));
     }
 
-    private void tell(Consumer<ClusterListener> event) {
+    private void notifyListeners(Consumer<ClusterListener> event) {
         if (!listeners.isEmpty() && violation == null) {
-            guarded(() -> listeners.forEach(event));
+            runGuarded(() -> listeners.forEach(event));
         }
     }
 
     @Override
     public void onFailure(String node, Throwable failure) {
-        if (failure instanceof FaultyDisk.DiskFailure) { // like Redis, a node exits if it cannot write nodes.conf
-            if (over) {
+        if (failure
+                instanceof FaultyDisk.InjectedDiskException) { // like Redis, a node exits if it cannot write nodes.conf
+            if (faultPhaseOver) {
                 schedule(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
             }
             return;
         }
-        broken(new InvariantViolation(NODE_LIVES, node + " crashed unexpectedly: " + failure, failure));
+        recordViolation(new InvariantViolation(NODE_SURVIVES, node + " crashed unexpectedly: " + failure, failure));
     }
 
     // ---- Run
@@ -353,14 +357,14 @@ final class SeedRun implements Run, DeploymentListener {
 
     @Override
     public long nowMs() {
-        return (world.time().nowNs() - startNs) / 1_000_000;
+        return (runtime.time().nowNs() - startNs) / 1_000_000;
     }
 
     @Override
-    public <T> T shared(Class<T> kind, Supplier<T> make) {
+    public <T> T shared(Class<T> kind, Supplier<T> factory) {
         Object found = shared.get(kind);
         if (found == null) {
-            found = make.get();
+            found = factory.get();
             shared.put(kind, found);
         }
         return kind.cast(found);
@@ -407,7 +411,7 @@ final class SeedRun implements Run, DeploymentListener {
     }
 
     private long sinceStartNs() {
-        return world.time().nowNs() - startNs;
+        return runtime.time().nowNs() - startNs;
     }
 
     @Override
@@ -422,27 +426,27 @@ final class SeedRun implements Run, DeploymentListener {
 
     @Override
     public void sleep(Duration length) {
-        world.strands().sleep(TimeLimits.check("length", length));
+        runtime.threads().sleep(TimeLimits.check("length", length));
     }
 
     @Override
     public boolean await(BooleanSupplier condition, Duration limit) {
-        return world.strands().await(condition, TimeLimits.check("limit", limit));
+        return runtime.threads().await(condition, TimeLimits.check("limit", limit));
     }
 
     @Override
     public void schedule(Duration delay, Runnable task) {
         Objects.requireNonNull(task, "task");
-        world.after(TimeLimits.check("delay", delay), () -> {
+        runtime.after(TimeLimits.check("delay", delay), () -> {
             if (violation == null) {
-                guarded(task);
+                runGuarded(task);
             }
         });
     }
 
     @Override
     public boolean isOver() {
-        return over;
+        return faultPhaseOver;
     }
 
     @Override
@@ -455,6 +459,6 @@ final class SeedRun implements Run, DeploymentListener {
         if (Objects.requireNonNull(invariant, "invariant").isBlank()) {
             throw new IllegalArgumentException("invariant=\"" + invariant + "\" must not be blank");
         }
-        broken(new InvariantViolation(invariant, Objects.requireNonNull(message, "message")));
+        recordViolation(new InvariantViolation(invariant, Objects.requireNonNull(message, "message")));
     }
 }

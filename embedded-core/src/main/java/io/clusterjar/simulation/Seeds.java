@@ -61,31 +61,31 @@ public final class Seeds {
     public static Seeds parse(String what, String text) {
         Objects.requireNonNull(text, "text");
         Objects.requireNonNull(what, "what");
-        Set<Long> named = new LinkedHashSet<>();
+        Set<Long> seeds = new LinkedHashSet<>();
         for (String part : text.split(",", -1)) {
             Matcher matcher = PART.matcher(part.trim());
             if (!matcher.matches()) {
                 throw new IllegalArgumentException(what + "=\"" + text
                         + "\" must consist of numbers and ranges, such as \"1..100\" or \"7, 100..120\"");
             }
-            long first = number(what, text, matcher.group(1));
-            long last = matcher.group(2) == null ? first : number(what, text, matcher.group(2));
-            long more = last - first; // negative on overflow
-            if (last < first || more < 0 || more >= MAX_NAMED) {
+            long first = parseNumber(what, text, matcher.group(1));
+            long last = matcher.group(2) == null ? first : parseNumber(what, text, matcher.group(2));
+            long span = last - first; // negative on overflow
+            if (last < first || span < 0 || span >= MAX_NAMED) {
                 throw new IllegalArgumentException(what + "=\"" + text + "\" must select 1 to " + MAX_NAMED + " seeds");
             }
-            for (int i = 0; i <= more; i++) {
-                named.add(first + i);
+            for (int i = 0; i <= span; i++) {
+                seeds.add(first + i);
             }
         }
-        if (named.size() > MAX_NAMED) {
+        if (seeds.size() > MAX_NAMED) {
             throw new IllegalArgumentException(what + "=\"" + text + "\" selects more than " + MAX_NAMED + " seeds");
         }
-        List<Long> all = List.copyOf(named);
+        List<Long> all = List.copyOf(seeds);
         return new Seeds(all.size(), index -> all.get(Math.toIntExact(index)));
     }
 
-    private static long number(String what, String text, String digits) {
+    private static long parseNumber(String what, String text, String digits) {
         try {
             return Long.parseLong(digits);
         } catch (NumberFormatException e) {
@@ -97,17 +97,17 @@ public final class Seeds {
     }
 
     /** Returns true if {@value #PROPERTY} is set. */
-    static boolean areNamedByProperty() {
-        return !named().isBlank();
+    static boolean isOverridden() {
+        return !propertyValue().isBlank();
     }
 
-    private static String named() {
+    private static String propertyValue() {
         return Backstage.setting(PROPERTY).orElse("");
     }
 
     /** Returns the seeds from {@value #PROPERTY} if it is set, otherwise this object. */
-    Seeds orNamedByProperty() {
-        return areNamedByProperty() ? parse("-D" + PROPERTY, named()) : this;
+    Seeds orOverride() {
+        return isOverridden() ? parse("-D" + PROPERTY, propertyValue()) : this;
     }
 
     /** Returns the number of seeds. */

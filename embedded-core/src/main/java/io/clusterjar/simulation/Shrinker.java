@@ -17,12 +17,12 @@ import java.util.function.Function;
  */
 final class Shrinker {
     /** Durations at or below this value are not halved again. */
-    private static final Duration FINEST = Duration.ofMillis(50);
+    private static final Duration MIN_DURATION = Duration.ofMillis(50);
 
     private final long seed;
-    private Failure wanted;
+    private FailureSignature signature;
     private final int maxRuns;
-    private final SeedResult before;
+    private final SeedResult original;
     private final List<String> steps = new ArrayList<>();
     private Candidate best;
     private SeedResult result;
@@ -43,52 +43,53 @@ final class Shrinker {
 
     Shrinker(SimulationSettings settings, SeedResult failure, int maxRuns) {
         this.seed = failure.seed();
-        this.wanted = failure.violation()
-                .map(violation -> Failure.of(violation, settings.workload).anywhere())
+        this.signature = failure.violation()
+                .map(violation ->
+                        FailureSignature.of(violation, settings.workload).withoutLocation())
                 .orElseThrow(() -> new IllegalArgumentException(
                         "seed=" + failure.seed() + " passed, so there is nothing to shrink"));
         this.maxRuns = maxRuns;
-        this.before = failure;
+        this.original = failure;
         this.best = new Candidate(settings, failure.plan());
         this.result = failure;
     }
 
     Shrunk shrink() {
-        if (!tries(best, "")) {
-            throw new IllegalArgumentException("seed=" + seed + " does not violate " + wanted.invariant()
+        if (!tryCandidate(best, "")) {
+            throw new IllegalArgumentException("seed=" + seed + " does not violate " + signature.invariant()
                     + " in this simulation: " + result.replayLine());
         }
-        wanted = Failure.of(result.violation().orElseThrow(), best.settings.workload);
-        int found;
+        signature = FailureSignature.of(result.violation().orElseThrow(), best.settings.workload);
+        int previousSteps;
         do {
-            found = steps.size();
-            leaveOutFaults();
-            cutTheEnd();
+            previousSteps = steps.size();
+            removeFaults();
+            truncateRun();
             shortenFaults();
             closeGaps();
             shrinkCluster();
-            lessenLoad();
-            calmLinks();
-        } while (steps.size() > found && runs < maxRuns);
-        SimulationSettings least = best.settings.copy();
-        least.faults = best.plan;
-        least.seeds = Seeds.range(result.seed(), result.seed());
-        return new Shrunk(before, result, new Simulation(least), runs, steps);
+            reduceLoad();
+            removeJitter();
+        } while (steps.size() > previousSteps && runs < maxRuns);
+        SimulationSettings minimal = best.settings.copy();
+        minimal.faults = best.plan;
+        minimal.seeds = Seeds.range(result.seed(), result.seed());
+        return new Shrunk(original, result, new Simulation(minimal), runs, steps);
     }
 
     /** Runs a candidate and keeps it if it fails in the same way. */
-    private boolean tries(Candidate candidate, String step) {
+    private boolean tryCandidate(Candidate candidate, String step) {
         if (runs >= maxRuns) {
             return false;
         }
         runs++;
-        SeedResult tried = SeedRun.of(candidate.settings, seed, candidate.plan);
-        boolean same = tried.violation()
-                .filter(found -> wanted.covers(Failure.of(found, candidate.settings.workload)))
+        SeedResult outcome = SeedRun.execute(candidate.settings, seed, candidate.plan);
+        boolean same = outcome.violation()
+                .filter(found -> signature.matches(FailureSignature.of(found, candidate.settings.workload)))
                 .isPresent();
         if (same) {
             best = candidate;
-            result = tried;
+            result = outcome;
             if (!step.isEmpty()) {
                 steps.add(step);
             }
@@ -97,7 +98,7 @@ final class Shrinker {
     }
 
     /** Removes progressively smaller parts of the plan (delta debugging). */
-    private void leaveOutFaults() {
+    private void removeFaults() {
         int parts = 2;
         while (!best.plan.steps().isEmpty()) {
             List<FaultStep> faults = best.plan.steps();
@@ -108,7 +109,8 @@ final class Shrinker {
                 int to = faults.size() * (part + 1) / parts;
                 List<FaultStep> rest = new ArrayList<>(faults.subList(0, from));
                 rest.addAll(faults.subList(to, faults.size()));
-                found = tries(best.with(FaultPlan.of(rest)), to - from + " of " + faults.size() + " faults removed");
+                found = tryCandidate(
+                        best.with(FaultPlan.of(rest)), to - from + " of " + faults.size() + " faults removed");
             }
             if (found) {
                 parts = Math.max(parts - 1, 2);
@@ -121,36 +123,36 @@ final class Shrinker {
     }
 
     /** Ends the run just after the violation, then keeps halving its duration. */
-    private void cutTheEnd() {
+    private void truncateRun() {
         Duration justAfter = result.violatedAt().plusMillis(1);
         if (justAfter.compareTo(best.settings.duration) < 0) {
-            lasts(justAfter);
+            tryDuration(justAfter);
         }
         boolean found = true;
-        while (found && best.settings.duration.compareTo(FINEST) > 0) {
-            found = lasts(best.settings.duration.dividedBy(2));
+        while (found && best.settings.duration.compareTo(MIN_DURATION) > 0) {
+            found = tryDuration(best.settings.duration.dividedBy(2));
         }
     }
 
     /** Tries a shorter duration, dropping the steps that would start after it. */
-    private boolean lasts(Duration duration) {
-        Duration whole = Duration.ofMillis(Math.max(1, duration.toMillis()));
-        List<FaultStep> begun = best.plan.steps().stream()
-                .filter(step -> step.at().compareTo(whole) < 0)
+    private boolean tryDuration(Duration duration) {
+        Duration rounded = Duration.ofMillis(Math.max(1, duration.toMillis()));
+        List<FaultStep> started = best.plan.steps().stream()
+                .filter(step -> step.at().compareTo(rounded) < 0)
                 .toList();
-        return tries(
-                best.with(next -> next.duration = whole).with(FaultPlan.of(begun)),
-                "duration " + Durations.format(whole));
+        return tryCandidate(
+                best.with(next -> next.duration = rounded).with(FaultPlan.of(started)),
+                "duration " + Durations.format(rounded));
     }
 
     private void shortenFaults() {
         for (int i = 0; i < best.plan.steps().size(); i++) {
             boolean found = true;
-            while (found && best.plan.steps().get(i).lasting().compareTo(FINEST) > 0) {
+            while (found && best.plan.steps().get(i).lasting().compareTo(MIN_DURATION) > 0) {
                 FaultStep step = best.plan.steps().get(i);
                 FaultStep shorter = new FaultStep(step.at(), step.lasting().dividedBy(2), step.fault());
-                found = tries(
-                        best.with(replaced(i, shorter)),
+                found = tryCandidate(
+                        best.with(withStep(i, shorter)),
                         step.fault().verb() + " lasts " + Durations.format(shorter.lasting()));
             }
         }
@@ -164,7 +166,7 @@ final class Shrinker {
                 List<FaultStep> faults = best.plan.steps();
                 Duration previous = i == 0 ? Duration.ZERO : faults.get(i - 1).at();
                 Duration gap = faults.get(i).at().minus(previous);
-                if (gap.compareTo(FINEST) <= 0) {
+                if (gap.compareTo(MIN_DURATION) <= 0) {
                     break;
                 }
                 Duration earlier = gap.dividedBy(2);
@@ -172,7 +174,7 @@ final class Shrinker {
                 for (FaultStep step : faults.subList(i, faults.size())) {
                     moved.add(new FaultStep(step.at().minus(earlier), step.lasting(), step.fault()));
                 }
-                found = tries(
+                found = tryCandidate(
                         best.with(FaultPlan.of(moved)),
                         "faults " + Durations.formatMs(earlier.toMillis()) + " earlier");
             }
@@ -201,21 +203,21 @@ final class Shrinker {
         return Optional.of(smaller);
     }
 
-    private void lessenLoad() {
-        repeat(settings -> lighter(settings, settings.clients / 2, settings.operations));
-        repeat(settings -> lighter(settings, settings.clients - 1, settings.operations));
-        repeat(settings -> lighter(settings, settings.clients, settings.operations / 2));
-        repeat(settings -> lighter(settings, settings.clients, settings.operations - 1));
+    private void reduceLoad() {
+        repeat(settings -> withLoad(settings, settings.clients / 2, settings.operations));
+        repeat(settings -> withLoad(settings, settings.clients - 1, settings.operations));
+        repeat(settings -> withLoad(settings, settings.clients, settings.operations / 2));
+        repeat(settings -> withLoad(settings, settings.clients, settings.operations - 1));
     }
 
-    private static Optional<SimulationSettings> lighter(SimulationSettings settings, int clients, int operations) {
+    private static Optional<SimulationSettings> withLoad(SimulationSettings settings, int clients, int operations) {
         if (clients < 1 || operations < 1) {
             return Optional.empty();
         }
-        SimulationSettings less = settings.copy();
-        less.clients = clients;
-        less.operations = operations;
-        return Optional.of(less);
+        SimulationSettings reduced = settings.copy();
+        reduced.clients = clients;
+        reduced.operations = operations;
+        return Optional.of(reduced);
     }
 
     /** Repeats a reduction while the failure persists. */
@@ -224,7 +226,7 @@ final class Shrinker {
         while (found) {
             Optional<SimulationSettings> next = change.apply(best.settings);
             found = next.isPresent()
-                    && tries(
+                    && tryCandidate(
                             new Candidate(
                                     next.get(), best.plan.within(next.get().topology())),
                             next.get().size());
@@ -232,7 +234,7 @@ final class Shrinker {
     }
 
     /** Replaces jitter with a constant latency. */
-    private void calmLinks() {
+    private void removeJitter() {
         for (int i = 0; i < best.plan.steps().size(); i++) {
             FaultStep step = best.plan.steps().get(i);
             if (step.fault() instanceof FaultSpec.WeakLink link
@@ -240,13 +242,15 @@ final class Shrinker {
                     && !slow.jitter().isZero()) {
                 Weakness constant =
                         new Weakness.Slow(slow.latency().plus(slow.jitter().dividedBy(2)), Duration.ZERO);
-                FaultSpec calmed = new FaultSpec.WeakLink(link.a(), link.b(), link.planes(), constant);
-                tries(best.with(replaced(i, new FaultStep(step.at(), step.lasting(), calmed))), "jitter removed");
+                FaultSpec withoutJitter = new FaultSpec.WeakLink(link.a(), link.b(), link.planes(), constant);
+                tryCandidate(
+                        best.with(withStep(i, new FaultStep(step.at(), step.lasting(), withoutJitter))),
+                        "jitter removed");
             }
         }
     }
 
-    private FaultPlan replaced(int index, FaultStep step) {
+    private FaultPlan withStep(int index, FaultStep step) {
         List<FaultStep> changed = new ArrayList<>(best.plan.steps());
         changed.set(index, step);
         return FaultPlan.of(changed);

@@ -3,9 +3,9 @@ package io.clusterjar.simulation;
 import io.clusterjar.Backstage;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.runtime.SteppedWorld;
-import io.clusterjar.runtime.strand.Strand;
-import io.clusterjar.runtime.strand.Strands;
+import io.clusterjar.runtime.VirtualTimeRuntime;
+import io.clusterjar.runtime.strand.SimThread;
+import io.clusterjar.runtime.strand.SimThreads;
 import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.util.Objects;
@@ -22,10 +22,10 @@ import java.util.function.BooleanSupplier;
  * @since 0.1.0
  */
 public final class SimulatedThread {
-    private final Strand strand;
+    private final SimThread thread;
 
-    private SimulatedThread(Strand strand) {
-        this.strand = strand;
+    private SimulatedThread(SimThread thread) {
+        this.thread = thread;
     }
 
     /** The code that a simulated thread runs. */
@@ -44,18 +44,18 @@ public final class SimulatedThread {
     public static SimulatedThread start(RedisDeployment deployment, String name, Body body) {
         Objects.requireNonNull(body, "body");
         Objects.requireNonNull(deployment, "deployment");
-        return start(strands(deployment), name, body);
+        return start(scheduler(deployment), name, body);
     }
 
-    static SimulatedThread start(Strands strands, String name, Body body) {
-        return new SimulatedThread(strands.start(name, body::run));
+    static SimulatedThread start(SimThreads scheduler, String name, Body body) {
+        return new SimulatedThread(scheduler.start(name, body::run));
     }
 
     /** Sleeps in virtual time. Call it from a simulated thread or the thread that owns the deployment. */
     public static void sleep(RedisDeployment deployment, Duration duration) {
         Objects.requireNonNull(deployment, "deployment");
         Objects.requireNonNull(duration, "duration");
-        strands(deployment).sleep(TimeLimits.check("duration", duration));
+        scheduler(deployment).sleep(TimeLimits.check("duration", duration));
     }
 
     /**
@@ -67,31 +67,32 @@ public final class SimulatedThread {
         Objects.requireNonNull(condition, "condition");
         Objects.requireNonNull(deployment, "deployment");
         Objects.requireNonNull(max, "max");
-        return strands(deployment).await(condition, TimeLimits.check("max", max));
+        return scheduler(deployment).await(condition, TimeLimits.check("max", max));
     }
 
-    private static Strands strands(RedisDeployment deployment) {
-        return SteppedWorld.of(Backstage.of(deployment, Launcher.class).world()).strands();
+    private static SimThreads scheduler(RedisDeployment deployment) {
+        return VirtualTimeRuntime.of(Backstage.of(deployment, Launcher.class).runtime())
+                .threads();
     }
 
     /** Returns the thread's name. */
     public String name() {
-        return strand.name();
+        return thread.name();
     }
 
     /** Returns true if the thread has finished. */
     public boolean isDone() {
-        return strand.isDone();
+        return thread.isDone();
     }
 
     /** Waits up to {@code max} of virtual time for the thread to finish, and returns true if it did. */
     public boolean join(Duration max) {
-        return strand.join(TimeLimits.check("max", max));
+        return thread.join(TimeLimits.check("max", max));
     }
 
     /** Describes where the thread is blocked. */
-    String place() {
-        return strand.place();
+    String location() {
+        return thread.location();
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.Timeline;
 import io.clusterjar.base.TextHash;
 import io.clusterjar.check.Invariant;
-import io.clusterjar.runtime.Crew;
+import io.clusterjar.runtime.ParallelRunner;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
@@ -225,8 +225,8 @@ public final class Simulation {
      */
     public Simulation seeds(String seeds) {
         Objects.requireNonNull(seeds, "seeds");
-        Seeds named = Seeds.parse("seeds", seeds);
-        return with(next -> next.seeds = named);
+        Seeds parsed = Seeds.parse("seeds", seeds);
+        return with(next -> next.seeds = parsed);
     }
 
     /**
@@ -257,21 +257,21 @@ public final class Simulation {
      */
     public SimulationResult run() {
         settings.check();
-        Sweep sweep = new Sweep(settings, TimelineFiles.Place.ofCaller());
-        Crew.work("clusterjar-seeds", settings.parallelism, sweep::next);
+        SeedSweep sweep = new SeedSweep(settings, TimelineFiles.CallSite.ofCaller());
+        ParallelRunner.run("clusterjar-seeds", settings.parallelism, sweep::next);
         return sweep.result();
     }
 
     /** Runs one seed with the same faults as in {@link #run}. */
     public SeedResult runSeed(long seed) {
         settings.check();
-        return SeedRun.of(settings, seed, settings.plan(seed));
+        return SeedRun.execute(settings, seed, settings.plan(seed));
     }
 
     /** Runs one seed with the given plan instead of the configured faults. */
     public SeedResult runSeed(long seed, FaultPlan plan) {
         Objects.requireNonNull(plan, "plan");
-        return SeedRun.of(settings, seed, plan);
+        return SeedRun.execute(settings, seed, plan);
     }
 
     /**
@@ -289,27 +289,27 @@ public final class Simulation {
     }
 
     /** A parsed replay line, with the simulation and the plan that it selects. */
-    private record Replay(Simulation same, ReplayLine line, FaultPlan plan) {}
+    private record Replay(Simulation simulation, ReplayLine line, FaultPlan plan) {}
 
-    private Replay asked(String line) {
-        ReplayLine asked = ReplayLine.parse(line);
-        Simulation same = as(asked);
-        if (asked.spec() != same.settings.specHash()) {
+    private Replay resolveReplay(String line) {
+        ReplayLine parsed = ReplayLine.parse(line);
+        Simulation simulation = resizedFor(parsed);
+        if (parsed.spec() != simulation.settings.specHash()) {
             throw new IllegalArgumentException(
                     "line=" + line + " belongs to a different deployment; this simulation has spec="
-                            + TextHash.hex(same.settings.specHash()) + asked.otherVersion());
+                            + TextHash.hex(simulation.settings.specHash()) + parsed.versionHint());
         }
-        FaultPlan plan = asked.steps().orElseGet(() -> same.settings.plan(asked.seed()));
-        if (plan.hash() != asked.planHash() && asked.steps().isPresent()) {
+        FaultPlan plan = parsed.steps().orElseGet(() -> simulation.settings.plan(parsed.seed()));
+        if (plan.hash() != parsed.planHash() && parsed.steps().isPresent()) {
             throw new IllegalArgumentException("line=" + line + " was changed: its steps hash to plan="
                     + TextHash.hex(plan.hash()) + "; to run edited steps, use runSeed(seed, FaultPlan.parse(steps))");
         }
-        if (plan.hash() != asked.planHash()) {
+        if (plan.hash() != parsed.planHash()) {
             throw new IllegalArgumentException(
                     "line=" + line + " belongs to a different fault plan; for this seed the simulation generates plan="
-                            + TextHash.hex(plan.hash()) + asked.otherVersion() + "\n" + plan);
+                            + TextHash.hex(plan.hash()) + parsed.versionHint() + "\n" + plan);
         }
-        return new Replay(same, asked, plan);
+        return new Replay(simulation, parsed, plan);
     }
 
     /**
@@ -354,10 +354,10 @@ public final class Simulation {
 
     /** Returns the settings with the duration and size of the given run, which may have been shrunk. */
     private SimulationSettings settingsOf(SeedResult result) {
-        return as(ReplayLine.parse(result.replayLine())).settings;
+        return resizedFor(ReplayLine.parse(result.replayLine())).settings;
     }
 
-    private Simulation as(ReplayLine line) {
+    private Simulation resizedFor(ReplayLine line) {
         return duration(line.duration()).with(next -> next.size(line.size()));
     }
 
@@ -374,8 +374,8 @@ public final class Simulation {
      */
     public PreparedRun prepare(String line) {
         Objects.requireNonNull(line, "line");
-        Replay asked = asked(line);
-        return PreparedRun.of(asked.same.settings, asked.line.seed(), asked.plan, asked.line);
+        Replay replay = resolveReplay(line);
+        return PreparedRun.of(replay.simulation.settings, replay.line.seed(), replay.plan, replay.line);
     }
 
     /** Returns the fault plan for a seed. */

@@ -86,23 +86,23 @@ public final class SimulationResult {
         if (passed()) {
             return;
         }
-        List<Throwable> troubles = new ArrayList<>();
-        StringBuilder message = head();
+        List<Throwable> errors = new ArrayList<>();
+        StringBuilder message = header();
         for (int i = 0; i < failures.size(); i++) {
             SeedResult failure = failures.get(i);
             message.append(
-                    i < MAX_SHOWN ? failure.report(timelines.write(failure, troubles)) : failure.replayLine() + "\n");
+                    i < MAX_SHOWN ? failure.report(timelines.write(failure, errors)) : failure.replayLine() + "\n");
         }
         AssertionError error = new AssertionError(
                 message.toString(),
                 failures.isEmpty() ? null : failures.get(0).violation().orElse(null));
-        troubles.forEach(error::addSuppressed);
+        errors.forEach(error::addSuppressed);
         throw error;
     }
 
     /** Returns a multi-line report with the totals and the failures. */
     public String report() {
-        StringBuilder out = head();
+        StringBuilder out = header();
         for (int i = 0; i < failures.size(); i++) {
             SeedResult failure = failures.get(i);
             out.append(i < MAX_SHOWN ? failure.report() : failure.replayLine() + "\n");
@@ -110,7 +110,7 @@ public final class SimulationResult {
         return out.toString();
     }
 
-    private StringBuilder head() {
+    private StringBuilder header() {
         StringBuilder out = new StringBuilder(runs + " runs, " + failures.size() + " failed\n");
         if (!missed.isEmpty()) {
             out.append("probes never reached: ").append(missed).append('\n');
@@ -120,6 +120,6 @@ public final class SimulationResult {
 
     @Override
     public String toString() {
-        return head().toString().strip();
+        return header().toString().strip();
     }
 }

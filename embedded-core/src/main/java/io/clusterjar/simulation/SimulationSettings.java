@@ -65,16 +65,16 @@ final class SimulationSettings implements Cloneable {
     }
 
     ReplayLine replayLine(long seed, FaultPlan plan, long trace) {
-        boolean own = plan(seed).equals(plan);
+        boolean generatedFromSeed = plan(seed).equals(plan);
         return new ReplayLine(
-                ReplayLine.ownVersion(),
+                ReplayLine.currentVersion(),
                 specHash(),
                 seed,
                 duration,
                 size(),
                 plan.hash(),
                 trace,
-                own ? Optional.empty() : Optional.of(plan));
+                generatedFromSeed ? Optional.empty() : Optional.of(plan));
     }
 
     /** Returns {@code <masters>x<replicas per master>:<clients>x<operations per client>}. */

@@ -11,23 +11,23 @@ final class TimelineFiles {
     private static final int MAX_MARK_CHARS = 300;
 
     private final SimulationSettings settings;
-    private final Place place;
+    private final CallSite callSite;
 
     /** The class and method that ran a simulation. */
-    record Place(String type, String method) {
+    record CallSite(String type, String method) {
         /** Replaces characters that Windows forbids in file names. Constructors and Kotlin functions have them. */
-        Place {
+        CallSite {
             method = method.replaceAll("[<>:\"/\\\\|?*]", "_");
         }
 
         /** The method that called into {@link Simulation}. */
-        static Place ofCaller() {
+        static CallSite ofCaller() {
             return StackWalker.getInstance()
                     .walk(frames -> frames.filter(frame -> !frame.getClassName().equals(Simulation.class.getName())
-                                    && !frame.getClassName().equals(Place.class.getName()))
+                                    && !frame.getClassName().equals(CallSite.class.getName()))
                             .findFirst()
-                            .map(frame -> new Place(frame.getClassName(), withoutLambda(frame.getMethodName())))
-                            .orElseGet(() -> new Place(Simulation.class.getName(), "run")));
+                            .map(frame -> new CallSite(frame.getClassName(), withoutLambda(frame.getMethodName())))
+                            .orElseGet(() -> new CallSite(Simulation.class.getName(), "run")));
         }
 
         /** The body of a lambda is named {@code lambda$method$0}. */
@@ -37,42 +37,42 @@ final class TimelineFiles {
         }
     }
 
-    TimelineFiles(SimulationSettings settings, Place place) {
+    TimelineFiles(SimulationSettings settings, CallSite callSite) {
         this.settings = settings;
-        this.place = place;
+        this.callSite = callSite;
     }
 
     /**
      * Repeats a failing run and writes its timeline.
      *
-     * @param troubles collects any exceptions
+     * @param errors collects any exceptions
      * @return lines for the failure message; empty if timeline files are disabled
      */
-    String write(SeedResult failure, List<Throwable> troubles) {
+    String write(SeedResult failure, List<Throwable> errors) {
         if (!Backstage.wantsReports()) {
             return "";
         }
         try {
             StringBuilder out = new StringBuilder();
             List<String> files =
-                    Backstage.writeReport(timelineOf(settings, failure, out), place.type(), fileName(failure));
+                    Backstage.writeReport(timelineOf(settings, failure, out), callSite.type(), fileName(failure));
             files.forEach(file -> out.append("timeline: ").append(file).append('\n'));
             return out.toString();
         } catch (UncheckedIOException e) {
-            troubles.add(e);
+            errors.add(e);
             return "timeline: could not be written: " + e.getMessage() + "\n";
         } catch (RuntimeException | Error e) {
-            troubles.add(e);
+            errors.add(e);
             return "timeline: the run could not be repeated: " + e + "\n";
         }
     }
 
     /** Returns a name that depends only on the run's inputs, so that a repeated test overwrites its files. */
     private String fileName(SeedResult failure) {
-        String which = TextHash.hex(
-                        TextHash.of(ReplayLine.parse(failure.replayLine()).which()))
+        String hash = TextHash.hex(
+                        TextHash.of(ReplayLine.parse(failure.replayLine()).inputKey()))
                 .substring(0, 8);
-        return place.method() + "-seed-" + failure.seed() + "-" + which;
+        return callSite.method() + "-seed-" + failure.seed() + "-" + hash;
     }
 
     /**
@@ -80,13 +80,13 @@ final class TimelineFiles {
      *
      * @param remarks receives a line if the repeated run differs from the original
      */
-    static Timeline timelineOf(SimulationSettings settings, SeedResult before, StringBuilder remarks) {
-        try (PreparedRun prepared = PreparedRun.of(settings, before.seed(), before.plan())) {
-            SeedResult again = prepared.play(settings.workload);
+    static Timeline timelineOf(SimulationSettings settings, SeedResult original, StringBuilder remarks) {
+        try (PreparedRun prepared = PreparedRun.of(settings, original.seed(), original.plan())) {
+            SeedResult repeated = prepared.play(settings.workload);
             Timeline timeline = prepared.run().deployment().timeline();
-            again.violation().ifPresent(broken -> timeline.violation(mark(broken.toString())));
-            if (again.traceHash() != before.traceHash()) {
-                String remark = "the seed " + (again.passed() ? "passed" : "behaved differently")
+            repeated.violation().ifPresent(violation -> timeline.violation(truncate(violation.toString())));
+            if (repeated.traceHash() != original.traceHash()) {
+                String remark = "the seed " + (repeated.passed() ? "passed" : "behaved differently")
                         + " when repeated: the test is nondeterministic; check for the system clock, unseeded"
                         + " randomness or state left by an earlier run";
                 timeline.note(remark);
@@ -96,7 +96,7 @@ final class TimelineFiles {
         }
     }
 
-    private static String mark(String text) {
+    private static String truncate(String text) {
         return text.length() <= MAX_MARK_CHARS ? text : text.substring(0, MAX_MARK_CHARS) + "...";
     }
 }

@@ -4,7 +4,7 @@ import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.launch.Member;
+import io.clusterjar.launch.ManagedNode;
 import io.clusterjar.simulation.client.SimulatedClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class WritesBesideNodes implements Workload {
-    private static final Duration PAUSE = Duration.ofMillis(25);
+    private static final Duration INTERVAL = Duration.ofMillis(25);
     private static final int KEYS = 24;
-    private static final String SHORT_LIFE_MS = "700";
+    private static final String SHORT_TTL_MS = "700";
     private static final List<String> ACCESS_ERRORS = List.of("NOAUTH", "NOPERM", "ERR unknown command");
 
     /** Creates the workload. */
@@ -79,12 +79,12 @@ public final class WritesBesideNodes implements Workload {
             if (!owners.isEmpty()) {
                 write(owners.get(random.nextInt(owners.size())), key, ++written);
             }
-            run.schedule(PAUSE, this::next);
+            run.schedule(INTERVAL, this::next);
         }
 
         private boolean owns(ClusterNode node, int slot) {
             return run.deployment() instanceof EmbeddedCluster
-                    ? Backstage.of(node, Member.class).owns(slot)
+                    ? Backstage.of(node, ManagedNode.class).owns(slot)
                     : node.isMaster();
         }
 
@@ -97,7 +97,7 @@ public final class WritesBesideNodes implements Workload {
             CompletableFuture<?> unused =
                     client.executeAsync(owner, "SADD", key, "m" + number).whenComplete(this::checkAccess);
             CompletableFuture<?> unusedToo = client.executeAsync(
-                            owner, "SET", "short{" + key + "}" + number, "x", "PX", SHORT_LIFE_MS)
+                            owner, "SET", "short{" + key + "}" + number, "x", "PX", SHORT_TTL_MS)
                     .whenComplete(this::checkAccess);
         }
 

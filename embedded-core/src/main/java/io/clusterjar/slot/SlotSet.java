@@ -43,7 +43,7 @@ public final class SlotSet {
     }
 
     /** Extends the array to include the words {@code first} to {@code last}. */
-    private void cover(int first, int last) {
+    private void ensureWords(int first, int last) {
         if (words.length == 0) {
             base = first;
             words = new long[last - first + 1];
@@ -78,7 +78,7 @@ public final class SlotSet {
         if (get(slot)) {
             return false;
         }
-        cover(slot >> 6, slot >> 6);
+        ensureWords(slot >> 6, slot >> 6);
         words[(slot >> 6) - base] |= 1L << slot;
         count++;
         return true;
@@ -89,7 +89,7 @@ public final class SlotSet {
         if (first > last) {
             return;
         }
-        cover(first >> 6, last >> 6);
+        ensureWords(first >> 6, last >> 6);
         for (int word = first >> 6; word <= last >> 6; word++) {
             long bits = -1L;
             if (word == first >> 6) {
@@ -107,7 +107,7 @@ public final class SlotSet {
         if (other.isEmpty()) {
             return;
         }
-        cover(other.base, other.base + other.words.length - 1);
+        ensureWords(other.base, other.base + other.words.length - 1);
         count = 0;
         for (int i = 0; i < words.length; i++) {
             words[i] |= other.word(base + i);
@@ -230,7 +230,7 @@ public final class SlotSet {
         while (wordAt(packet, offset, last) == 0) {
             last--;
         }
-        set.cover(first, last);
+        set.ensureWords(first, last);
         for (int i = first; i <= last; i++) {
             long word = wordAt(packet, offset, i);
             set.words[i - first] = word;

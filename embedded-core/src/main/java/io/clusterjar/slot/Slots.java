@@ -59,7 +59,7 @@ public final class Slots {
      *
      * @param masters 1 to {@link #COUNT}
      */
-    public static List<SlotSpan> shareOut(int masters) {
+    public static List<SlotSpan> distribute(int masters) {
         if (masters < 1 || masters > COUNT) {
             throw new IllegalArgumentException("masters=" + masters + " is not in 1.." + COUNT);
         }

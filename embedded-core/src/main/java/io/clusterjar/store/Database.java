@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Database {
     /** Key count at which the table outgrows the per-core CPU caches. */
-    private static final int LARGE = 1 << 15;
+    private static final int PREFETCH_MIN_KEYS = 1 << 15;
 
     private final int index;
     private final long hashSeed;
     private final boolean bySlot;
-    private final List<Keys> unsettled;
+    private final List<KeyTable> pendingInline;
     private final Memory memory;
-    private @Nullable Cellar cellar;
-    private Keys keys;
+    private @Nullable OffHeapStore offHeap;
+    private KeyTable keys;
 
     /**
      * Creates an empty database.
@@ -33,84 +33,83 @@ public final class Database {
      * @param bySlot true to link keys by slot
      */
     public Database(int index, long hashSeed, boolean bySlot) {
-        this(index, hashSeed, bySlot, new ArrayList<>(), Memory.PLENTY);
+        this(index, hashSeed, bySlot, new ArrayList<>(), Memory.UNLIMITED);
     }
 
     /**
-     * Creates a database of a keyspace, whose tables register in {@code pendingInline} when they need {@link #settle}.
+     * Creates a database of a keyspace, whose tables register in {@code pendingInline} when they need
+     * {@link #inlineValues}.
      */
-    Database(int index, long hashSeed, boolean bySlot, List<Keys> unsettled, Memory memory) {
+    Database(int index, long hashSeed, boolean bySlot, List<KeyTable> pendingInline, Memory memory) {
         this.index = index;
         this.hashSeed = hashSeed;
         this.bySlot = bySlot;
-        this.unsettled = unsettled;
+        this.pendingInline = pendingInline;
         this.memory = memory;
-        keys = new Keys(hashSeed, bySlot, unsettled);
-        keys.makeIn(memory);
+        keys = new KeyTable(hashSeed, bySlot, pendingInline);
+        keys.preallocateIn(memory);
     }
 
     /** Returns an empty database with the same settings. */
-    Database emptyTwin() {
-        Database twin = new Database(index, hashSeed, bySlot, unsettled, memory);
-        twin.cellar = cellar;
-        twin.keys = twin.noKeys();
-        return twin;
+    Database emptyCopy() {
+        Database other = new Database(index, hashSeed, bySlot, pendingInline, memory);
+        other.offHeap = offHeap;
+        other.keys = other.newKeyTable();
+        return other;
     }
 
     /** Replaces the keys with those of {@code other}, which has the same settings and is left empty. */
-    void take(Database twin) {
-        keys.leave();
-        keys = twin.keys;
-        twin.keys = twin.noKeys();
+    void replaceWith(Database other) {
+        keys.discard();
+        keys = other.keys;
+        other.keys = other.newKeyTable();
     }
 
     /** Returns a view of the current key table that is unaffected by a later flush or swap. */
-    Database withSameKeys() {
-        Database same = new Database(index, hashSeed, bySlot, unsettled, memory);
-        same.keys = keys;
-        return same;
+    Database pinnedView() {
+        Database view = new Database(index, hashSeed, bySlot, pendingInline, memory);
+        view.keys = keys;
+        return view;
     }
 
     /** Enables off-heap storage. The database must be empty. */
-    void useCellar(Cellar cellar) {
-        this.cellar = cellar;
-        keys = noKeys();
+    void useOffHeap(OffHeapStore offHeap) {
+        this.offHeap = offHeap;
+        keys = newKeyTable();
     }
 
-    private Keys noKeys() {
-        Keys none = cellar == null
-                ? new Keys(hashSeed, bySlot, unsettled)
-                : new CellarKeys(hashSeed, bySlot, unsettled, cellar);
-        none.makeIn(memory);
-        return none;
+    private KeyTable newKeyTable() {
+        KeyTable table = offHeap == null
+                ? new KeyTable(hashSeed, bySlot, pendingInline)
+                : new OffHeapKeyTable(hashSeed, bySlot, pendingInline, offHeap);
+        table.preallocateIn(memory);
+        return table;
     }
 
     public int index() {
         return index;
     }
 
-
     boolean copyObjects() {
-        return keys.copyObjects();
+        return keys.copyObjectsOffHeap();
     }
 
-    void write(ImageOut out) {
+    void write(CheckpointWriter out) {
         out.number(bySlot ? 1 : 0);
         out.number(keys.seed());
         keys.write(out);
     }
 
-    void read(ImageIn in, Cellar cellar) {
+    void read(CheckpointReader in, OffHeapStore offHeap) {
         if (in.number() != (bySlot ? 1 : 0)) {
-            throw new CorruptImage(
+            throw new CorruptCheckpointException(
                     "the checkpoint was written by a node " + (bySlot ? "without" : "with") + " cluster mode");
         }
-        Keys read = new CellarKeys(in.number(), bySlot, unsettled, cellar);
-        read.makeIn(memory);
+        KeyTable read = new OffHeapKeyTable(in.number(), bySlot, pendingInline, offHeap);
+        read.preallocateIn(memory);
         read.read(in);
         keys = read;
     }
-
 
     /** Returns the number of keys, including expired keys that are not deleted yet. */
     public int size() {
@@ -127,26 +126,26 @@ public final class Database {
      */
     public @Nullable KeyEntry find(byte[] buffer, int offset, int length) {
         int position = keys.find(buffer, offset, length);
-        return position == Buckets.NONE ? null : new KeyEntry(this).turnTo(this, position, buffer, offset, length);
+        return position == BucketTable.NONE ? null : new KeyEntry(this).bind(this, position, buffer, offset, length);
     }
 
     /** Like {@link #find(byte[], int, int)}, but reuses {@code entry} for the result. */
     public @Nullable KeyEntry find(byte[] buffer, int offset, int length, KeyEntry entry) {
         int position = keys.find(buffer, offset, length);
-        return position == Buckets.NONE ? null : entry.turnTo(this, position, buffer, offset, length);
+        return position == BucketTable.NONE ? null : entry.bind(this, position, buffer, offset, length);
     }
 
-    /** Returns true if lookups usually miss the CPU cache, so that {@link #bringNear} is worthwhile. */
+    /** Returns true if lookups usually miss the CPU cache, so that {@link #prefetch} is worthwhile. */
     public boolean isLarge() {
-        return keys.size() >= LARGE;
+        return keys.size() >= PREFETCH_MIN_KEYS;
     }
 
     /**
      * Loads the first {@code count} keys into the CPU cache together, so that later lookups do not each stall on
      * memory.
      */
-    public void bringNear(byte[] buffer, int[] offsets, int[] lengths, int count) {
-        keys.bringNear(buffer, offsets, lengths, count);
+    public void prefetch(byte[] buffer, int[] offsets, int[] lengths, int count) {
+        keys.prefetch(buffer, offsets, lengths, count);
     }
 
     /** Adds a key or replaces its value. The TTL is removed unless {@code keepTtl} is set. */
@@ -169,10 +168,10 @@ public final class Database {
 
     KeyEntry entry(int position) {
         byte[] key = keys.key(position);
-        return new KeyEntry(this).turnTo(this, position, key, 0, key.length).inPassing();
+        return new KeyEntry(this).bind(this, position, key, 0, key.length).markScanned();
     }
 
-    Keys keys() {
+    KeyTable keys() {
         return keys;
     }
 
@@ -187,7 +186,7 @@ public final class Database {
     /** Adds a key that does not exist yet. */
     public KeyEntry add(byte[] buffer, int offset, int length, Value value) {
         int position = keys.add(buffer, offset, length, value);
-        return new KeyEntry(this).turnTo(this, position, buffer, offset, length);
+        return new KeyEntry(this).bind(this, position, buffer, offset, length);
     }
 
     /** Removes a key. Returns true if it existed. */
@@ -211,8 +210,8 @@ public final class Database {
 
     /** Removes all keys by replacing the table. */
     public void clear() {
-        keys.leave();
-        keys = noKeys();
+        keys.discard();
+        keys = newKeyTable();
     }
 
     /** Swaps all keys with {@code other}, as {@code SWAPDB} does. */
@@ -220,11 +219,11 @@ public final class Database {
         if (bySlot || other.bySlot) {
             throw new IllegalArgumentException("databases cannot be swapped in cluster mode");
         }
-        exchange(other);
+        swapKeys(other);
     }
 
-    void exchange(Database other) {
-        Keys others = other.keys;
+    void swapKeys(Database other) {
+        KeyTable others = other.keys;
         other.keys = keys;
         keys = others;
     }
@@ -246,7 +245,7 @@ public final class Database {
     /** Returns a roughly uniform random key, or null if the database is empty. */
     public @Nullable KeyEntry random(RandomSource random) {
         int position = keys.random(random);
-        return position == Buckets.NONE ? null : entry(position);
+        return position == BucketTable.NONE ? null : entry(position);
     }
 
     /**
@@ -274,16 +273,16 @@ public final class Database {
      *
      * @return true if more work remains
      */
-    public boolean tidy(int steps) {
-        return keys.tidy(steps);
+    public boolean compact(int steps) {
+        return keys.compact(steps);
     }
 
     /**
      * Moves new or modified small collections into their entries. Call only between commands: it invalidates all
      * values.
      */
-    public void settle() {
-        keys.settle();
+    public void inlineValues() {
+        keys.inlineValues();
     }
 
     /** Returns the heap use of keys and values in constant time, accurate to a few percent. */
@@ -320,15 +319,14 @@ public final class Database {
     }
 
     /** Updates {@link #memoryBytes()} after a value was modified in place. */
-    public void weigh(KeyEntry entry) {
-        keys.weigh(entry);
+    public void updateSize(KeyEntry entry) {
+        keys.updateSize(entry);
     }
 
     /** Returns a histogram of keys per bucket, capped at 49, for {@code DEBUG HTSTATS}. */
-    public int[] chains() {
-        return keys.chains();
+    public int[] chainLengths() {
+        return keys.chainLengths();
     }
-
 
     /** Returns the number of keys with a TTL. */
     public int expiresCount() {
@@ -337,14 +335,14 @@ public final class Database {
 
     /** Sets the expiry time of a key, in Unix milliseconds. */
     public void setExpire(KeyEntry entry, long expireAtMs) {
-        keys.expireAt(entry, expireAtMs);
+        keys.setExpire(entry, expireAtMs);
     }
 
     /** Removes the TTL of a key. Returns true if it had one. */
     public boolean clearExpire(KeyEntry entry) {
-        boolean expires = keys.expires(entry.position);
+        boolean expires = keys.hasTtl(entry.position);
         if (expires) {
-            keys.expireNever(entry);
+            keys.clearExpire(entry);
         }
         return expires;
     }
@@ -373,7 +371,6 @@ public final class Database {
         return sample == 0 ? 0 : sum / sample;
     }
 
-
     /** Returns the number of keys in a slot. Always 0 unless keys are linked by slot. */
     public int countInSlot(int slot) {
         return keys.countInSlot(slot);
@@ -382,7 +379,7 @@ public final class Database {
     /** Returns up to {@code max} keys of a slot, newest first. */
     public List<byte[]> keysInSlot(int slot, int max) {
         List<byte[]> found = new ArrayList<>(Math.min(Math.max(max, 0), countInSlot(slot)));
-        for (int at = keys.firstInSlot(slot); at != Buckets.NONE && found.size() < max; at = keys.nextInSlot(at)) {
+        for (int at = keys.firstInSlot(slot); at != BucketTable.NONE && found.size() < max; at = keys.nextInSlot(at)) {
             found.add(keys.key(at));
         }
         return found;

@@ -15,7 +15,7 @@ public final class HashValue extends Value {
     private static final int OBJECT_BYTES = 24;
 
     private @Nullable Listpack pack;
-    private @Nullable Fields table;
+    private @Nullable HashFieldTable table;
 
     public HashValue() {
         this(new Listpack());
@@ -46,15 +46,14 @@ public final class HashValue extends Value {
     }
 
     /** Returns true if adding this many bytes would exceed the maximum size of a listpack. */
-    public boolean wouldBurst(int moreBytes) {
-        return pack != null && !pack.takes(moreBytes);
+    public boolean wouldOverflow(int moreBytes) {
+        return pack != null && !pack.canAdd(moreBytes);
     }
-
 
     public boolean contains(byte[] buffer, int offset, int length) {
         return pack != null
                 ? fieldAt(pack, buffer, offset, length) != Listpack.NONE
-                : tableOrFail().find(buffer, offset, length) != Buckets.NONE;
+                : tableOrFail().find(buffer, offset, length) != BucketTable.NONE;
     }
 
     /**
@@ -91,7 +90,7 @@ public final class HashValue extends Value {
 
     /** Sets a field to a copy of the value. Returns true if the field is new. */
     public boolean set(byte[] fields, int offset, int length, byte[] values, int valueOffset, int valueLength) {
-        edit();
+        makeWritable();
         Listpack list = pack;
         if (list == null) {
             return tableOrFail().set(fields, offset, length, values, valueOffset, valueLength);
@@ -113,7 +112,7 @@ public final class HashValue extends Value {
 
     /** Removes a field. Returns true if it existed. */
     public boolean remove(byte[] buffer, int offset, int length) {
-        edit();
+        makeWritable();
         Listpack list = pack;
         if (list == null) {
             return tableOrFail().removeField(buffer, offset, length);
@@ -130,12 +129,11 @@ public final class HashValue extends Value {
         return list.find(list.first(), buffer, offset, length, 1);
     }
 
-
     /** Visits every field, and returns false if the visitor stopped early. The visitor must not modify the hash. */
     public boolean forEachWhile(BiPredicate<byte[], byte[]> visitor) {
         Listpack list = pack;
         if (list == null) {
-            return showWhile((field, value) -> visitor.test(field.toBytes(), value.toBytes()));
+            return forEachSliceWhile((field, value) -> visitor.test(field.toBytes(), value.toBytes()));
         }
         int field = list.first();
         while (field != Listpack.NONE) {
@@ -149,11 +147,11 @@ public final class HashValue extends Value {
     }
 
     /** Like {@link #forEachWhile}, but does not copy the fields and values of a table, which may be long. */
-    public boolean showWhile(BiPredicate<Slice, Slice> visitor) {
+    public boolean forEachSliceWhile(BiPredicate<Slice, Slice> visitor) {
         if (pack != null) {
             return forEachWhile((field, value) -> visitor.test(new Slice(field), new Slice(value)));
         }
-        Fields fields = tableOrFail();
+        HashFieldTable fields = tableOrFail();
         return fields.forEachWhile(at -> visitor.test(fields.name(at), fields.value(at)));
     }
 
@@ -167,9 +165,9 @@ public final class HashValue extends Value {
             int field = list.seek(2L * random.nextInt(size()));
             return new Field(list.get(field), new Slice(list.get(list.next(field))));
         }
-        Fields fields = tableOrFail();
+        HashFieldTable fields = tableOrFail();
         int at = fields.random(random);
-        if (at == Buckets.NONE) {
+        if (at == BucketTable.NONE) {
             throw new IllegalStateException("an empty hash has no field");
         }
         return new Field(fields.key(at), fields.value(at));
@@ -182,11 +180,11 @@ public final class HashValue extends Value {
      * @see TableScan
      */
     public long scan(long cursor, long count, BiConsumer<Slice, Slice> visitor) {
-        Fields fields = table;
+        HashFieldTable fields = table;
         if (fields != null) {
             return TableScan.page(fields, cursor, count, at -> visitor.accept(fields.name(at), fields.value(at)));
         }
-        showWhile((field, value) -> {
+        forEachSliceWhile((field, value) -> {
             visitor.accept(field, value);
             return true;
         });
@@ -194,25 +192,24 @@ public final class HashValue extends Value {
     }
 
     /** Returns a histogram of fields per bucket, or null for a listpack. */
-    public int @Nullable [] chains() {
-        return table == null ? null : table.chains();
+    public int @Nullable [] chainLengths() {
+        return table == null ? null : table.chainLengths();
     }
-
 
     /** Converts the hash to a table, unless it is one. */
     public void toTable() {
         if (pack == null) {
             return;
         }
-        edit();
+        makeWritable();
         table = toFields();
         pack = null;
     }
 
-    private Fields toFields() {
-        Fields fields = new Fields();
+    private HashFieldTable toFields() {
+        HashFieldTable fields = new HashFieldTable();
         fields.expand(size());
-        showWhile((field, value) -> {
+        forEachSliceWhile((field, value) -> {
             fields.add(field.buffer(), field.offset(), field.length(), value.buffer(), value.offset(), value.length());
             return true;
         });
@@ -232,7 +229,7 @@ public final class HashValue extends Value {
     }
 
     @Override
-    void ownBytes() {
+    void copyFromPage() {
         pack = pack == null ? null : pack.copy();
     }
 
@@ -252,7 +249,7 @@ public final class HashValue extends Value {
         return copy;
     }
 
-    private Fields tableOrFail() {
+    private HashFieldTable tableOrFail() {
         if (table == null) {
             throw new IllegalStateException("not a table");
         }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class IntList {
     private static final int BITS = 12;
     private static final int MASK = (1 << BITS) - 1;
-    private static final int[] NOTHING = {};
+    private static final int[] EMPTY_SEGMENT = {};
 
     private int[][] segments = {};
     private int size;
@@ -34,7 +34,7 @@ final class IntList {
         if (segment >= segments.length) {
             int before = segments.length;
             segments = Arrays.copyOf(segments, Math.max(1, before * 2));
-            Arrays.fill(segments, before, segments.length, NOTHING);
+            Arrays.fill(segments, before, segments.length, EMPTY_SEGMENT);
         }
         int length = segments[segment].length;
         if ((size & MASK) >= length) {
@@ -42,7 +42,7 @@ final class IntList {
         }
     }
 
-    void write(ImageOut out) {
+    void write(CheckpointWriter out) {
         out.number(size);
         out.number(segments.length);
         for (int[] segment : segments) {
@@ -50,7 +50,7 @@ final class IntList {
         }
     }
 
-    void read(ImageIn in) {
+    void read(CheckpointReader in) {
         size = in.count();
         segments = new int[in.length()][];
         for (int i = 0; i < segments.length; i++) {
@@ -63,7 +63,7 @@ final class IntList {
         int value = get(--size);
         int spare = (size >>> BITS) + 1; // keep one spare segment, so that alternating add and remove does not allocate
         if ((size & MASK) == 0 && spare < segments.length) {
-            segments[spare] = NOTHING;
+            segments[spare] = EMPTY_SEGMENT;
         }
         return value;
     }

@@ -34,24 +34,24 @@ public final class Intset {
     /**
      * Validates and wraps an encoded intset without copying it.
      *
-     * @throws CorruptEncoding if the bytes are malformed
+     * @throws CorruptEncodingException if the bytes are malformed
      */
     public static Intset wrap(byte[] bytes) {
         if (bytes.length < HEADER) {
-            throw new CorruptEncoding("truncated intset", bytes.length);
+            throw new CorruptEncodingException("truncated intset", bytes.length);
         }
         int width = Bytes.intLe(bytes, 0);
         if (width != 2 && width != 4 && width != 8) {
-            throw new CorruptEncoding("intset of unknown width", 0);
+            throw new CorruptEncodingException("intset of unknown width", 0);
         }
         long size = Bytes.intLe(bytes, 4) & 0xffffffffL;
         if (HEADER + size * width != bytes.length) {
-            throw new CorruptEncoding("intset count does not match its size", 4);
+            throw new CorruptEncodingException("intset count does not match its size", 4);
         }
         Intset set = new Intset(bytes, width, (int) size);
         for (int i = 1; i < set.size; i++) {
             if (set.get(i) <= set.get(i - 1)) {
-                throw new CorruptEncoding("intset is not sorted", HEADER + i * width);
+                throw new CorruptEncodingException("intset is not sorted", HEADER + i * width);
             }
         }
         return set;

@@ -20,7 +20,7 @@ public final class KeyEntry {
     /** Reusable view of a string value that is stored in a page. */
     private @Nullable StringValue string;
     /** True if the entry comes from an iteration or sample, not from a lookup. */
-    private boolean passing;
+    private boolean scanned;
 
     /** Creates an unbound entry for reuse with {@link Database#find(byte[], int, int, KeyEntry)}. */
     public KeyEntry(Database database) {
@@ -31,7 +31,7 @@ public final class KeyEntry {
      * Binds this object to the entry at {@code position}. Unchanged references are not stored again, because the write
      * barrier is expensive under some collectors.
      */
-    KeyEntry turnTo(Database database, int position, byte[] buffer, int offset, int length) {
+    KeyEntry bind(Database database, int position, byte[] buffer, int offset, int length) {
         if (this.database != database) {
             this.database = database;
         }
@@ -46,33 +46,33 @@ public final class KeyEntry {
 
     /** Returns the string view. It is reused until the string is modified in place and becomes an object. */
     StringValue string() {
-        StringValue shown = string;
-        if (shown == null) {
-            shown = new StringValue(this);
-            string = shown;
+        StringValue view = string;
+        if (view == null) {
+            view = new StringValue(this);
+            string = view;
         }
-        return shown;
+        return view;
     }
 
     /** Drops the reference to the key's buffer, which may be a large request. */
-    public void letGo() {
+    public void releaseKey() {
         key = Bytes.EMPTY;
         offset = 0;
         length = 0;
     }
 
     /** Marks the entry as part of an iteration, so that reading an off-heap value does not move it to the heap. */
-    KeyEntry inPassing() {
-        passing = true;
+    KeyEntry markScanned() {
+        scanned = true;
         return this;
     }
 
-    boolean isPassing() {
-        return passing;
+    boolean isScanned() {
+        return scanned;
     }
 
     /** Detaches the string view, which has become an independent value. */
-    void release() {
+    void detachString() {
         string = null;
     }
 
@@ -85,7 +85,7 @@ public final class KeyEntry {
         return key;
     }
 
-    private Keys keys() {
+    private KeyTable keys() {
         return database.keys();
     }
 
@@ -99,13 +99,13 @@ public final class KeyEntry {
     }
 
     /** Returns true if the value is stored off-heap only. */
-    public boolean isAway() {
-        return keys().isAway(position);
+    public boolean isOffHeap() {
+        return keys().isOffHeap(position);
     }
 
     /** Must be called before the value is modified in place. */
-    public void willChange() {
-        keys().willChange(position);
+    public void beforeModify() {
+        keys().beforeModify(position);
     }
 
     /** Returns the value in a form that stays valid after this key is removed. */
@@ -133,11 +133,12 @@ public final class KeyEntry {
     }
 
     public boolean isExpired(long nowMs) {
-        return keys().expires(position) && nowMs > keys().expireAtMs(position);
+        return keys().hasTtl(position) && nowMs > keys().expireAtMs(position);
     }
 
     /**
-     * Returns the time of the last access in unsigned Unix seconds, or the {@link Frequency} state under an LFU policy.
+     * Returns the time of the last access in unsigned Unix seconds, or the {@link LfuCounter} state under an LFU
+     * policy.
      */
     public int access() {
         return keys().access(position);

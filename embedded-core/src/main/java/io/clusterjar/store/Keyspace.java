@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** All databases of a node. Used by the node's thread only. */
 public final class Keyspace {
     private final Database[] databases;
-    private final List<Keys> unsettled;
-    private @Nullable Picture picture;
+    private final List<KeyTable> pendingInline;
+    private @Nullable KeyspaceSnapshot snapshot;
     /** Heap budget for values that can be offloaded. */
     private long heapBytes = Long.MAX_VALUE;
 
@@ -23,25 +23,25 @@ public final class Keyspace {
      * @param memory allocates large arrays ahead of time
      */
     public Keyspace(int count, long hashSeed, boolean bySlot, Memory memory) {
-        unsettled = new ArrayList<>();
+        pendingInline = new ArrayList<>();
         databases = new Database[count];
         for (int i = 0; i < count; i++) {
-            databases[i] = new Database(i, hashSeed + i, bySlot, unsettled, memory);
+            databases[i] = new Database(i, hashSeed + i, bySlot, pendingInline, memory);
         }
     }
 
     /** Creates empty databases without preallocation. */
     public Keyspace(int count, long hashSeed, boolean bySlot) {
-        this(count, hashSeed, bySlot, Memory.PLENTY);
+        this(count, hashSeed, bySlot, Memory.UNLIMITED);
     }
 
-    private Keyspace(Keyspace twin) {
-        unsettled = twin.unsettled;
-        databases = new Database[twin.databases.length];
+    private Keyspace(Keyspace other) {
+        pendingInline = other.pendingInline;
+        databases = new Database[other.databases.length];
         for (int i = 0; i < databases.length; i++) {
-            databases[i] = twin.databases[i].emptyTwin();
+            databases[i] = other.databases[i].emptyCopy();
         }
-        heapBytes = twin.heapBytes;
+        heapBytes = other.heapBytes;
     }
 
     /**
@@ -49,10 +49,10 @@ public final class Keyspace {
      *
      * @param heapBytes the heap budget for the values of all databases
      */
-    public void useCellar(Cellar cellar, long heapBytes) {
+    public void useOffHeap(OffHeapStore offHeap, long heapBytes) {
         this.heapBytes = heapBytes;
         for (Database database : databases) {
-            database.useCellar(cellar);
+            database.useOffHeap(offHeap);
         }
     }
 
@@ -62,8 +62,8 @@ public final class Keyspace {
      *
      * @return false if the off-heap store is full
      */
-    public boolean prepareImage() {
-        settle();
+    public boolean prepareCheckpoint() {
+        inlineValues();
         for (Database database : databases) {
             if (!database.copyObjects()) {
                 return false;
@@ -72,8 +72,8 @@ public final class Keyspace {
         return true;
     }
 
-    /** Writes the raw key tables and off-heap handles. Must directly follow {@link #prepareImage}. */
-    public void write(ImageOut out) {
+    /** Writes the raw key tables and off-heap handles. Must directly follow {@link #prepareCheckpoint}. */
+    public void write(CheckpointWriter out) {
         out.number(databases.length);
         for (Database database : databases) {
             database.write(out);
@@ -84,35 +84,36 @@ public final class Keyspace {
      * Reads the rest of a checkpoint that was written with the same settings and off-heap store. No off-heap value is
      * accessed.
      *
-     * @throws CorruptImage if the checkpoint is invalid; {@link #useCellar} then resets the keyspace
+     * @throws CorruptCheckpointException if the checkpoint is invalid; {@link #useOffHeap} then resets the keyspace
      */
-    public void read(ImageIn in, Cellar cellar) {
+    public void read(CheckpointReader in, OffHeapStore offHeap) {
         long count = in.number();
         if (count != databases.length) {
-            throw new CorruptImage("the checkpoint has " + count + " databases, expected " + databases.length);
+            throw new CorruptCheckpointException(
+                    "the checkpoint has " + count + " databases, expected " + databases.length);
         }
         for (Database database : databases) {
-            database.read(in, cellar);
+            database.read(in, offHeap);
         }
         in.end();
         for (Database database : databases) {
-            database.keys().isRead();
+            database.keys().afterRead();
         }
     }
 
     /** Returns the number of values that are off-heap only. */
-    public long awayCount() {
+    public long offHeapCount() {
         long count = 0;
         for (Database database : databases) {
-            count += database.keys().awayCount();
+            count += database.keys().offHeapCount();
         }
         return count;
     }
 
     /** Visits the handles of all values that are off-heap only. */
-    public void forEachTicket(LongConsumer visitor) {
+    public void forEachHandle(LongConsumer visitor) {
         for (Database database : databases) {
-            database.keys().forEachTicket(visitor);
+            database.keys().forEachHandle(visitor);
         }
     }
 
@@ -128,26 +129,26 @@ public final class Keyspace {
         return List.of(databases);
     }
 
-    /** Calls {@link Database#settle} on all databases, then offloads values that exceed the heap budget. */
-    public void settle() {
-        while (!unsettled.isEmpty()) {
-            unsettled.get(unsettled.size() - 1).settle();
+    /** Calls {@link Database#inlineValues} on all databases, then offloads values that exceed the heap budget. */
+    public void inlineValues() {
+        while (!pendingInline.isEmpty()) {
+            pendingInline.get(pendingInline.size() - 1).inlineValues();
         }
         if (heapBytes < Long.MAX_VALUE) {
-            stow(heapBytes);
+            offload(heapBytes);
         }
     }
 
-    private void stow(long limitBytes) {
+    private void offload(long limitBytes) {
         long bytes = 0;
         for (Database database : databases) {
-            bytes += database.keys().stowableBytes();
+            bytes += database.keys().offloadableBytes();
         }
         for (int i = 0; i < databases.length && bytes > limitBytes; i++) {
-            Keys keys = databases[i].keys();
-            long before = keys.stowableBytes();
-            keys.stow(Math.max(0, before - (bytes - limitBytes)));
-            bytes += keys.stowableBytes() - before;
+            KeyTable keys = databases[i].keys();
+            long before = keys.offloadableBytes();
+            keys.offload(Math.max(0, before - (bytes - limitBytes)));
+            bytes += keys.offloadableBytes() - before;
         }
     }
 
@@ -156,49 +157,49 @@ public final class Keyspace {
      *
      * @throws IllegalStateException if a snapshot is in progress
      */
-    public Picture picture(Picture.Viewer viewer) {
-        if (picture != null) {
+    public KeyspaceSnapshot beginSnapshot(KeyspaceSnapshot.Visitor visitor) {
+        if (snapshot != null) {
             throw new IllegalStateException("a snapshot is already in progress");
         }
-        Picture begun = new Picture(this, viewer);
-        picture = begun;
-        return begun;
+        KeyspaceSnapshot started = new KeyspaceSnapshot(this, visitor);
+        snapshot = started;
+        return started;
     }
 
-    void pictureEnded() {
-        picture = null;
+    void onSnapshotEnded() {
+        snapshot = null;
     }
 
     public void swap(int first, int second) {
         databases[first].swapContent(databases[second]);
     }
 
-    /** Returns an empty keyspace with the same settings, for use with {@link #take}. */
-    public Keyspace emptyTwin() {
+    /** Returns an empty keyspace with the same settings, for use with {@link #replaceWith}. */
+    public Keyspace emptyCopy() {
         return new Keyspace(this);
     }
 
     /** Replaces all keys with those of {@code other}, which is left empty. */
-    public void take(Keyspace twin) {
+    public void replaceWith(Keyspace other) {
         for (int i = 0; i < databases.length; i++) {
-            databases[i].take(twin.databases[i]);
+            databases[i].replaceWith(other.databases[i]);
         }
     }
 
-    /** Returns a deep copy, for use with {@link #exchange}. */
+    /** Returns a deep copy, for use with {@link #swapWith}. */
     public Keyspace copy() {
-        Keyspace copy = emptyTwin();
+        Keyspace copy = emptyCopy();
         for (int i = 0; i < databases.length; i++) {
             databases[i].copyTo(copy.databases[i]);
         }
-        settle();
+        inlineValues();
         return copy;
     }
 
     /** Swaps all keys with a {@link #copy}. */
-    public void exchange(Keyspace copy) {
+    public void swapWith(Keyspace copy) {
         for (int i = 0; i < databases.length; i++) {
-            databases[i].exchange(copy.databases[i]);
+            databases[i].swapKeys(copy.databases[i]);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.clusterjar.store;
 
 import io.clusterjar.protocol.Args;
-import io.clusterjar.protocol.InlineWords;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.protocol.InlineArgs;
+import io.clusterjar.protocol.RespProtocolException;
 
 /**
  * The first line of a function library, such as {@code #!lua name=mylib}.
@@ -28,34 +28,34 @@ public record LibraryHeader(String name, int lengthBytes) {
         if (end == source.length || source[end] == 0) {
             throw new IllegalArgumentException("Invalid library metadata");
         }
-        Args words = new Args();
+        Args args = new Args();
         try {
-            InlineWords.split(source, 0, end, words);
-        } catch (ProtocolError e) {
+            InlineArgs.split(source, 0, end, args);
+        } catch (RespProtocolException e) {
             throw new IllegalArgumentException("Invalid library metadata", e);
         }
-        String name = name(words);
-        if (!isName(name)) {
+        String name = name(args);
+        if (!isValidName(name)) {
             throw new IllegalArgumentException("Library names can only contain letters, numbers, or underscores(_) and "
                     + "must be at least one character long");
         }
-        String engine = words.text(0).substring(2);
+        String engine = args.text(0).substring(2);
         if (!engine.equalsIgnoreCase("lua")) {
             throw new IllegalArgumentException("Engine '" + engine + "' not found");
         }
         return new LibraryHeader(name, end);
     }
 
-    private static String name(Args words) {
+    private static String name(Args args) {
         String name = null;
-        for (int i = 1; i < words.count(); i++) {
-            String word = words.text(i);
-            if (!word.regionMatches(true, 0, NAME, 0, NAME.length())) {
-                throw new IllegalArgumentException("Invalid metadata value given: " + word);
+        for (int i = 1; i < args.count(); i++) {
+            String arg = args.text(i);
+            if (!arg.regionMatches(true, 0, NAME, 0, NAME.length())) {
+                throw new IllegalArgumentException("Invalid metadata value given: " + arg);
             } else if (name != null) {
                 throw new IllegalArgumentException("Invalid metadata value, name argument was given multiple times");
             }
-            name = word.substring(NAME.length());
+            name = arg.substring(NAME.length());
         }
         if (name == null) {
             throw new IllegalArgumentException("Library name was not given");
@@ -64,7 +64,7 @@ public record LibraryHeader(String name, int lengthBytes) {
     }
 
     /** Returns true for a valid library or function name: letters, digits and underscores. */
-    public static boolean isName(String name) {
+    public static boolean isValidName(String name) {
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             if (!(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_')) {

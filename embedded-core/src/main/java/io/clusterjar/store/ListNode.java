@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** A node of a quicklist: a listpack, possibly compressed, with links to its neighbours. */
 final class ListNode {
     /** The content of a node. */
-    sealed interface Pack permits Listpack, FoldedPack {
+    sealed interface Pack permits Listpack, CompressedListpack {
         int count();
 
         /** Returns the uncompressed length. */
@@ -35,59 +35,60 @@ final class ListNode {
     }
 
     /** Returns the stored length, which is smaller if the node is compressed. */
-    int heldBytes() {
-        return pack instanceof FoldedPack folded ? folded.foldedBytes() : pack.lengthBytes();
+    int storedBytes() {
+        return pack instanceof CompressedListpack compressed ? compressed.compressedBytes() : pack.lengthBytes();
     }
 
     /** Returns the listpack for reading. A compressed node stays compressed. */
-    Listpack look() {
-        return pack instanceof Listpack own ? own : ((FoldedPack) pack).unfold();
+    Listpack readable() {
+        return pack instanceof Listpack listpack ? listpack : ((CompressedListpack) pack).decompress();
     }
 
     /** Returns the listpack for writing, after decompressing the node if necessary. */
-    Listpack open() {
-        if (pack instanceof FoldedPack folded) {
-            pack = folded.unfold();
+    Listpack writable() {
+        if (pack instanceof CompressedListpack compressed) {
+            pack = compressed.decompress();
         }
         return (Listpack) pack;
     }
 
     /** Compresses the node if that is worthwhile. */
-    void fold() {
-        if (pack instanceof Listpack own && FoldedPack.isWorth(own)) {
-            pack = new FoldedPack(own);
+    void compress() {
+        if (pack instanceof Listpack listpack && CompressedListpack.isWorthCompressing(listpack)) {
+            pack = new CompressedListpack(listpack);
         }
     }
 
     /** Releases unused capacity. */
     void trim() {
-        if (pack instanceof Listpack own) {
-            own.trim();
+        if (pack instanceof Listpack listpack) {
+            listpack.trim();
         }
     }
 
     ListNode copy() {
-        return new ListNode(pack instanceof Listpack own ? own.copy() : pack); // a compressed listpack is immutable
+        return new ListNode(
+                pack instanceof Listpack listpack ? listpack.copy() : pack); // a compressed listpack is immutable
     }
 
     /** Appends the elements of another node. */
-    void take(ListNode other) {
-        Listpack own = open();
-        Listpack others = other.look();
+    void appendAll(ListNode other) {
+        Listpack listpack = writable();
+        Listpack others = other.readable();
         for (int at = others.first(); at != Listpack.NONE; at = others.next(at)) {
-            append(own, others, at);
+            append(listpack, others, at);
         }
     }
 
     /** Moves the elements after (or before) {@code position} into a new, unlinked node. */
     ListNode split(int position, boolean after) {
-        Listpack whole = open();
-        Listpack lower = new Listpack(whole.lengthBytes());
-        Listpack upper = new Listpack(whole.lengthBytes());
+        Listpack source = writable();
+        Listpack lower = new Listpack(source.lengthBytes());
+        Listpack upper = new Listpack(source.lengthBytes());
         boolean passed = false;
-        for (int at = whole.first(); at != Listpack.NONE; at = whole.next(at)) {
+        for (int at = source.first(); at != Listpack.NONE; at = source.next(at)) {
             passed |= at == position && !after;
-            append(passed ? upper : lower, whole, at);
+            append(passed ? upper : lower, source, at);
             passed |= at == position && after;
         }
         pack = after ? lower : upper;

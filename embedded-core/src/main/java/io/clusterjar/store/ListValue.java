@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * constant time, and index access skips whole nodes. As in Redis 7.2, the list becomes a quicklist before it would
  * exceed {@code list-max-listpack-size}, and converts back when one node of half that size remains.
  *
- * <p>Interior nodes are compressed ({@link FoldedPack}) until they are modified. Used by the node's thread only.
+ * <p>Interior nodes are compressed ({@link CompressedListpack}) until they are modified. Used by the node's thread
+ * only.
  */
 public final class ListValue extends Value {
     private static final int ENTRY_OVERHEAD_BYTES = 8;
@@ -21,25 +22,25 @@ public final class ListValue extends Value {
     /** Heap overhead of a node, its listpack and the array header. */
     private static final int NODE_BYTES = 32 + 32 + 16;
     /** Uncompressed nodes at each end, where most access happens. */
-    private static final int OPEN_NODES = 2;
+    private static final int UNCOMPRESSED_NODES = 2;
 
     private int nodeLimit;
     private ListNode head;
     private ListNode tail;
     private int nodeCount = 1;
-    private long heldBytes; // sum over all nodes
+    private long storedBytes; // sum over all nodes
     private long size;
     /** The memory that Redis would use for the listpacks of all nodes. */
     private long redisPackBytes;
 
-    private boolean chained;
+    private boolean quicklist;
 
     /** Creates an empty list. {@code nodeLimit} is {@code list-max-listpack-size}. */
     public ListValue(int nodeLimit) {
         this.nodeLimit = nodeLimit;
         head = new ListNode(new Listpack());
         tail = head;
-        heldBytes = head.heldBytes();
+        storedBytes = head.storedBytes();
         recount(head);
     }
 
@@ -53,16 +54,16 @@ public final class ListValue extends Value {
         for (Listpack pack : packs) {
             list.appendNode(new ListNode(pack));
         }
-        list.chained = list.isLarge();
+        list.quicklist = list.isLarge();
         return list;
     }
 
     /** Creates a list and chooses its encoding only after all elements are added. */
-    public static ListValue filled(List<byte[]> elements, int nodeLimit) {
+    public static ListValue fromElements(List<byte[]> elements, int nodeLimit) {
         ListValue list = new ListValue(nodeLimit);
-        list.chained = true;
+        list.quicklist = true;
         elements.forEach(element -> list.push(false, element, 0, element.length));
-        list.chained = list.isLarge();
+        list.quicklist = list.isLarge();
         return list;
     }
 
@@ -74,7 +75,7 @@ public final class ListValue extends Value {
         if (size == 0) {
             head = node;
             tail = node;
-            heldBytes = node.heldBytes();
+            storedBytes = node.storedBytes();
             redisPackBytes = 0;
             recount(node);
         } else {
@@ -90,7 +91,7 @@ public final class ListValue extends Value {
 
     @Override
     public String encoding() {
-        return chained ? "quicklist" : "listpack";
+        return quicklist ? "quicklist" : "listpack";
     }
 
     public long size() {
@@ -100,7 +101,7 @@ public final class ListValue extends Value {
     /** Returns the listpacks in order, for reading. There is exactly one in the {@code listpack} encoding. */
     public Iterable<Listpack> nodes() {
         return () -> Stream.iterate(head, Objects::nonNull, node -> node.next)
-                .map(ListNode::look)
+                .map(ListNode::readable)
                 .iterator();
     }
 
@@ -114,13 +115,13 @@ public final class ListValue extends Value {
 
     @Override
     long redisBytes() {
-        long chain = chained ? RedisSizes.QUICKLIST + (long) nodeCount * RedisSizes.QUICKLIST_NODE : 0;
+        long chain = quicklist ? RedisSizes.QUICKLIST + (long) nodeCount * RedisSizes.QUICKLIST_NODE : 0;
         return RedisSizes.OBJECT + chain + redisPackBytes;
     }
 
     @Override
     public long memoryBytes() {
-        return OBJECT_BYTES + heldBytes + (long) nodeCount * NODE_BYTES;
+        return OBJECT_BYTES + storedBytes + (long) nodeCount * NODE_BYTES;
     }
 
     @Override
@@ -129,19 +130,18 @@ public final class ListValue extends Value {
         for (ListNode node = head; node != null; node = node.next) {
             copy.appendNode(node.copy());
         }
-        copy.chained = chained;
+        copy.quicklist = quicklist;
         return copy;
     }
-
 
     /**
      * Converts to a quicklist if {@code count} more elements, {@code bytes} in total, would exceed the limit. Must be
      * called before they are added.
      */
-    public void willGrow(long bytes, int count, int nodeLimit) {
-        if (!chained) {
+    public void beforeGrow(long bytes, int count, int nodeLimit) {
+        if (!quicklist) {
             this.nodeLimit = nodeLimit;
-            chained = ListNodeLimit.isExceeded(nodeLimit, head.lengthBytes() + bytes, head.count() + (long) count);
+            quicklist = ListNodeLimit.isExceeded(nodeLimit, head.lengthBytes() + bytes, head.count() + (long) count);
         }
     }
 
@@ -149,24 +149,24 @@ public final class ListValue extends Value {
      * Converts back to a listpack if the list is small enough for the current limit. Called after elements were
      * removed.
      */
-    public void hasShrunk(int nodeLimit) {
-        if (chained && nodeCount == 1 && ListNodeLimit.isBelowHalf(nodeLimit, head.lengthBytes(), head.count())) {
-            chained = false;
+    public void afterShrink(int nodeLimit) {
+        if (quicklist && nodeCount == 1 && ListNodeLimit.isBelowHalf(nodeLimit, head.lengthBytes(), head.count())) {
+            quicklist = false;
         }
     }
 
     public void push(boolean atHead, byte[] source, int offset, int length) {
         ListNode end = atHead ? head : tail;
-        if (chained && end.count() > 0 && !allows(end, length)) { // an empty node accepts any element
+        if (quicklist && end.count() > 0 && !canInsert(end, length)) { // an empty node accepts any element
             ListNode node = new ListNode(new Listpack());
             insertNode(end, node, !atHead);
             end.trim();
             end = node;
         }
-        Listpack pack = open(end);
+        Listpack pack = writable(end);
         int before = pack.lengthBytes();
         pushInto(pack, atHead, source, offset, length);
-        heldBytes += pack.lengthBytes() - before;
+        storedBytes += pack.lengthBytes() - before;
         recount(end);
         size++;
     }
@@ -177,13 +177,12 @@ public final class ListValue extends Value {
             return null;
         }
         ListNode end = atHead ? head : tail;
-        Listpack pack = open(end);
+        Listpack pack = writable(end);
         int position = atHead ? pack.first() : pack.last();
         byte[] element = pack.get(position);
         removeAt(end, position, 1);
         return element;
     }
-
 
     /** Returns the element at {@code index}, or null. A negative index counts from the end. */
     public byte @Nullable [] get(long index) {
@@ -204,16 +203,16 @@ public final class ListValue extends Value {
         if (!cursor.hasElement()) {
             return false;
         }
-        if (chained && (long) cursor.node().lengthBytes() + length > maxNodeBytes) {
+        if (quicklist && (long) cursor.node().lengthBytes() + length > maxNodeBytes) {
             long at = index < 0 ? index + size : index;
             cursor.insert(true, source, offset, length);
             cursor(at, false).remove();
             return true;
         }
-        Listpack pack = open(cursor.node());
+        Listpack pack = writable(cursor.node());
         int before = pack.lengthBytes();
         pack.replace(cursor.position, source, offset, length);
-        heldBytes += pack.lengthBytes() - before;
+        storedBytes += pack.lengthBytes() - before;
         recount(cursor.node());
         return true;
     }
@@ -224,7 +223,7 @@ public final class ListValue extends Value {
         if (left <= 0) {
             return;
         }
-        Place first = place(index);
+        Location first = locate(index);
         ListNode node = first.node;
         long skip = first.index;
         while (node != null && left > 0) {
@@ -234,7 +233,7 @@ public final class ListValue extends Value {
                 size -= here;
                 unlink(node);
             } else {
-                removeAt(node, open(node).seek(skip), here);
+                removeAt(node, writable(node).seek(skip), here);
             }
             left -= here;
             skip = 0;
@@ -267,16 +266,16 @@ public final class ListValue extends Value {
         if (at < 0 || at >= size) {
             return new Cursor(null, Listpack.NONE, reverse);
         }
-        Place place = place(at);
-        Cursor cursor = new Cursor(place.node, Listpack.NONE, reverse);
-        cursor.position = cursor.pack.seek(place.index);
+        Location location = locate(at);
+        Cursor cursor = new Cursor(location.node, Listpack.NONE, reverse);
+        cursor.position = cursor.pack.seek(location.index);
         return cursor;
     }
 
-    private record Place(ListNode node, long index) {}
+    private record Location(ListNode node, long index) {}
 
     /** Locates an existing element, searching from the nearer end. */
-    private Place place(long index) {
+    private Location locate(long index) {
         if (index < size / 2) {
             long at = index;
             ListNode node = head;
@@ -284,7 +283,7 @@ public final class ListValue extends Value {
                 at -= node.count();
                 node = node.next;
             }
-            return new Place(node, at);
+            return new Location(node, at);
         }
         long fromEnd = size - 1 - index;
         ListNode node = tail;
@@ -292,7 +291,7 @@ public final class ListValue extends Value {
             fromEnd -= node.count();
             node = node.previous;
         }
-        return new Place(node, node.count() - 1 - fromEnd);
+        return new Location(node, node.count() - 1 - fromEnd);
     }
 
     /** A position in the list that moves in one direction. */
@@ -304,7 +303,7 @@ public final class ListValue extends Value {
 
         private Cursor(@Nullable ListNode node, int position, boolean reverse) {
             this.node = node;
-            this.pack = look(node == null ? head : node);
+            this.pack = readable(node == null ? head : node);
             this.position = position;
             this.reverse = reverse;
         }
@@ -334,7 +333,7 @@ public final class ListValue extends Value {
         public void remove() {
             ListNode at = node();
             ListNode other = reverse ? at.previous : at.next;
-            pack = open(at);
+            pack = writable(at);
             if (reverse) {
                 int before = pack.previous(position);
                 removeAt(at, position, 1);
@@ -355,7 +354,7 @@ public final class ListValue extends Value {
         private void enter(@Nullable ListNode next) {
             node = next;
             if (next != null) {
-                pack = look(next);
+                pack = readable(next);
                 position = reverse ? pack.last() : pack.first();
             }
         }
@@ -369,18 +368,17 @@ public final class ListValue extends Value {
         }
     }
 
-
     /** Returns a node's listpack for writing. */
-    private Listpack open(ListNode node) {
-        int before = node.heldBytes();
-        Listpack pack = node.open();
-        heldBytes += node.heldBytes() - before;
+    private Listpack writable(ListNode node) {
+        int before = node.storedBytes();
+        Listpack pack = node.writable();
+        storedBytes += node.storedBytes() - before;
         return pack;
     }
 
     /** Returns a node's listpack for reading. An end node stays decompressed, because it is likely to be read again. */
-    private Listpack look(ListNode node) {
-        return node == head || node == tail ? open(node) : node.look();
+    private Listpack readable(ListNode node) {
+        return node == head || node == tail ? writable(node) : node.readable();
     }
 
     /** Updates {@link #redisPackBytes} after a node was added or its length changed. */
@@ -390,44 +388,44 @@ public final class ListValue extends Value {
         node.redisBytes = bytes;
     }
 
-    private void fold(ListNode node) {
-        int before = node.heldBytes();
-        node.fold();
-        heldBytes += node.heldBytes() - before;
+    private void compress(ListNode node) {
+        int before = node.storedBytes();
+        node.compress();
+        storedBytes += node.storedBytes() - before;
     }
 
-    private boolean allows(ListNode node, int length) {
+    private boolean canInsert(ListNode node, int length) {
         long bytes = (long) node.lengthBytes() + length + ENTRY_OVERHEAD_BYTES;
         return !ListNodeLimit.isExceeded(nodeLimit, bytes, node.count() + 1L);
     }
 
     private void insertAt(ListNode node, int position, boolean after, byte[] source, int offset, int length) {
         size++;
-        Listpack pack = open(node);
+        Listpack pack = writable(node);
         int before = pack.lengthBytes();
-        if (!chained || allows(node, length)) {
+        if (!quicklist || canInsert(node, length)) {
             insertInto(pack, position, after, source, offset, length);
-            heldBytes += pack.lengthBytes() - before;
+            storedBytes += pack.lengthBytes() - before;
             recount(node);
             return;
         }
         boolean atEdge = position == (after ? pack.last() : pack.first());
-        ListNode beside = after ? node.next : node.previous;
-        if (atEdge && beside != null && allows(beside, length)) {
-            Listpack other = open(beside);
+        ListNode neighbour = after ? node.next : node.previous;
+        if (atEdge && neighbour != null && canInsert(neighbour, length)) {
+            Listpack other = writable(neighbour);
             before = other.lengthBytes();
             pushInto(other, after, source, offset, length);
-            heldBytes += other.lengthBytes() - before;
-            recount(beside);
+            storedBytes += other.lengthBytes() - before;
+            recount(neighbour);
         } else if (atEdge) {
             Listpack fresh = new Listpack();
             fresh.append(source, offset, length);
             insertNode(node, new ListNode(fresh), after);
         } else {
             ListNode part = node.split(position, after);
-            heldBytes += node.heldBytes() - before;
+            storedBytes += node.storedBytes() - before;
             recount(node);
-            pushInto(part.open(), after, source, offset, length);
+            pushInto(part.writable(), after, source, offset, length);
             insertNode(node, part, after);
             mergeAround(node);
         }
@@ -474,20 +472,20 @@ public final class ListValue extends Value {
         if (ListNodeLimit.isExceeded(nodeLimit, bytes, (long) first.count() + second.count())) {
             return false;
         }
-        int before = first.heldBytes();
-        first.take(second);
-        heldBytes += first.heldBytes() - before;
+        int before = first.storedBytes();
+        first.appendAll(second);
+        storedBytes += first.storedBytes() - before;
         recount(first);
         unlink(second);
         return true;
     }
 
     private int removeAt(ListNode node, int position, int count) {
-        Listpack pack = open(node);
+        Listpack pack = writable(node);
         int before = pack.count();
         int bytesBefore = pack.lengthBytes();
         int next = pack.delete(position, count);
-        heldBytes += pack.lengthBytes() - bytesBefore;
+        storedBytes += pack.lengthBytes() - bytesBefore;
         recount(node);
         size -= before - pack.count();
         if (pack.isEmpty() && nodeCount > 1) {
@@ -496,9 +494,9 @@ public final class ListValue extends Value {
         return next;
     }
 
-    private void insertNode(ListNode beside, ListNode node, boolean after) {
-        ListNode left = after ? beside : beside.previous;
-        ListNode right = after ? beside.next : beside;
+    private void insertNode(ListNode neighbour, ListNode node, boolean after) {
+        ListNode left = after ? neighbour : neighbour.previous;
+        ListNode right = after ? neighbour.next : neighbour;
         node.previous = left;
         node.next = right;
         if (left == null) {
@@ -513,20 +511,20 @@ public final class ListValue extends Value {
         }
         nodeCount++;
         recount(node);
-        heldBytes += node.heldBytes();
-        if (nodeCount > 2 * OPEN_NODES && (left == null || right == null)) {
-            foldBehind(node);
+        storedBytes += node.storedBytes();
+        if (nodeCount > 2 * UNCOMPRESSED_NODES && (left == null || right == null)) {
+            compressInterior(node);
         }
     }
 
     /** Compresses the node that became interior when {@code end} was added. */
-    private void foldBehind(ListNode end) {
+    private void compressInterior(ListNode end) {
         ListNode node = end;
-        for (int i = 0; i < OPEN_NODES && node != null; i++) {
+        for (int i = 0; i < UNCOMPRESSED_NODES && node != null; i++) {
             node = end == tail ? node.previous : node.next;
         }
         if (node != null) {
-            fold(node);
+            compress(node);
         }
     }
 
@@ -544,7 +542,7 @@ public final class ListValue extends Value {
             tail = left;
         }
         nodeCount--;
-        heldBytes -= node.heldBytes();
+        storedBytes -= node.storedBytes();
         redisPackBytes -= node.redisBytes;
     }
 }

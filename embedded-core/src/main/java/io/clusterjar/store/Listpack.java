@@ -21,7 +21,7 @@ public final class Listpack implements ListNode.Pack {
     public static final int NONE = -1;
 
     private static final int HEADER = 6;
-    private static final int FIRST_BYTES = 32;
+    private static final int INITIAL_BYTES = 32;
     private static final int COUNT_UNKNOWN = 65535;
     private static final int END = 0xff;
     /** Heap overhead of this object and the array header. */
@@ -42,7 +42,7 @@ public final class Listpack implements ListNode.Pack {
     private int count;
 
     public Listpack() {
-        this(FIRST_BYTES);
+        this(INITIAL_BYTES);
     }
 
     public Listpack(int capacityBytes) {
@@ -61,10 +61,10 @@ public final class Listpack implements ListNode.Pack {
     /**
      * Wraps an encoded listpack without copying it. Every entry is validated, so later reads cannot fail.
      *
-     * @throws CorruptEncoding if the bytes are malformed
+     * @throws CorruptEncodingException if the bytes are malformed
      */
     public static Listpack wrap(byte[] bytes) {
-        return new Listpack(bytes, bytes.length, ListpackCheck.check(bytes));
+        return new Listpack(bytes, bytes.length, ListpackValidator.validate(bytes));
     }
 
     /** Returns a read-only view of a listpack in a page, valid until the page changes. */
@@ -79,7 +79,6 @@ public final class Listpack implements ListNode.Pack {
         return new Listpack(bytes(), total, count);
     }
 
-
     @Override
     public int count() {
         return count;
@@ -90,7 +89,7 @@ public final class Listpack implements ListNode.Pack {
     }
 
     /** Returns true if the listpack stays within 1 GB after adding {@code moreBytes} ({@code lpSafeToAdd}). */
-    boolean takes(long moreBytes) {
+    boolean canAdd(long moreBytes) {
         return total + moreBytes <= SAFE_BYTES;
     }
 
@@ -123,7 +122,6 @@ public final class Listpack implements ListNode.Pack {
     private int end() {
         return start + total - 1;
     }
-
 
     /** Returns the position of the first entry, or {@link #NONE}. */
     public int first() {
@@ -166,7 +164,6 @@ public final class Listpack implements ListNode.Pack {
         }
         return position;
     }
-
 
     public boolean isInteger(int position) {
         return ListpackEntry.isInteger(bytes, position);
@@ -216,9 +213,9 @@ public final class Listpack implements ListNode.Pack {
      * @param from the first position to compare; {@link #NONE} finds nothing
      * @param skip the number of entries to skip after each comparison
      */
-    public int find(int from, byte[] sought, int offset, int length, int skip) {
-        boolean integer = Numbers.isLong(sought, offset, length);
-        long value = integer ? Numbers.parseLong(sought, offset, length) : 0;
+    public int find(int from, byte[] target, int offset, int length, int skip) {
+        boolean integer = Numbers.isLong(target, offset, length);
+        long value = integer ? Numbers.parseLong(target, offset, length) : 0;
         int position = from;
         int skipping = 0;
         while (position != NONE && position < end()) {
@@ -229,7 +226,7 @@ public final class Listpack implements ListNode.Pack {
                     if (integer && integer(position) == value) {
                         return position;
                     }
-                } else if (!integer && matchesString(position, sought, offset, length)) {
+                } else if (!integer && matchesString(position, target, offset, length)) {
                     return position;
                 }
                 skipping = skip;
@@ -238,7 +235,6 @@ public final class Listpack implements ListNode.Pack {
         }
         return NONE;
     }
-
 
     public void append(byte[] value) {
         append(value, 0, value.length);
@@ -303,11 +299,11 @@ public final class Listpack implements ListNode.Pack {
     }
 
     /** Removes up to {@code maxEntries} entries and returns the new position of the next one, or {@link #NONE}. */
-    public int delete(int position, int howMany) {
-        checkOwn();
+    public int delete(int position, int maxEntries) {
+        checkWritable();
         int after = position;
         int removed = 0;
-        while (removed < howMany && after < end()) {
+        while (removed < maxEntries && after < end()) {
             after += entryBytes(after);
             removed++;
         }
@@ -318,15 +314,15 @@ public final class Listpack implements ListNode.Pack {
     }
 
     /** Removes up to {@code maxEntries} entries, starting at {@code index}. A negative index counts from the end. */
-    public void deleteRange(long index, int howMany) {
+    public void deleteRange(long index, int maxEntries) {
         int position = seek(index);
         if (position != NONE) {
-            delete(position, howMany);
+            delete(position, maxEntries);
         }
     }
 
     public void clear() {
-        checkOwn();
+        checkWritable();
         start = 0;
         bytes[HEADER] = (byte) END;
         total = HEADER + 1;
@@ -341,7 +337,6 @@ public final class Listpack implements ListNode.Pack {
         }
     }
 
-
     private boolean matchesString(int position, byte[] other, int offset, int length) {
         int at = stringOffset(position);
         return stringLength(position) == length
@@ -353,48 +348,48 @@ public final class Listpack implements ListNode.Pack {
         return length + ListpackEntry.backlenBytes(length);
     }
 
-    private void checkOwn() {
+    private void checkWritable() {
         if (inPage) {
             throw new IllegalStateException("a listpack stored in a page is read-only");
         }
     }
 
-    private void splice(int place, int replaced, byte[] source, int offset, int length) {
+    private void splice(int position, int replaced, byte[] source, int offset, int length) {
         if (length <= 20 && Numbers.isLong(source, offset, length)) {
-            spliceInteger(place, replaced, Numbers.parseLong(source, offset, length));
+            spliceInteger(position, replaced, Numbers.parseLong(source, offset, length));
             return;
         }
         int head = ListpackEntry.stringHeadBytes(length);
-        int at = makeRoom(place, replaced, head + length);
+        int at = openGap(position, replaced, head + length);
         ListpackEntry.putStringHead(bytes, at, length);
         System.arraycopy(source, offset, bytes, at + head, length);
         ListpackEntry.putBacklen(bytes, at + head + length, head + length);
     }
 
-    private void spliceInteger(int place, int replaced, long value) {
+    private void spliceInteger(int position, int replaced, long value) {
         int length = ListpackEntry.integerBytes(value);
-        int at = makeRoom(place, replaced, length);
+        int at = openGap(position, replaced, length);
         ListpackEntry.putInteger(bytes, at, value, length);
         ListpackEntry.putBacklen(bytes, at + length, length);
     }
 
     /** Replaces {@code replaced} bytes with a gap for an entry and its back length, and returns the gap's position. */
-    private int makeRoom(int place, int replaced, int length) {
-        checkOwn();
+    private int openGap(int position, int replaced, int length) {
+        checkWritable();
         int needed = length + ListpackEntry.backlenBytes(length);
         long newTotal = (long) total + needed - replaced;
         if (newTotal > Integer.MAX_VALUE - 16 - start) {
             throw new IllegalStateException("listpack of " + newTotal + " bytes");
         }
-        int at = place;
-        if (place == FRONT) {
-            makeRoomBefore(needed, newTotal);
+        int at = position;
+        if (position == FRONT) {
+            openFrontGap(needed, newTotal);
             at = start + HEADER;
         } else {
             int rest = start + total - at - replaced;
             byte[] from = bytes;
             if (start + newTotal > bytes.length) {
-                bytes = new byte[start + grown(newTotal)];
+                bytes = new byte[start + grownCapacity(newTotal)];
                 System.arraycopy(from, start, bytes, start, at - start);
             }
             if (from != bytes || needed != replaced) {
@@ -410,11 +405,11 @@ public final class Listpack implements ListNode.Pack {
      * Moves the start back by {@code needed} bytes. If there is no space, all free capacity is first moved to the
      * front.
      */
-    private void makeRoomBefore(int needed, long newTotal) {
+    private void openFrontGap(int needed, long newTotal) {
         if (start < needed) {
             byte[] from = bytes;
             if (newTotal > bytes.length) {
-                bytes = new byte[grown(newTotal)];
+                bytes = new byte[grownCapacity(newTotal)];
             }
             int free = bytes.length - total;
             System.arraycopy(from, start, bytes, free, total);
@@ -423,7 +418,7 @@ public final class Listpack implements ListNode.Pack {
         start -= needed;
     }
 
-    private int grown(long newTotal) {
+    private int grownCapacity(long newTotal) {
         return (int) Math.min(Integer.MAX_VALUE - 16 - start, newTotal + (newTotal >> 2) + SPARE);
     }
 

@@ -8,7 +8,6 @@ final class ListpackEntry {
 
     private ListpackEntry() {}
 
-
     /** Returns the length of the entry's header and data, or -1 if it is invalid. */
     static int encodedBytes(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;
@@ -25,7 +24,7 @@ final class ListpackEntry {
             return 2 + ((first & 0x0f) << 8 | (bytes[at + 1] & 0xff));
         }
         return switch (first) {
-            case 0xf0 -> saneLength(Bytes.intLe(bytes, at + 1));
+            case 0xf0 -> checkedLength(Bytes.intLe(bytes, at + 1));
             case 0xf1 -> 3;
             case 0xf2 -> 4;
             case 0xf3 -> 5;
@@ -33,7 +32,7 @@ final class ListpackEntry {
         };
     }
 
-    private static int saneLength(int length) {
+    private static int checkedLength(int length) {
         return length < 0 || length > Integer.MAX_VALUE - 16 ? -1 : 5 + length;
     }
 
@@ -68,7 +67,6 @@ final class ListpackEntry {
         }
         return at - length;
     }
-
 
     static boolean isInteger(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;
@@ -136,7 +134,6 @@ final class ListpackEntry {
             }
         }
     }
-
 
     static int stringOffset(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;

@@ -34,7 +34,7 @@ public final class MemoryUsage {
     /** Maximum IDs sampled to estimate the shape of a radix tree. */
     private static final int MAX_IDS = 512;
 
-    private static final int MAX_PARTS_AT_ONCE = 64;
+    private static final int LAZYFREE_THRESHOLD = 64;
 
     private final long samples;
 
@@ -55,23 +55,23 @@ public final class MemoryUsage {
 
     /** Returns true if lazy freeing in Redis would release this value on a background thread. */
     public static boolean isSlowToFree(KeyEntry entry) {
-        return !entry.isAway() && isSlowToFree(entry.value());
+        return !entry.isOffHeap() && isSlowToFree(entry.value());
     }
 
     private static boolean isSlowToFree(Value value) {
-        long parts = 1;
+        long effort = 1;
         if (value instanceof ListValue list) {
-            parts = list.nodeCount();
+            effort = list.nodeCount();
         } else if (value instanceof SetValue set) {
-            parts = set.isTable() ? set.size() : 1;
+            effort = set.isTable() ? set.size() : 1;
         } else if (value instanceof HashValue hash) {
-            parts = hash.listpack() == null ? hash.size() : 1;
+            effort = hash.listpack() == null ? hash.size() : 1;
         } else if (value instanceof SortedSetValue sortedSet) {
-            parts = sortedSet.listpack() == null ? sortedSet.size() : 1;
+            effort = sortedSet.listpack() == null ? sortedSet.size() : 1;
         } else if (value instanceof StreamValue stream) {
-            parts = stream.radixTreeNodes();
+            effort = stream.radixTreeNodes();
             if (!stream.groups().isEmpty()) { // assume that all groups are like the first
-                parts += stream.groups().size()
+                effort += stream.groups().size()
                         * (1L
                                 + stream.groups()
                                         .firstEntry()
@@ -80,7 +80,7 @@ public final class MemoryUsage {
                                         .size());
             }
         }
-        return parts > MAX_PARTS_AT_ONCE;
+        return effort > LAZYFREE_THRESHOLD;
     }
 
     private long value(Value value) {
@@ -132,7 +132,7 @@ public final class MemoryUsage {
             return pack(hash.listpack());
         }
         long[] sampled = new long[2];
-        hash.showWhile((field, value) -> {
+        hash.forEachSliceWhile((field, value) -> {
             sampled[0] += text(field.length()) + text(value.length());
             return ++sampled[1] < samples;
         });
@@ -163,7 +163,6 @@ public final class MemoryUsage {
                 + RedisSizes.table(size)
                 + scaled(sampled[0] + sampled[1] * TABLE_ENTRY, sampled[1], size);
     }
-
 
     private long stream(StreamValue stream) {
         int nodes = stream.nodeCount();
@@ -206,7 +205,7 @@ public final class MemoryUsage {
         for (int i = 0; i < count; i++) {
             keys[i] = ids.next().toBytes();
         }
-        long nodes = RadixTree.nodes(keys, count);
+        long nodes = RadixTreeSize.nodes(keys, count);
         return (long) STREAM_ID * size + RADIX_NODE * (count == size ? nodes : scaled(nodes, count, size));
     }
 

@@ -5,27 +5,27 @@ import io.clusterjar.base.Memory;
 import java.util.Arrays;
 
 /**
- * A hash table whose entries are bytes in {@link Pages}, so that the garbage collector sees only a few arrays. An entry
- * is identified by its position.
+ * A hash table whose entries are bytes in {@link PageAllocator}, so that the garbage collector sees only a few arrays.
+ * An entry is identified by its position.
  *
  * <pre>
  *   0      4        6       7              8         8 + P                 end - T   end
  *   | hash | length | flags | key length   | prefix  | key | value ...     | tail    |
  * </pre>
  *
- * <p>The prefix length (P) is the same for all entries. Only entries with the {@link #TAILED} flag have a tail (T). The
- * owner defines the prefix, value, tail and lower six flags. For a key of 255 bytes or more, the key length is 255 and
- * the real length is in the four bytes before the key.
+ * <p>The prefix length (P) is the same for all entries. Only entries with the {@link #HAS_TAIL} flag have a tail (T).
+ * The owner defines the prefix, value, tail and lower six flags. For a key of 255 bytes or more, the key length is 255
+ * and the real length is in the four bytes before the key.
  */
-class PackedTable extends Buckets {
-    static final int HEAD_BYTES = 8;
-    static final int TAILED = 0x40;
+class PackedTable extends BucketTable {
+    static final int HEADER_BYTES = 8;
+    static final int HAS_TAIL = 0x40;
 
     private static final int FLAGS_AT = 6;
     private static final int KEY_LENGTH_AT = 7;
     private static final int LONG_KEY = 255;
     private static final int OBJECTS_BYTES = 400;
-    private static final int CHANGES_PER_TIDYING = 512;
+    private static final int CHANGES_PER_COMPACTION = 512;
     /** Skipping this many free blocks costs as much as moving one entry. */
     private static final int FREE_BLOCKS_PER_STEP = 8;
     /** Redis shrinks a table that has more slots per entry. */
@@ -33,7 +33,7 @@ class PackedTable extends Buckets {
     /** If Redis only inserts, it has finished rehashing when the doubled table is this full. */
     private static final int REHASHED_AT_PERCENT = 80;
 
-    private final Pages pages = new Pages();
+    private final PageAllocator pages = new PageAllocator();
     private final long seed;
     private final int prefixBytes;
     private final int tailBytes;
@@ -42,18 +42,18 @@ class PackedTable extends Buckets {
     private long redisKeyBytes;
     /** The number of slots that a Redis table would have after the same insertions and removals. */
     private int redisSlots = RedisSizes.tableSlots(0);
-    /** Never read. The write prevents the JIT from eliminating the loads in {@link #bringNear}. */
+    /** Never read. The write prevents the JIT from eliminating the loads in {@link #prefetch}. */
     @SuppressWarnings("UnusedVariable")
-    private long touched;
+    private long prefetchSink;
 
-    private int emptying = NONE; // next block of the page that is being compacted
+    private int compactionCursor = NONE; // next block of the page that is being compacted
 
     /**
      * Creates an empty table.
      *
      * @param seed determines the hashes, and thus the order
      * @param prefixBytes bytes before each key
-     * @param tailBytes bytes at the end of an entry with the {@link #TAILED} flag
+     * @param tailBytes bytes at the end of an entry with the {@link #HAS_TAIL} flag
      */
     PackedTable(long seed, int prefixBytes, int tailBytes) {
         this.seed = seed;
@@ -62,9 +62,9 @@ class PackedTable extends Buckets {
     }
 
     @Override
-    final void makeIn(Memory memory) {
-        super.makeIn(memory);
-        pages.makeIn(memory);
+    final void preallocateIn(Memory memory) {
+        super.preallocateIn(memory);
+        pages.preallocateIn(memory);
     }
 
     /** Returns the position of a key, or {@link #NONE}. */
@@ -75,41 +75,41 @@ class PackedTable extends Buckets {
     /**
      * Loads the buckets and entries of these keys into the CPU cache together, so that {@link #find} does not stall.
      */
-    final void bringNear(byte[] buffer, int[] offsets, int[] lengths, int count) {
+    final void prefetch(byte[] buffer, int[] offsets, int[] lengths, int count) {
         if (size() == 0) {
             return;
         }
-        int[] near = new int[count];
+        int[] candidates = new int[count];
         for (int i = 0; i < count; i++) {
-            near[i] = ByteHash.hash(buffer, offsets[i], lengths[i], seed);
+            candidates[i] = ByteHash.hash(buffer, offsets[i], lengths[i], seed);
         }
-        long sum = touch(near);
-        guess(near);
-        for (int position : near) {
-            sum += pages.page(position)[Pages.offset(position)];
+        long sum = prefetchBuckets(candidates);
+        findCandidates(candidates);
+        for (int position : candidates) {
+            sum += pages.page(position)[PageAllocator.offset(position)];
         }
-        touched = sum;
+        prefetchSink = sum;
     }
 
     @Override
-    final boolean isOf(int position, int hash, byte[] buffer, int offset, int length) {
+    final boolean matches(int position, int hash, byte[] buffer, int offset, int length) {
         byte[] page = pages.page(position);
-        int at = Pages.offset(position);
+        int at = PageAllocator.offset(position);
         if (Bytes.intLe(page, at) != hash) {
             return false;
         }
-        int key = at + HEAD_BYTES + prefixBytes;
-        int own = page[at + KEY_LENGTH_AT] & 0xff;
-        if (own == LONG_KEY) {
-            own = Bytes.intLe(page, key);
+        int key = at + HEADER_BYTES + prefixBytes;
+        int storedLength = page[at + KEY_LENGTH_AT] & 0xff;
+        if (storedLength == LONG_KEY) {
+            storedLength = Bytes.intLe(page, key);
             key += Integer.BYTES;
         }
-        return own == length && Arrays.equals(page, key, key + length, buffer, offset, offset + length);
+        return storedLength == length && Arrays.equals(page, key, key + length, buffer, offset, offset + length);
     }
 
     @Override
     final int hashOf(int position) {
-        return Bytes.intLe(pages.page(position), Pages.offset(position));
+        return Bytes.intLe(pages.page(position), PageAllocator.offset(position));
     }
 
     /** Returns the heap use without reusable free space. */
@@ -148,27 +148,26 @@ class PackedTable extends Buckets {
         });
     }
 
-
     /** Returns the page of an entry, valid until the next {@link #add} or {@link #resize}. */
     final byte[] page(int position) {
         return pages.page(position);
     }
 
     static int prefixOffset(int position) {
-        return Pages.offset(position) + HEAD_BYTES;
+        return PageAllocator.offset(position) + HEADER_BYTES;
     }
 
     final int keyOffset(int position) {
-        int at = Pages.offset(position);
-        int key = at + HEAD_BYTES + prefixBytes;
+        int at = PageAllocator.offset(position);
+        int key = at + HEADER_BYTES + prefixBytes;
         return (pages.page(position)[at + KEY_LENGTH_AT] & 0xff) == LONG_KEY ? key + Integer.BYTES : key;
     }
 
     final int keyLength(int position) {
         byte[] page = pages.page(position);
-        int at = Pages.offset(position);
+        int at = PageAllocator.offset(position);
         int length = page[at + KEY_LENGTH_AT] & 0xff;
-        return length == LONG_KEY ? Bytes.intLe(page, at + HEAD_BYTES + prefixBytes) : length;
+        return length == LONG_KEY ? Bytes.intLe(page, at + HEADER_BYTES + prefixBytes) : length;
     }
 
     /** Returns a copy of the key. */
@@ -182,20 +181,19 @@ class PackedTable extends Buckets {
     }
 
     final int tailOffset(int position) {
-        return Pages.offset(position) + pages.lengthBytes(position) - tailBytes;
+        return PageAllocator.offset(position) + pages.lengthBytes(position) - tailBytes;
     }
 
     final int flags(int position) {
-        return pages.page(position)[Pages.offset(position) + FLAGS_AT];
+        return pages.page(position)[PageAllocator.offset(position) + FLAGS_AT];
     }
 
-    /** Sets the owner's flags and preserves {@link #TAILED}. */
-    final void flags(int position, int flags) {
+    /** Sets the owner's flags and preserves {@link #HAS_TAIL}. */
+    final void setFlags(int position, int flags) {
         byte[] page = pages.page(position);
-        int at = Pages.offset(position) + FLAGS_AT;
-        page[at] = (byte) (page[at] & TAILED | flags);
+        int at = PageAllocator.offset(position) + FLAGS_AT;
+        page[at] = (byte) (page[at] & HAS_TAIL | flags);
     }
-
 
     /**
      * Adds an entry for a new key, with no flags and {@code valueBytes} of space for the value.
@@ -205,16 +203,16 @@ class PackedTable extends Buckets {
     final int add(byte[] buffer, int offset, int length, int valueBytes) {
         boolean isLong = length >= LONG_KEY;
         int keyBytes = isLong ? length + Integer.BYTES : length;
-        int position = pages.allocate(Math.addExact(HEAD_BYTES + prefixBytes + keyBytes, valueBytes));
+        int position = pages.allocate(Math.addExact(HEADER_BYTES + prefixBytes + keyBytes, valueBytes));
         int hash = ByteHash.hash(buffer, offset, length, seed);
         byte[] page = pages.page(position);
-        int at = Pages.offset(position);
+        int at = PageAllocator.offset(position);
         Bytes.putIntLe(page, at, hash);
         page[at + KEY_LENGTH_AT] = (byte) (isLong ? LONG_KEY : length);
         if (isLong) {
-            Bytes.putIntLe(page, at + HEAD_BYTES + prefixBytes, length);
+            Bytes.putIntLe(page, at + HEADER_BYTES + prefixBytes, length);
         }
-        System.arraycopy(buffer, offset, page, at + HEAD_BYTES + prefixBytes + keyBytes - length, length);
+        System.arraycopy(buffer, offset, page, at + HEADER_BYTES + prefixBytes + keyBytes - length, length);
         link(hash, position);
         redisKeyBytes += RedisSizes.text(length);
         if (size() > redisSlots) {
@@ -229,54 +227,54 @@ class PackedTable extends Buckets {
      *
      * @return the new position
      */
-    final int resize(int position, int valueBytes, boolean tailed) {
-        int bytes = Math.addExact(valueOffset(position) - Pages.offset(position), valueBytes);
-        bytes = Math.addExact(bytes, tailed ? tailBytes : 0);
+    final int resize(int position, int valueBytes, boolean hasTail) {
+        int bytes = Math.addExact(valueOffset(position) - PageAllocator.offset(position), valueBytes);
+        bytes = Math.addExact(bytes, hasTail ? tailBytes : 0);
         int length = pages.lengthBytes(position);
-        boolean fits = bytes <= length && length <= 2 * bytes + HEAD_BYTES;
-        int to = fits ? position : move(position, bytes, tailed);
-        if ((flags(to) & TAILED) != 0 != tailed) {
-            page(to)[Pages.offset(to) + FLAGS_AT] ^= TAILED;
+        boolean fits = bytes <= length && length <= 2 * bytes + HEADER_BYTES;
+        int to = fits ? position : move(position, bytes, hasTail);
+        if ((flags(to) & HAS_TAIL) != 0 != hasTail) {
+            page(to)[PageAllocator.offset(to) + FLAGS_AT] ^= HAS_TAIL;
         }
         return to;
     }
 
-    private int move(int from, int bytes, boolean tailed) {
-        boolean keepsTail = tailed && (flags(from) & TAILED) != 0;
+    private int move(int from, int bytes, boolean hasTail) {
+        boolean keepsTail = hasTail && (flags(from) & HAS_TAIL) != 0;
         int to = pages.allocate(bytes);
         byte[] source = page(from);
         byte[] target = page(to);
-        int at = Pages.offset(from);
-        int toAt = Pages.offset(to);
+        int at = PageAllocator.offset(from);
+        int toAt = PageAllocator.offset(to);
         Bytes.putIntLe(target, toAt, Bytes.intLe(source, at));
-        target[toAt + FLAGS_AT] = (byte) (source[at + FLAGS_AT] & (keepsTail ? -1 : ~TAILED));
+        target[toAt + FLAGS_AT] = (byte) (source[at + FLAGS_AT] & (keepsTail ? -1 : ~HAS_TAIL));
         target[toAt + KEY_LENGTH_AT] = source[at + KEY_LENGTH_AT];
-        int both = Math.min(pages.lengthBytes(from), pages.lengthBytes(to));
-        System.arraycopy(source, at + HEAD_BYTES, target, toAt + HEAD_BYTES, both - HEAD_BYTES);
+        int commonBytes = Math.min(pages.lengthBytes(from), pages.lengthBytes(to));
+        System.arraycopy(source, at + HEADER_BYTES, target, toAt + HEADER_BYTES, commonBytes - HEADER_BYTES);
         if (keepsTail) {
             System.arraycopy(source, tailOffset(from), target, tailOffset(to), tailBytes);
         }
-        exchange(hashOf(from), from, to);
-        moved(from, to);
+        replace(hashOf(from), from, to);
+        onMoved(from, to);
         pages.free(from);
         return to;
     }
 
     /** Called when an entry has moved, so that stored positions can be updated. Both positions are still readable. */
-    void moved(int from, int to) {}
+    void onMoved(int from, int to) {}
 
     @Override
-    void write(ImageOut out) {
+    void write(CheckpointWriter out) {
         super.write(out);
         pages.write(out);
-        out.number(emptying);
+        out.number(compactionCursor);
     }
 
     @Override
-    void read(ImageIn in) {
+    void read(CheckpointReader in) {
         super.read(in);
         pages.read(in);
-        emptying = (int) in.number();
+        compactionCursor = (int) in.number();
         redisSlots = RedisSizes.tableSlots(size());
     }
 
@@ -298,15 +296,15 @@ class PackedTable extends Buckets {
         int position = find(buffer, offset, length);
         if (position != NONE) {
             remove(position);
-            tidyNowAndThen();
+            compactIfDue();
         }
         return position != NONE;
     }
 
-    /** Calls {@link #tidy} after every few hundred changes. The owner must not keep positions across this call. */
-    final void tidyNowAndThen() {
-        if (++changes % CHANGES_PER_TIDYING == 0) {
-            tidy(2 * CHANGES_PER_TIDYING);
+    /** Calls {@link #compact} after every few hundred changes. The owner must not keep positions across this call. */
+    final void compactIfDue() {
+        if (++changes % CHANGES_PER_COMPACTION == 0) {
+            compact(2 * CHANGES_PER_COMPACTION);
         }
     }
 
@@ -316,38 +314,38 @@ class PackedTable extends Buckets {
      * @param steps the maximum number of entries or buckets to move
      * @return true if more work remains
      */
-    final boolean tidy(int steps) {
+    final boolean compact(int steps) {
         int left = steps * FREE_BLOCKS_PER_STEP;
-        while (left > 0 && adjust()) {
+        while (left > 0 && resizeStep()) {
             left -= FREE_BLOCKS_PER_STEP;
         }
         while (left > 0) {
-            if (emptying == NONE) {
-                emptying = pages.closeSparse();
+            if (compactionCursor == NONE) {
+                compactionCursor = pages.beginEvacuation();
             }
-            if (emptying == NONE) {
+            if (compactionCursor == NONE) {
                 return false;
             }
-            int next = pages.next(emptying);
-            boolean used = pages.withdraw(emptying);
-            if (used && !moveAway(emptying)) {
+            int next = pages.next(compactionCursor);
+            boolean used = pages.withdraw(compactionCursor);
+            if (used && !relocate(compactionCursor)) {
                 return false;
             }
             left -= used ? FREE_BLOCKS_PER_STEP : 1;
-            emptying = next;
+            compactionCursor = next;
             if (next == NONE) {
-                pages.releaseClosed();
+                pages.finishEvacuation();
             }
         }
         return true;
     }
 
     /** Moves an entry to a new block. Returns false if the table is full. */
-    private boolean moveAway(int position) {
+    private boolean relocate(int position) {
         try {
-            move(position, pages.lengthBytes(position), (flags(position) & TAILED) != 0);
+            move(position, pages.lengthBytes(position), (flags(position) & HAS_TAIL) != 0);
             return true;
-        } catch (TableFull full) {
+        } catch (TableFullError full) {
             return false;
         }
     }

@@ -7,22 +7,22 @@ import org.jspecify.annotations.Nullable;
  * list. A leaf holds up to {@value #WIDTH} members in primitive arrays, and an inner node stores the size and last
  * member of each child. Lookups by order and by rank take logarithmic time, and dozens of members share one node.
  *
- * <p>Members are represented by their positions in {@link ScoredMembers}.
+ * <p>Members are represented by their positions in {@link SortedSetTable}.
  */
 final class ScoreTree {
     private static final int WIDTH = 64;
     /** A node with fewer entries is merged with a neighbour if both fit with capacity to spare. */
-    private static final int SMALL = WIDTH / 4;
+    private static final int MERGE_BELOW = WIDTH / 4;
 
-    private static final int JOINED = WIDTH * 3 / 4;
+    private static final int MAX_MERGED = WIDTH * 3 / 4;
 
     private static final int NODE_BYTES = 900;
 
-    private final ScoredMembers members;
+    private final SortedSetTable members;
     private int nodes = 1;
     private Node root = new Node(false);
 
-    ScoreTree(ScoredMembers members) {
+    ScoreTree(SortedSetTable members) {
         this.members = members;
     }
 
@@ -86,12 +86,12 @@ final class ScoreTree {
             }
         }
 
-        void open(int at) {
+        void openGap(int at) {
             move(at, this, at + 1, count - at);
             count++;
         }
 
-        void close(int at) {
+        void removeAt(int at) {
             move(at + 1, this, at, count - at - 1);
             count--;
             if (children != null) {
@@ -100,7 +100,6 @@ final class ScoreTree {
         }
     }
 
-
     private boolean isBefore(Node node, int at, double score, int member) {
         double here = node.scores[at];
         return here < score
@@ -108,7 +107,7 @@ final class ScoreTree {
     }
 
     /** Returns the index of the first entry that is not before the given member. */
-    private int place(Node node, double score, int member) {
+    private int lowerBound(Node node, double score, int member) {
         int low = 0;
         int high = node.count;
         while (low < high) {
@@ -121,7 +120,6 @@ final class ScoreTree {
         }
         return low;
     }
-
 
     /** Adds a member that is not in the tree. */
     void add(double score, int member) {
@@ -138,7 +136,7 @@ final class ScoreTree {
 
     /** Adds a member to a subtree. Returns the new right sibling if {@code node} was split. */
     private @Nullable Node add(Node node, double score, int member) {
-        int at = place(node, score, member);
+        int at = lowerBound(node, score, member);
         if (node.children == null) {
             return insert(node, at, score, member, null);
         }
@@ -152,16 +150,16 @@ final class ScoreTree {
     private @Nullable Node insert(Node node, int at, double score, int member, @Nullable Node child) {
         Node right = node.count < WIDTH ? null : split(node, at);
         Node target = node;
-        int place = at;
+        int index = at;
         if (right != null && at >= node.count && node.count > 0) {
             target = right;
-            place = at - node.count;
+            index = at - node.count;
         }
-        target.open(place);
+        target.openGap(index);
         if (child == null) {
-            target.set(place, score, member);
+            target.set(index, score, member);
         } else {
-            target.set(place, child);
+            target.set(index, child);
         }
         return right;
     }
@@ -176,7 +174,7 @@ final class ScoreTree {
         node.move(keep, right, 0, WIDTH - keep);
         right.count = WIDTH - keep;
         while (node.count > keep) {
-            node.close(node.count - 1);
+            node.removeAt(node.count - 1);
         }
         return right;
     }
@@ -193,62 +191,62 @@ final class ScoreTree {
     }
 
     private void remove(Node node, double score, int member) {
-        int at = place(node, score, member);
+        int at = lowerBound(node, score, member);
         if (at == node.count) {
             throw new IllegalArgumentException("no such member");
         }
         if (node.children == null) {
-            node.close(at);
+            node.removeAt(at);
             return;
         }
         Node child = node.child(at);
         remove(child, score, member);
         if (child.count == 0) {
-            node.close(at);
+            node.removeAt(at);
             nodes--;
             return;
         }
         node.set(at, child);
-        if (child.count < SMALL && node.count > 1) {
-            join(node, Math.max(0, at - 1));
+        if (child.count < MERGE_BELOW && node.count > 1) {
+            merge(node, Math.max(0, at - 1));
         }
     }
 
-    private void join(Node node, int at) {
+    private void merge(Node node, int at) {
         Node left = node.child(at);
         Node right = node.child(at + 1);
-        if (left.count + right.count <= JOINED) {
+        if (left.count + right.count <= MAX_MERGED) {
             right.move(0, left, left.count, right.count);
             left.count += right.count;
-            node.close(at + 1);
+            node.removeAt(at + 1);
             nodes--;
             node.set(at, left);
         }
     }
 
     /** Updates a score in place if the member certainly keeps its rank. Returns true if it did. */
-    boolean changeInPlace(double old, int member, double score) {
+    boolean updateInPlace(double old, int member, double score) {
         Node node = root;
-        int at = place(node, old, member);
+        int at = lowerBound(node, old, member);
         while (node.children != null) {
             node = node.child(at);
-            at = place(node, old, member);
+            at = lowerBound(node, old, member);
         }
-        boolean stays = at > 0
+        boolean keepsRank = at > 0
                 && at < node.count - 1 // the last entry is also stored in the parent
                 && isBefore(node, at - 1, score, member)
                 && !isBefore(node, at + 1, score, member);
-        if (stays) {
+        if (keepsRank) {
             node.scores[at] = score;
         }
-        return stays;
+        return keepsRank;
     }
 
     /** Updates the position of a member that has moved. Both positions must be readable. */
     void replace(double score, int from, int to) {
         Node node = root;
         while (true) {
-            int at = place(node, score, from);
+            int at = lowerBound(node, score, from);
             if (node.members[at] == from) {
                 node.members[at] = to;
             }
@@ -258,7 +256,6 @@ final class ScoreTree {
             node = node.child(at);
         }
     }
-
 
     /** A monotonic predicate: true for all members below some bound, and false for the rest. */
     @FunctionalInterface

@@ -39,12 +39,12 @@ public final class SetValue extends Value {
     }
 
     /** Creates an empty set whose encoding suits the given first member and expected size ({@code setTypeCreate}). */
-    public static SetValue suiting(byte[] source, int offset, int length, int sizeHint, EncodingLimits limits) {
+    public static SetValue create(byte[] source, int offset, int length, int sizeHint, EncodingLimits limits) {
         if (Numbers.isLong(source, offset, length) && sizeHint <= limits.setMaxIntsetEntries()) {
             return new SetValue();
         }
         SetValue set = new SetValue(new Listpack());
-        set.willGrow(sizeHint, limits);
+        set.beforeGrow(sizeHint, limits);
         return set;
     }
 
@@ -81,7 +81,7 @@ public final class SetValue extends Value {
     }
 
     @Override
-    void ownBytes() {
+    void copyFromPage() {
         integers = integers == null ? null : integers.copy();
         pack = pack == null ? null : pack.copy();
     }
@@ -125,8 +125,8 @@ public final class SetValue extends Value {
     }
 
     /** Returns a histogram of members per bucket, or null unless the set is a table. */
-    public int @Nullable [] chains() {
-        return table == null ? null : table.chains();
+    public int @Nullable [] chainLengths() {
+        return table == null ? null : table.chainLengths();
     }
 
     public int size() {
@@ -143,7 +143,7 @@ public final class SetValue extends Value {
         if (pack != null) {
             return pack.find(pack.first(), source, offset, length, 0) != Listpack.NONE;
         }
-        return members().find(source, offset, length) != Buckets.NONE;
+        return members().find(source, offset, length) != BucketTable.NONE;
     }
 
     /** Visits every member, and returns false if the visitor stopped early. The visitor must not modify the set. */
@@ -195,15 +195,14 @@ public final class SetValue extends Value {
             return pack.get(pack.seek(random.nextInt(pack.count())));
         }
         int at = members().random(random);
-        if (at == Buckets.NONE) {
+        if (at == BucketTable.NONE) {
             throw new IllegalStateException("set is empty");
         }
         return members().key(at);
     }
 
-
     /** Converts to a table in advance if {@code sizeHint} members exceed the limit, to avoid converting twice. */
-    public void willGrow(int sizeHint, EncodingLimits limits) {
+    public void beforeGrow(int sizeHint, EncodingLimits limits) {
         if (integers != null && sizeHint > limits.setMaxIntsetEntries()
                 || pack != null && sizeHint > limits.setMaxListpackEntries()) {
             toTable();
@@ -212,7 +211,7 @@ public final class SetValue extends Value {
 
     /** Adds a member. Returns true if it is new. */
     public boolean add(byte[] source, int offset, int length, EncodingLimits limits) {
-        edit();
+        makeWritable();
         if (integers != null) {
             return addToIntset(integers, source, offset, length, limits);
         }
@@ -224,7 +223,7 @@ public final class SetValue extends Value {
 
     /** Removes a member. Returns true if it was present. */
     public boolean remove(byte[] source, int offset, int length) {
-        edit();
+        makeWritable();
         if (integers != null) {
             return Numbers.isLong(source, offset, length) && integers.remove(Numbers.parseLong(source, offset, length));
         }
@@ -243,7 +242,7 @@ public final class SetValue extends Value {
         if (table != null) {
             return;
         }
-        edit();
+        makeWritable();
         table = toMembers();
         integers = null;
         pack = null;
@@ -264,13 +263,13 @@ public final class SetValue extends Value {
     }
 
     /** Converts a table to a listpack if its members are within the limits, as for a newly built set. */
-    public void renew(EncodingLimits limits) {
+    public void reencode(EncodingLimits limits) {
         if (table == null || size() > limits.setMaxListpackEntries()) {
             return;
         }
         SetValue fresh = new SetValue(new Listpack());
         forEachWhile(member -> fresh.add(member, 0, member.length, limits));
-        edit();
+        makeWritable();
         pack = fresh.pack;
         table = fresh.table;
     }
@@ -278,7 +277,7 @@ public final class SetValue extends Value {
     private PackedTable toMembers() {
         PackedTable members = new PackedTable(0, 0, 0);
         members.expand(size());
-        forEachWhile(member -> members.add(member, 0, member.length, 0) != Buckets.NONE);
+        forEachWhile(member -> members.add(member, 0, member.length, 0) != BucketTable.NONE);
         return members;
     }
 
@@ -320,7 +319,9 @@ public final class SetValue extends Value {
         if (to.find(to.first(), source, offset, length, 0) != Listpack.NONE) {
             return false;
         }
-        if (to.count() < limits.setMaxListpackEntries() && length <= limits.setMaxListpackValue() && to.takes(length)) {
+        if (to.count() < limits.setMaxListpackEntries()
+                && length <= limits.setMaxListpackValue()
+                && to.canAdd(length)) {
             to.append(source, offset, length);
             return true;
         }
@@ -330,7 +331,7 @@ public final class SetValue extends Value {
 
     private boolean addToTable(byte[] source, int offset, int length) {
         PackedTable to = members();
-        if (to.find(source, offset, length) != Buckets.NONE) {
+        if (to.find(source, offset, length) != BucketTable.NONE) {
             return false;
         }
         to.add(source, offset, length, 0);

@@ -20,7 +20,7 @@ public final class SortedSetValue extends Value {
     private static final int REDIS_MEMBER_BYTES = RedisSizes.TABLE_ENTRY + 46;
 
     private @Nullable Listpack pack;
-    private @Nullable ScoredMembers table;
+    private @Nullable SortedSetTable table;
 
     public SortedSetValue() {
         this(new Listpack());
@@ -46,7 +46,7 @@ public final class SortedSetValue extends Value {
         if (pack != null) {
             return RedisSizes.packed(pack.lengthBytes());
         }
-        ScoredMembers members = members();
+        SortedSetTable members = members();
         return RedisSizes.SORTED_SET
                 + RedisSizes.allocated(RedisSizes.SKIP_LIST_HEADER)
                 + members.redisTableBytes()
@@ -63,7 +63,7 @@ public final class SortedSetValue extends Value {
     }
 
     @Override
-    void ownBytes() {
+    void copyFromPage() {
         pack = pack == null ? null : pack.copy();
     }
 
@@ -97,8 +97,8 @@ public final class SortedSetValue extends Value {
     }
 
     /** Returns a histogram of members per bucket, or null for a listpack. */
-    public int @Nullable [] chains() {
-        return table == null ? null : table.chains();
+    public int @Nullable [] chainLengths() {
+        return table == null ? null : table.chainLengths();
     }
 
     /**
@@ -108,14 +108,13 @@ public final class SortedSetValue extends Value {
      * @see TableScan
      */
     public long scan(long cursor, long count, Visitor visitor) {
-        ScoredMembers members = table;
+        SortedSetTable members = table;
         if (members != null) {
             return TableScan.page(members, cursor, count, at -> visitor.visit(members.key(at), members.score(at)));
         }
         forRange(0, size(), false, visitor);
         return 0;
     }
-
 
     public int size() {
         return pack != null ? pack.count() / 2 : members().size();
@@ -128,7 +127,7 @@ public final class SortedSetValue extends Value {
             return at == Listpack.NONE ? Double.NaN : scoreAt(pack, pack.next(at));
         }
         int member = members().find(source, offset, length);
-        return member == Buckets.NONE ? Double.NaN : members().score(member);
+        return member == BucketTable.NONE ? Double.NaN : members().score(member);
     }
 
     /** Returns the rank of a member, or -1 if it is absent. */
@@ -144,7 +143,9 @@ public final class SortedSetValue extends Value {
             return -1;
         }
         int member = members().find(source, offset, length);
-        return member == Buckets.NONE ? -1 : members().order().rank(members().score(member), member);
+        return member == BucketTable.NONE
+                ? -1
+                : members().order().rank(members().score(member), member);
     }
 
     /**
@@ -153,15 +154,15 @@ public final class SortedSetValue extends Value {
      *
      * @param firstLength the length of the first member if the set is new, otherwise 0
      */
-    public void willGrow(int members, int firstLength, EncodingLimits limits) {
+    public void beforeGrow(int members, int firstLength, EncodingLimits limits) {
         if (members > limits.zsetMaxListpackEntries() || firstLength > limits.zsetMaxListpackValue()) {
-            expand();
+            toTable();
         }
     }
 
     /** Sets the score of a member, which must not be NaN. Returns true if the member is new. */
     public boolean put(byte[] source, int offset, int length, double score, EncodingLimits limits) {
-        edit();
+        makeWritable();
         if (pack != null) {
             int at = find(pack, source, offset, length);
             if (at == Listpack.NONE) {
@@ -175,32 +176,32 @@ public final class SortedSetValue extends Value {
             return false;
         }
         int member = members().find(source, offset, length);
-        if (member == Buckets.NONE) {
+        if (member == BucketTable.NONE) {
             members().add(source, offset, length, score);
             return true;
         }
-        members().change(member, score);
+        members().updateScore(member, score);
         return false;
     }
 
     /** Adds a member that is known to be absent. The score must not be NaN. */
     public void add(byte[] source, int offset, int length, double score, EncodingLimits limits) {
-        edit();
+        makeWritable();
         if (pack != null) {
             if (size() < limits.zsetMaxListpackEntries()
                     && length <= limits.zsetMaxListpackValue()
-                    && pack.takes(length)) {
+                    && pack.canAdd(length)) {
                 insert(pack, source, offset, length, score);
                 return;
             }
-            expand();
+            toTable();
         }
         members().add(source, offset, length, score);
     }
 
     /** Removes a member. Returns true if it was present. */
     public boolean remove(byte[] source, int offset, int length) {
-        edit();
+        makeWritable();
         if (pack != null) {
             int at = find(pack, source, offset, length);
             if (at != Listpack.NONE) {
@@ -209,12 +210,11 @@ public final class SortedSetValue extends Value {
             return at != Listpack.NONE;
         }
         int member = members().find(source, offset, length);
-        if (member != Buckets.NONE) {
+        if (member != BucketTable.NONE) {
             members().delete(member);
         }
-        return member != Buckets.NONE;
+        return member != BucketTable.NONE;
     }
-
 
     /** Returns the number of members with a score below, or optionally equal to, {@code score}. */
     public int countBelow(double score, boolean orEqual) {
@@ -238,7 +238,7 @@ public final class SortedSetValue extends Value {
      */
     public int countBelow(byte[] member, boolean orEqual) {
         if (pack == null) {
-            ScoredMembers members = members();
+            SortedSetTable members = members();
             int bound = orEqual ? 1 : 0;
             return members.order().count((score, at) -> members.compare(at, member, 0, member.length) < bound);
         }
@@ -262,7 +262,7 @@ public final class SortedSetValue extends Value {
             forRange(pack, rank, count, reverse, visitor);
             return;
         }
-        ScoredMembers members = members();
+        SortedSetTable members = members();
         members.order().forRange(rank, count, reverse, (at, score) -> visitor.visit(members.key(at), score));
     }
 
@@ -284,12 +284,12 @@ public final class SortedSetValue extends Value {
 
     /** Removes {@code count} members, starting at {@code rank}. */
     public void removeRange(int rank, int count) {
-        edit();
+        makeWritable();
         if (pack != null) {
             pack.deleteRange(2L * rank, 2 * count);
             return;
         }
-        ScoredMembers members = members();
+        SortedSetTable members = members();
         for (int left = Math.min(count, members.size() - rank); left > 0; left--) {
             members.order().forRange(rank, 1, false, (at, score) -> {
                 members.delete(at);
@@ -297,7 +297,6 @@ public final class SortedSetValue extends Value {
             });
         }
     }
-
 
     /** Converts to a listpack if the set is within the limits, as Redis does for stored results of set operations. */
     public void compact(EncodingLimits limits) {
@@ -318,16 +317,16 @@ public final class SortedSetValue extends Value {
     }
 
     /** Converts to the {@code skiplist} encoding, unless the set already uses it. */
-    public void expand() {
+    public void toTable() {
         if (pack != null) {
-            edit();
+            makeWritable();
             table = toMembers();
             pack = null;
         }
     }
 
-    private ScoredMembers toMembers() {
-        ScoredMembers members = new ScoredMembers();
+    private SortedSetTable toMembers() {
+        SortedSetTable members = new SortedSetTable();
         members.expand(size());
         forRange(0, size(), false, (member, score) -> {
             members.add(member, 0, member.length, score);
@@ -336,8 +335,8 @@ public final class SortedSetValue extends Value {
         return members;
     }
 
-    private ScoredMembers members() {
-        ScoredMembers all = table;
+    private SortedSetTable members() {
+        SortedSetTable all = table;
         if (all == null) {
             throw new IllegalStateException("expected a skiplist sorted set, found " + encoding());
         }

@@ -29,7 +29,7 @@ public final class StreamConsumer {
         return seenAtMs;
     }
 
-    public void seen(long atMs) {
+    public void setSeenAt(long atMs) {
         seenAtMs = atMs;
     }
 
@@ -38,7 +38,7 @@ public final class StreamConsumer {
         return activeAtMs;
     }
 
-    public void active(long atMs) {
+    public void setActiveAt(long atMs) {
         activeAtMs = atMs;
     }
 

@@ -18,7 +18,7 @@ public final class StreamCursor {
 
     private StreamId id = StreamId.MIN;
     private int fields;
-    private boolean same;
+    private boolean sameFields;
     private int fieldsLeft;
     private int field = Listpack.NONE;
     private int value = Listpack.NONE;
@@ -43,7 +43,7 @@ public final class StreamCursor {
             if (in == null) {
                 return false;
             }
-            boolean deleted = enter(in);
+            boolean deleted = readHeader(in);
             int fromStart = id.compareTo(start);
             int fromEnd = id.compareTo(end);
             if (reverse ? fromStart < 0 : fromEnd > 0) {
@@ -84,7 +84,7 @@ public final class StreamCursor {
     }
 
     /** Reads the header of the entry at {@link #at}. Returns true if the entry is deleted. */
-    private boolean enter(StreamNode in) {
+    private boolean readHeader(StreamNode in) {
         Listpack pack = in.pack();
         int flagsAt = at;
         if (reverse) {
@@ -99,8 +99,8 @@ public final class StreamCursor {
         int seqAt = pack.next(msAt);
         id = new StreamId(in.id().ms() + pack.integer(msAt), in.id().seq() + pack.integer(seqAt));
         part = pack.next(seqAt);
-        same = (flags & StreamNode.SAME_FIELDS) != 0;
-        if (same) {
+        sameFields = (flags & StreamNode.SAME_FIELDS) != 0;
+        if (sameFields) {
             fields = in.fieldCount();
             masterField = in.firstField();
         } else {
@@ -128,7 +128,7 @@ public final class StreamCursor {
             return false;
         }
         Listpack pack = pack();
-        if (same) {
+        if (sameFields) {
             field = masterField;
             masterField = pack.next(masterField);
         } else {

@@ -30,8 +30,8 @@ public final class StreamDelivery {
         return count;
     }
 
-    public void delivered(long atMs, long times) {
+    public void setDelivered(long atMs, long deliveryCount) {
         deliveredAtMs = atMs;
-        count = times;
+        count = deliveryCount;
     }
 }

@@ -45,7 +45,7 @@ public final class StreamGroup {
 
     private void resize(long deltaBytes) {
         redisBytes += deltaBytes;
-        stream.groupResized(deltaBytes);
+        stream.onGroupResized(deltaBytes);
     }
 
     /** Returns the last delivered ID. */
@@ -65,7 +65,6 @@ public final class StreamGroup {
     public void entriesRead(long count) {
         entriesRead = count;
     }
-
 
     /** Returns all consumers, sorted by name. */
     public Collection<StreamConsumer> consumers() {
@@ -88,12 +87,11 @@ public final class StreamGroup {
     public void remove(StreamConsumer consumer) {
         int before = pending.size();
         pending.keySet().removeAll(consumer.pending().keySet());
-        stream.pendingChanged(pending.size() - before);
+        stream.onPendingChanged(pending.size() - before);
         consumers.remove(consumer.name());
         resize(-redisBytes(consumer));
         consumer.pending().keySet().forEach(id -> resize(-RedisSizes.delivery(id)));
     }
-
 
     /** Returns the group's pending entries list (PEL). Modify it only through this class. */
     public NavigableMap<StreamId, StreamDelivery> pending() {
@@ -101,17 +99,17 @@ public final class StreamGroup {
     }
 
     /** Records the delivery of an entry that is not pending. */
-    public StreamDelivery deliver(StreamId id, StreamConsumer to, long atMs, long times) {
-        StreamDelivery delivery = new StreamDelivery(to, atMs, times);
+    public StreamDelivery deliver(StreamId id, StreamConsumer to, long atMs, long deliveryCount) {
+        StreamDelivery delivery = new StreamDelivery(to, atMs, deliveryCount);
         pending.put(id, delivery);
         to.pending().put(id, delivery);
-        stream.pendingChanged(1);
+        stream.onPendingChanged(1);
         resize(RedisSizes.delivery(id));
         return delivery;
     }
 
     /** Assigns a pending entry to a consumer, which may already own it. */
-    public void give(StreamId id, StreamDelivery delivery, StreamConsumer to) {
+    public void assign(StreamId id, StreamDelivery delivery, StreamConsumer to) {
         if (delivery.consumer() != to) {
             delivery.consumer().pending().remove(id);
             delivery.consumer(to);
@@ -126,7 +124,7 @@ public final class StreamGroup {
             return false;
         }
         delivery.consumer().pending().remove(id);
-        stream.pendingChanged(-1);
+        stream.onPendingChanged(-1);
         resize(-RedisSizes.delivery(id));
         return true;
     }

@@ -11,6 +11,7 @@ import io.clusterjar.base.Bytes;
 public record StreamId(long ms, long seq) implements Comparable<StreamId> {
     /** The ID {@code 0-0}, which no entry has. */
     public static final StreamId MIN = new StreamId(0, 0);
+
     public static final StreamId MAX = new StreamId(-1, -1);
 
     private static final int BYTES = 16;

@@ -30,13 +30,13 @@ final class StreamNode {
     }
 
     /** Creates an empty node whose master fields are every second argument, starting at {@code from}. */
-    static StreamNode create(StreamId id, Args words, int from) {
+    static StreamNode create(StreamId id, Args args, int from) {
         Listpack pack = new Listpack();
         pack.append(0);
         pack.append(0);
-        pack.append((words.count() - from) / 2);
-        for (int word = from; word < words.count(); word += 2) {
-            pack.append(words.buffer(), words.offset(word), words.length(word));
+        pack.append((args.count() - from) / 2);
+        for (int arg = from; arg < args.count(); arg += 2) {
+            pack.append(args.buffer(), args.offset(arg), args.length(arg));
         }
         pack.append(0);
         return new StreamNode(id, pack);
@@ -54,11 +54,11 @@ final class StreamNode {
         return new StreamNode(id, pack.copy());
     }
 
-    long live() {
+    long liveCount() {
         return pack.integer(pack.first());
     }
 
-    long deleted() {
+    long deletedCount() {
         return pack.integer(pack.next(pack.first()));
     }
 
@@ -86,11 +86,11 @@ final class StreamNode {
     }
 
     /** Returns the position of the entry after the one at {@code at}, or {@link Listpack#NONE}. */
-    int after(int at) {
-        boolean same = (pack.integer(at) & SAME_FIELDS) != 0;
+    int nextEntry(int at) {
+        boolean sameFields = (pack.integer(at) & SAME_FIELDS) != 0;
         int part = pack.next(pack.next(pack.next(at)));
         int parts;
-        if (same) {
+        if (sameFields) {
             parts = fieldCount();
         } else {
             parts = 2 * (int) pack.integer(part);
@@ -122,32 +122,32 @@ final class StreamNode {
     }
 
     /** Appends an entry with the field-value pairs of {@code args}, starting at {@code from}. */
-    void append(StreamId entry, Args words, int from) {
-        pack.replace(pack.first(), live() + 1);
-        int fields = (words.count() - from) / 2;
-        boolean same = hasFieldsOf(words, from);
-        pack.append(same ? SAME_FIELDS : 0);
+    void append(StreamId entry, Args args, int from) {
+        pack.replace(pack.first(), liveCount() + 1);
+        int fields = (args.count() - from) / 2;
+        boolean sameFields = hasFieldsOf(args, from);
+        pack.append(sameFields ? SAME_FIELDS : 0);
         pack.append(entry.ms() - id.ms());
         pack.append(entry.seq() - id.seq());
-        if (!same) {
+        if (!sameFields) {
             pack.append(fields);
         }
-        for (int word = from; word < words.count(); word += 2) {
-            if (!same) {
-                pack.append(words.buffer(), words.offset(word), words.length(word));
+        for (int arg = from; arg < args.count(); arg += 2) {
+            if (!sameFields) {
+                pack.append(args.buffer(), args.offset(arg), args.length(arg));
             }
-            pack.append(words.buffer(), words.offset(word + 1), words.length(word + 1));
+            pack.append(args.buffer(), args.offset(arg + 1), args.length(arg + 1));
         }
-        pack.append(FIXED_PARTS + (same ? fields : 2L * fields + 1));
+        pack.append(FIXED_PARTS + (sameFields ? fields : 2L * fields + 1));
     }
 
-    private boolean hasFieldsOf(Args words, int from) {
-        if (fieldCount() != (words.count() - from) / 2) {
+    private boolean hasFieldsOf(Args args, int from) {
+        if (fieldCount() != (args.count() - from) / 2) {
             return false;
         }
         int at = firstField();
-        for (int word = from; word < words.count(); word += 2) {
-            if (!pack.matches(at, words.buffer(), words.offset(word), words.length(word))) {
+        for (int arg = from; arg < args.count(); arg += 2) {
+            if (!pack.matches(at, args.buffer(), args.offset(arg), args.length(arg))) {
                 return false;
             }
             at = pack.next(at);
@@ -156,14 +156,14 @@ final class StreamNode {
     }
 
     /** Flags a live entry as deleted. The caller must also call {@link #countDeleted}. */
-    void mark(int at) {
+    void markDeleted(int at) {
         pack.replace(at, pack.integer(at) | DELETED);
     }
 
     /** Updates the master entry's counts after entries were flagged. */
     void countDeleted(long deletions) {
-        long liveBefore = live();
-        long deletedBefore = deleted();
+        long liveBefore = liveCount();
+        long deletedBefore = deletedCount();
         pack.replace(pack.first(), liveBefore - deletions);
         pack.replace(pack.next(pack.first()), deletedBefore + deletions);
     }

@@ -84,6 +84,6 @@ final class StreamNodes {
         for (int i = 0; i < count; i++) {
             ids[i] = get(i).id().toBytes();
         }
-        return RadixTree.nodes(ids, count);
+        return RadixTreeSize.nodes(ids, count);
     }
 }

@@ -80,7 +80,6 @@ public final class StreamValue extends Value {
         return copy;
     }
 
-
     public long length() {
         return length;
     }
@@ -126,7 +125,6 @@ public final class StreamValue extends Value {
         this.entriesAdded = entriesAdded;
     }
 
-
     public int nodeCount() {
         return nodes.count();
     }
@@ -143,13 +141,13 @@ public final class StreamValue extends Value {
     /**
      * Validates and appends a node from an RDB.
      *
-     * @throws CorruptEncoding if the node is malformed or its ID is not greater than that of the previous node
+     * @throws CorruptEncodingException if the node is malformed or its ID is not greater than that of the previous node
      */
     public void addNode(StreamId id, Listpack pack) {
         if (nodes.count() > 0 && !id.isAfter(nodes.get(nodes.count() - 1).id())) {
-            throw new CorruptEncoding("stream node out of order", 0);
+            throw new CorruptEncodingException("stream node out of order", 0);
         }
-        StreamNodeCheck.check(pack);
+        StreamNodeValidator.validate(pack);
         nodes.add(new StreamNode(id, pack));
     }
 
@@ -157,7 +155,7 @@ public final class StreamValue extends Value {
     public long countEntries() {
         long count = 0;
         for (int i = 0; i < nodes.count(); i++) {
-            count += nodes.get(i).live();
+            count += nodes.get(i).liveCount();
         }
         return count;
     }
@@ -167,20 +165,19 @@ public final class StreamValue extends Value {
         return nodes.radixTreeNodes();
     }
 
-
     /** Returns a cursor over an inclusive ID range, positioned before its first result. */
     public StreamCursor cursor(StreamId start, StreamId end, boolean reverse) {
         return new StreamCursor(nodes, start, end, reverse);
     }
 
     /** Returns the ID of the first or last live entry, or null. */
-    public @Nullable StreamId edge(boolean first) {
+    public @Nullable StreamId edgeId(boolean first) {
         StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, !first);
         return cursor.next() ? cursor.id() : null;
     }
 
     /** Returns the ID of the first stored entry, even if it is deleted, or the maximum ID if there are no nodes. */
-    public StreamId firstKeptId() {
+    public StreamId firstStoredId() {
         return nodes.count() == 0
                 ? StreamId.MAX
                 : nodes.get(0).idAt(nodes.get(0).firstEntry());
@@ -198,10 +195,10 @@ public final class StreamValue extends Value {
      * @param maxBytes the maximum size of a node, or 0 for no limit
      * @param maxEntries the maximum entries per node, or 0 for no limit
      */
-    public void append(StreamId id, Args words, int from, long maxBytes, long maxEntries) {
+    public void append(StreamId id, Args args, int from, long maxBytes, long maxEntries) {
         long bytes = 0;
-        for (int word = from; word < words.count(); word++) {
-            bytes += words.length(word);
+        for (int arg = from; arg < args.count(); arg++) {
+            bytes += args.length(arg);
         }
         StreamNode last = nodes.count() == 0 ? null : nodes.get(nodes.count() - 1);
         if (last == null || isFull(last, bytes, maxBytes, maxEntries)) {
@@ -209,12 +206,12 @@ public final class StreamValue extends Value {
                 last.pack().trim();
                 nodes.recount(last, 0);
             }
-            last = StreamNode.create(id, words, from);
+            last = StreamNode.create(id, args, from);
             nodes.add(last);
             long space = RedisSizes.STREAM_NODE_SPACE;
             nodes.recount(last, maxBytes == 0 ? space : Math.min(space, maxBytes));
         }
-        last.append(id, words, from);
+        last.append(id, args, from);
         nodes.recount(last, last.redisBytes);
         length++;
         entriesAdded++;
@@ -227,7 +224,7 @@ public final class StreamValue extends Value {
     private static boolean isFull(StreamNode node, long bytes, long maxBytes, long maxEntries) {
         long limit = maxBytes == 0 ? MAX_NODE_BYTES : Math.min(maxBytes, MAX_NODE_BYTES);
         return node.pack().lengthBytes() + bytes >= limit
-                || (maxEntries > 0 && node.live() + node.deleted() >= maxEntries);
+                || (maxEntries > 0 && node.liveCount() + node.deletedCount() >= maxEntries);
     }
 
     /** Deletes an entry. Returns true if it existed. */
@@ -239,15 +236,15 @@ public final class StreamValue extends Value {
         StreamNode node = nodes.get(index);
         int at = node.firstEntry();
         while (at != Listpack.NONE && node.idAt(at).isBefore(id)) {
-            at = node.after(at);
+            at = node.nextEntry(at);
         }
         if (at == Listpack.NONE || node.isDeleted(at) || !node.idAt(at).equals(id)) {
             return false;
         }
-        if (node.live() == 1) {
+        if (node.liveCount() == 1) {
             nodes.remove(index);
         } else {
-            node.mark(at);
+            node.markDeleted(at);
             node.countDeleted(1);
         }
         length--;
@@ -255,16 +252,15 @@ public final class StreamValue extends Value {
             maxDeletedId = id;
         }
         if (length == 0 || id.equals(firstId)) {
-            findFirst();
+            updateFirstId();
         }
         return true;
     }
 
-    private void findFirst() {
-        StreamId first = length == 0 ? null : edge(true);
+    private void updateFirstId() {
+        StreamId first = length == 0 ? null : edgeId(true);
         firstId = first == null ? StreamId.MIN : first;
     }
-
 
     /**
      * Deletes the oldest entries until {@code maxLength} remain, and returns the number deleted.
@@ -272,24 +268,24 @@ public final class StreamValue extends Value {
      * @param approximate true to delete whole nodes only
      * @param limit the maximum entries to delete, or 0 for no limit
      */
-    public long trimToLength(long maxLength, boolean wholeNodes, long limit) {
+    public long trimToLength(long maxLength, boolean approximate, long limit) {
         long before = length;
         boolean within = true;
         while (within && nodes.count() > 0 && length > maxLength) {
             StreamNode node = nodes.get(0);
-            long live = node.live();
+            long live = node.liveCount();
             within = limit == 0 || before - length + live <= limit;
             if (within && length - live >= maxLength) {
                 nodes.remove(0);
                 length -= live;
             } else if (within) {
                 within = false;
-                if (!wholeNodes) {
+                if (!approximate) {
                     trimNode(node, StreamId.MAX, length - maxLength);
                 }
             }
         }
-        return trimmed(before);
+        return finishTrim(before);
     }
 
     /**
@@ -298,48 +294,47 @@ public final class StreamValue extends Value {
      * @param approximate true to delete whole nodes only
      * @param limit the maximum entries to delete, or 0 for no limit
      */
-    public long trimToId(StreamId minId, boolean wholeNodes, long limit) {
+    public long trimToId(StreamId minId, boolean approximate, long limit) {
         long before = length;
         boolean within = true;
         while (within && nodes.count() > 0) {
             StreamNode node = nodes.get(0);
-            long live = node.live();
+            long live = node.liveCount();
             within = limit == 0 || before - length + live <= limit;
             if (within && node.lastId().isBefore(minId)) {
                 nodes.remove(0);
                 length -= live;
             } else if (within) {
                 within = false;
-                if (!wholeNodes) {
+                if (!approximate) {
                     trimNode(node, minId, Long.MAX_VALUE);
                 }
             }
         }
-        return trimmed(before);
+        return finishTrim(before);
     }
 
     /** Flags up to {@code max} entries of a node that are before {@code minId} as deleted. */
-    private void trimNode(StreamNode node, StreamId minId, long most) {
+    private void trimNode(StreamNode node, StreamId minId, long max) {
         long marked = 0;
         int at = node.firstEntry();
-        while (at != Listpack.NONE && marked < most && node.idAt(at).isBefore(minId)) {
+        while (at != Listpack.NONE && marked < max && node.idAt(at).isBefore(minId)) {
             if (!node.isDeleted(at)) {
-                node.mark(at);
+                node.markDeleted(at);
                 marked++;
             }
-            at = node.after(at);
+            at = node.nextEntry(at);
         }
         node.countDeleted(marked);
         length -= marked;
     }
 
-    private long trimmed(long before) {
+    private long finishTrim(long before) {
         if (length == 0 || length != before) {
-            findFirst();
+            updateFirstId();
         }
         return before - length;
     }
-
 
     /** Returns an unmodifiable map of the groups, sorted by name. */
     public NavigableMap<byte[], StreamGroup> groups() {
@@ -366,13 +361,13 @@ public final class StreamValue extends Value {
     }
 
     /** Records that the Redis size of a group has changed. */
-    void groupResized(long deltaBytes) {
+    void onGroupResized(long deltaBytes) {
         redisGroupBytes += deltaBytes;
     }
 
     /** Records a change in the number of pending entries of a group. */
-    void pendingChanged(int more) {
-        pending += more;
+    void onPendingChanged(int delta) {
+        pending += delta;
     }
 
     /** Advances a group's last delivered ID to {@code id} and updates its read counter. */

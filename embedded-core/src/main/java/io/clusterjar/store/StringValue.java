@@ -1,7 +1,7 @@
 package io.clusterjar.store;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.NotANumber;
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.Numbers;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -30,16 +30,16 @@ public final class StringValue extends Value {
     /** Marker for {@link #bytes}: the bytes are in {@link #chunks}. */
     private static final byte[] CHUNKED = {};
     /** Flag in {@link #word}: the string owns its buffer and may modify it in place. */
-    private static final long EDITED = 1L << 32;
+    private static final long MUTABLE = 1L << 32;
     /** Flag in {@link #word}: the bytes are a temporary copy of the entry's off-heap value. */
-    private static final long BROUGHT = 1L << 33;
+    private static final long OFF_HEAP_COPY = 1L << 33;
 
     private byte[] bytes;
     private int offset;
     /** The integer value, or the length combined with flags. */
     private long word;
     /** The bytes of a long modified string, otherwise null. */
-    private @Nullable Chunks chunks;
+    private @Nullable SparseBytes chunks;
     /** The capacity that Redis would have requested when the string last grew, or 0 if it never grew. */
     private int redisCapacity;
 
@@ -52,18 +52,18 @@ public final class StringValue extends Value {
     /** Creates a view of the string in an entry's page. */
     StringValue(KeyEntry entry) {
         bytes = PAGE;
-        home(entry);
+        owner(entry);
     }
 
     /** Marks this string as a temporary copy of an entry's off-heap value. */
-    StringValue broughtFor(KeyEntry entry) {
-        word = BROUGHT | lengthBytes();
-        home(entry);
+    StringValue asOffHeapCopy(KeyEntry entry) {
+        word = OFF_HEAP_COPY | lengthBytes();
+        owner(entry);
         return this;
     }
 
     /** Points this view at the entry's integer. */
-    StringValue show(long integer) {
+    StringValue wrap(long integer) {
         if (bytes != INTEGER) {
             bytes = INTEGER;
         }
@@ -72,7 +72,7 @@ public final class StringValue extends Value {
     }
 
     /** Points this view at a range of the entry's page. */
-    StringValue show(int offset, int lengthBytes) {
+    StringValue wrap(int offset, int lengthBytes) {
         if (bytes != PAGE) {
             bytes = PAGE;
         }
@@ -89,7 +89,7 @@ public final class StringValue extends Value {
         if (IntegerText.looksLikeInteger(source, offset, lengthBytes)) {
             try {
                 return of(Numbers.parseLong(source, offset, lengthBytes));
-            } catch (NotANumber tooLarge) {
+            } catch (InvalidNumberException tooLarge) {
                 // Out of range for a long: store it as a string.
             }
         }
@@ -105,26 +105,26 @@ public final class StringValue extends Value {
     }
 
     /** Creates a string that is never encoded as an integer. The array must not change afterwards. */
-    public static StringValue text(byte[] own) {
-        return new StringValue(own, 0, own.length);
+    public static StringValue text(byte[] owned) {
+        return new StringValue(owned, 0, owned.length);
     }
 
     /** Like {@link #text(byte[])}, for a range of the array. */
-    public static StringValue text(byte[] own, int offset, int lengthBytes) {
-        return new StringValue(own, offset, lengthBytes);
+    public static StringValue text(byte[] owned, int offset, int lengthBytes) {
+        return new StringValue(owned, offset, lengthBytes);
     }
 
     /** Creates a writable string of zero bytes. */
     public static StringValue zeros(int lengthBytes) {
         StringValue zeros = raw(Bytes.EMPTY);
-        zeros.widen(lengthBytes);
+        zeros.ensureLength(lengthBytes);
         zeros.redisCapacity = 0;
         return zeros;
     }
 
     /** Creates a string in the {@code raw} encoding that takes ownership of the array. */
-    public static StringValue raw(byte[] own) {
-        return new StringValue(own, 0, EDITED | own.length);
+    public static StringValue raw(byte[] owned) {
+        return new StringValue(owned, 0, MUTABLE | owned.length);
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class StringValue extends Value {
 
     @Override
     public String encoding() {
-        return isInteger() ? "int" : isEdited() || lengthBytes() > RedisSizes.EMBEDDED_MAX_BYTES ? "raw" : "embstr";
+        return isInteger() ? "int" : isMutable() || lengthBytes() > RedisSizes.EMBEDDED_MAX_BYTES ? "raw" : "embstr";
     }
 
     /** Returns true if the value is in {@link #integer()}, and false if it is in {@link #buffer()}. */
@@ -147,13 +147,13 @@ public final class StringValue extends Value {
         return isInteger() ? word : 0;
     }
 
-    /** Returns the value as an integer in any encoding, or throws {@link NotANumber}. */
+    /** Returns the value as an integer in any encoding, or throws {@link InvalidNumberException}. */
     public long parseInteger() {
         if (isInteger()) {
             return word;
         }
         if ((int) word > IntegerText.MAX_BYTES || !IntegerText.looksLikeInteger(buffer(), offset, (int) word)) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         return Numbers.parseLong(buffer(), offset, (int) word);
     }
@@ -163,7 +163,7 @@ public final class StringValue extends Value {
      * database changes. A string that {@link #isChunked()} is copied.
      */
     public byte[] buffer() {
-        KeyEntry entry = home();
+        KeyEntry entry = owner();
         return bytes == PAGE && entry != null ? entry.page() : chunks != null ? toBytes() : bytes;
     }
 
@@ -196,7 +196,7 @@ public final class StringValue extends Value {
         return chunks != null ? chunks.get(at) : isInteger() ? toBytes()[at] : buffer()[offset + at];
     }
 
-    /** Sets one byte. The string must have been prepared with {@link #widen}. */
+    /** Sets one byte. The string must have been prepared with {@link #ensureLength}. */
     public void setByte(int at, byte value) {
         if (chunks != null) {
             chunks.put(at, value);
@@ -211,7 +211,7 @@ public final class StringValue extends Value {
 
     /** Returns the bytes from index 0, for reading. The array may be longer than {@link #lengthBytes()}. */
     public byte[] array() {
-        return isEdited() && chunks == null ? bytes : toBytes();
+        return isMutable() && chunks == null ? bytes : toBytes();
     }
 
     public int lengthBytes() {
@@ -220,20 +220,20 @@ public final class StringValue extends Value {
 
     /** Returns the length that the string can reach without reallocation. */
     public int capacityBytes() {
-        return isEdited() && chunks == null ? bytes.length : lengthBytes();
+        return isMutable() && chunks == null ? bytes.length : lengthBytes();
     }
 
     /**
      * Returns an upper bound on the memory needed to write {@code count} bytes and grow a string to
      * {@code lengthBytes}. A null value is a missing key.
      */
-    public static long roomToGrow(@Nullable StringValue value, long lengthBytes, int count) {
+    public static long bytesNeededToGrow(@Nullable StringValue value, long lengthBytes, int count) {
         boolean chunked = value != null && value.isChunked();
-        if (!chunked && lengthBytes <= Math.max(Chunks.BYTES, value == null ? 0 : value.capacityBytes())) {
+        if (!chunked && lengthBytes <= Math.max(SparseBytes.BYTES, value == null ? 0 : value.capacityBytes())) {
             return value != null && value.capacityBytes() >= lengthBytes ? 0 : lengthBytes;
         }
         long moved = chunked || value == null ? 0 : value.lengthBytes();
-        return moved + count + 2 * Chunks.BYTES + lengthBytes / Chunks.BYTES * Long.BYTES;
+        return moved + count + 2 * SparseBytes.BYTES + lengthBytes / SparseBytes.BYTES * Long.BYTES;
     }
 
     @Override
@@ -241,14 +241,14 @@ public final class StringValue extends Value {
         if (isInteger()) {
             return RedisSizes.OBJECT;
         }
-        return isEdited()
+        return isMutable()
                 ? RedisSizes.OBJECT + RedisSizes.growableText(Math.max(redisCapacity, lengthBytes()))
                 : RedisSizes.string(lengthBytes());
     }
 
     @Override
     public long memoryBytes() {
-        return OBJECT_BYTES + (chunks != null ? chunks.capacityBytes() : isEdited() ? bytes.length : 0);
+        return OBJECT_BYTES + (chunks != null ? chunks.capacityBytes() : isMutable() ? bytes.length : 0);
     }
 
     /** Returns a copy of the bytes. */
@@ -286,38 +286,38 @@ public final class StringValue extends Value {
     }
 
     /** Returns true if the string owns a buffer that may be modified in place. */
-    boolean isEdited() {
-        return !isInteger() && (word & EDITED) != 0;
+    boolean isMutable() {
+        return !isInteger() && (word & MUTABLE) != 0;
     }
 
     /** Does nothing, because each mutator copies the bytes itself. */
     @Override
-    public void edit() {}
+    public void makeWritable() {}
 
     @Override
     boolean isInPage() {
-        return bytes == PAGE || !isInteger() && (word & BROUGHT) != 0;
+        return bytes == PAGE || !isInteger() && (word & OFF_HEAP_COPY) != 0;
     }
 
     /** Ensures that this string owns its bytes, and returns it. */
-    StringValue own() {
-        if (!isInteger() && !isEdited()) {
-            become(toBytes());
+    StringValue detach() {
+        if (!isInteger() && !isMutable()) {
+            setRaw(toBytes());
         }
         return this;
     }
 
     /** Overwrites this string with {@code other} if the existing buffer is suitable. Returns true if it did. */
-    boolean takes(StringValue other) {
+    boolean tryOverwrite(StringValue other) {
         int length = other.lengthBytes();
-        if (!isEdited() || chunks != null || other.isEdited() || length > bytes.length || length < bytes.length / 2) {
+        if (!isMutable() || chunks != null || other.isMutable() || length > bytes.length || length < bytes.length / 2) {
             return false;
         }
         System.arraycopy(other.buffer(), other.offset, bytes, 0, length);
         if (length < lengthBytes()) {
             Arrays.fill(bytes, length, lengthBytes(), (byte) 0); // bytes after the end are always zero
         }
-        word = EDITED | length;
+        word = MUTABLE | length;
         redisCapacity = 0;
         return true;
     }
@@ -329,7 +329,7 @@ public final class StringValue extends Value {
         offset = 0;
         word = value;
         redisCapacity = 0;
-        KeyEntry entry = home();
+        KeyEntry entry = owner();
         if (entry != null) {
             entry.store(value);
         }
@@ -341,7 +341,7 @@ public final class StringValue extends Value {
 
     /** Overwrites bytes at {@code position}, padding any gap with zeros. */
     public void overwrite(int position, byte[] source, int offset, int count) {
-        widen(position + count);
+        ensureLength(position + count);
         if (chunks != null) {
             chunks.write(position, source, offset, count);
         } else {
@@ -350,19 +350,19 @@ public final class StringValue extends Value {
     }
 
     /** Makes the string {@code raw} and writable, and pads it with zeros to at least {@code minLengthBytes}. */
-    public void widen(int minLengthBytes) {
+    public void ensureLength(int minLengthBytes) {
         redisCapacity = RedisSizes.grownCapacity(redisCapacity, lengthBytes(), minLengthBytes, GROWTH_MAX_BYTES);
         int length = Math.max(lengthBytes(), minLengthBytes);
-        boolean fits = length <= Chunks.BYTES || isEdited() && length <= bytes.length;
+        boolean fits = length <= SparseBytes.BYTES || isMutable() && length <= bytes.length;
         if (chunks == null && fits) {
             growTo(minLengthBytes);
             return;
         }
-        Chunks wider = chunks;
-        if (wider == null) {
-            wider = new Chunks();
-            wider.grow(length);
-            Chunks target = wider;
+        SparseBytes grown = chunks;
+        if (grown == null) {
+            grown = new SparseBytes();
+            grown.grow(length);
+            SparseBytes target = grown;
             int[] at = {0};
             forEachPart(0, lengthBytes(), (buffer, start, count) -> {
                 target.write(at[0], buffer, start, count);
@@ -370,8 +370,8 @@ public final class StringValue extends Value {
                 return true;
             });
         }
-        wider.grow(length);
-        become(CHUNKED, wider, length);
+        grown.grow(length);
+        setRaw(CHUNKED, grown, length);
     }
 
     /** Replaces {@code oldCount} bytes at {@code position} with {@code count} bytes, and shifts the rest. */
@@ -384,48 +384,50 @@ public final class StringValue extends Value {
         System.arraycopy(source, offset, target, position, count);
         if (delta < 0) {
             Arrays.fill(target, end + delta, end, (byte) 0); // bytes after the end are always zero
-            word = EDITED | end + delta;
+            word = MUTABLE | end + delta;
         }
     }
 
     /** Replaces the content, takes ownership of the array, and makes the string {@code raw}. */
-    public void become(byte[] own) {
+    public void setRaw(byte[] owned) {
         redisCapacity = 0;
-        become(own, null, own.length);
+        setRaw(owned, null, owned.length);
     }
 
-    private void become(byte[] own, @Nullable Chunks parts, int lengthBytes) {
-        bytes = own;
+    private void setRaw(byte[] owned, @Nullable SparseBytes parts, int lengthBytes) {
+        bytes = owned;
         chunks = parts;
         offset = 0;
-        word = EDITED | lengthBytes;
-        KeyEntry entry = home();
+        word = MUTABLE | lengthBytes;
+        KeyEntry entry = owner();
         if (entry != null) {
-            home(null); // from now on the entry stores this object
-            entry.release();
+            owner(null); // from now on the entry stores this object
+            entry.detachString();
             entry.store(this);
         }
     }
 
-    /** Like {@link #widen}, but uses a single buffer and returns it for writing. For strings of moderate length. */
+    /**
+     * Like {@link #ensureLength}, but uses a single buffer and returns it for writing. For strings of moderate length.
+     */
     public byte[] growTo(int minLengthBytes) {
         int length = lengthBytes();
-        byte[] own = isEdited() && chunks == null ? bytes : toBytes();
-        if (minLengthBytes > own.length) {
+        byte[] owned = isMutable() && chunks == null ? bytes : toBytes();
+        if (minLengthBytes > owned.length) {
             long spare = Math.min(minLengthBytes, GROWTH_MAX_BYTES);
-            own = Arrays.copyOf(own, (int) Math.min(minLengthBytes + spare, Integer.MAX_VALUE - 8));
+            owned = Arrays.copyOf(owned, (int) Math.min(minLengthBytes + spare, Integer.MAX_VALUE - 8));
         }
-        become(own, null, Math.max(length, minLengthBytes));
-        return own;
+        setRaw(owned, null, Math.max(length, minLengthBytes));
+        return owned;
     }
 
     @Override
     public StringValue copy() {
         if (chunks != null) {
             StringValue copy = raw(Bytes.EMPTY);
-            copy.become(CHUNKED, chunks.copy(), lengthBytes());
+            copy.setRaw(CHUNKED, chunks.copy(), lengthBytes());
             return copy;
         }
-        return isInteger() ? of(word) : isEdited() ? raw(toBytes()) : text(toBytes());
+        return isInteger() ? of(word) : isMutable() ? raw(toBytes()) : text(toBytes());
     }
 }

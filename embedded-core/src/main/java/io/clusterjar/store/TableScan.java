@@ -6,9 +6,9 @@ import java.util.function.IntConsumer;
 /**
  * One page of {@code SCAN}, {@code HSCAN}, {@code SSCAN} or {@code ZSCAN}.
  *
- * <p>A bucket of {@link Buckets} holds about six entries and a slot of a Redis table at most one on average. To return
- * pages of the same size as Redis, the cursor addresses the slots that Redis would have: an entry belongs to the slot
- * given by the low bits of its hash. The cursor is incremented from its highest bit down. A scan therefore returns
+ * <p>A bucket of {@link BucketTable} holds about six entries and a slot of a Redis table at most one on average. To
+ * return pages of the same size as Redis, the cursor addresses the slots that Redis would have: an entry belongs to the
+ * slot given by the low bits of its hash. The cursor is incremented from its highest bit down. A scan therefore returns
  * every entry that exists from its first page to its last, however the number of slots changes between pages.
  */
 final class TableScan {
@@ -67,13 +67,13 @@ final class TableScan {
 
     private void read(int next) {
         bucket = next;
-        entries = table.look(next);
+        entries = table.loadBucket(next);
         if (entries > positions.length) {
             positions = Arrays.copyOf(positions, 2 * entries);
             hashes = Arrays.copyOf(hashes, 2 * entries);
         }
         for (int i = 0; i < entries; i++) {
-            positions[i] = table.seen(i);
+            positions[i] = table.loadedEntry(i);
             hashes[i] = table.hashOf(positions[i]);
         }
     }

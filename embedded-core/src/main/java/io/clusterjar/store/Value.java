@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class Value permits StringValue, ListValue, SetValue, HashValue, SortedSetValue, StreamValue {
     /** The entry that this value is a view of, or null for an independent object. */
-    private @Nullable KeyEntry home;
+    private @Nullable KeyEntry owner;
 
     public abstract ValueType type();
 
@@ -24,33 +24,33 @@ public abstract sealed class Value permits StringValue, ListValue, SetValue, Has
     /** Returns the memory that Redis would allocate for this value. Takes constant time. */
     abstract long redisBytes();
 
-    final void home(@Nullable KeyEntry entry) {
-        home = entry;
+    final void owner(@Nullable KeyEntry entry) {
+        owner = entry;
     }
 
-    final @Nullable KeyEntry home() {
-        return home;
+    final @Nullable KeyEntry owner() {
+        return owner;
     }
 
     /** Returns true for a view of page bytes, which the next write to the database may overwrite. */
     boolean isInPage() {
-        return home != null;
+        return owner != null;
     }
 
     /**
      * Must be called before any modification. A view copies its bytes out of the page and becomes the entry's object.
      */
-    public void edit() {
-        KeyEntry entry = home;
+    public void makeWritable() {
+        KeyEntry entry = owner;
         if (entry != null) {
-            home = null;
-            ownBytes();
+            owner = null;
+            copyFromPage();
             entry.store(this);
         }
     }
 
     /** Copies the bytes out of the page. */
-    void ownBytes() {}
+    void copyFromPage() {}
 
     /** Returns the encoded bytes if the value can be stored inline, otherwise null. */
     @Nullable

@@ -21,11 +21,11 @@ public final class TimeLimits {
         if (value.isNegative()) {
             throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must not be negative");
         }
-        return checkSize(name, value);
+        return checkMagnitude(name, value);
     }
 
     /** Like {@link #check}, but also accepts negative values down to minus 50 years. */
-    public static Duration checkSize(String name, Duration value) {
+    public static Duration checkMagnitude(String name, Duration value) {
         if (value.compareTo(MAX_TIME) > 0 || value.compareTo(MIN_TIME) < 0) {
             throw new IllegalArgumentException(name + "=" + Durations.format(value) + " exceeds the limit of 50 years");
         }

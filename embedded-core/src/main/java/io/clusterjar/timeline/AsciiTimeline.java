@@ -49,13 +49,13 @@ public final class AsciiTimeline {
     private static final int MAX_OTHERS = 12;
 
     private static final class Row {
-        final Event first;
+        final RecordedEvent first;
         final Set<TimelineLane> lanes = new LinkedHashSet<>();
         final String columns;
-        int again;
+        int repeatCount;
         final Set<TimelineLane> others = new LinkedHashSet<>();
 
-        Row(Event first, String columns) {
+        Row(RecordedEvent first, String columns) {
             this.first = first;
             this.columns = columns;
         }
@@ -81,11 +81,11 @@ public final class AsciiTimeline {
         return timeline.text();
     }
 
-    private void event(Event event) {
+    private void event(RecordedEvent event) {
         TimelineLane lane = event.lane();
         LaneState state = lane == null ? null : states.get(lane);
         if (state != null) {
-            state.on(event);
+            state.apply(event);
         }
         if (event.kind() == EventKind.FAULT_BEGUN) {
             faults.add(event.a());
@@ -97,38 +97,38 @@ public final class AsciiTimeline {
         }
     }
 
-    private boolean isShown(Event event) {
+    private boolean isShown(RecordedEvent event) {
         return switch (event.kind()) {
             case SLOTS, EPOCH, SLOTS_SEEN, REPLICA_OF, MESSAGE, DROP -> false;
             case ROLE -> event.lane() != null && !known.add(event.lane());
-            case OPERATION -> isWorthALine(event);
+            case OPERATION -> isFailedOperation(event);
             case VOTE_REFUSED -> !event.text().equals("NOT_A_VOTER");
             default -> true;
         };
     }
 
     /** Hides successful operations. The next failure after one starts a new line. */
-    private boolean isWorthALine(Event operation) {
-        boolean worth = operation.b() != 0;
-        if (!worth && operation.lane() != null) {
+    private boolean isFailedOperation(RecordedEvent operation) {
+        boolean failed = operation.b() != 0;
+        if (!failed && operation.lane() != null) {
             lastOperation.remove(operation.lane());
         }
-        return worth;
+        return failed;
     }
 
-    private void show(Event event) {
-        boolean alone = event.kind().group() == EventKind.Group.FAULT
+    private void show(RecordedEvent event) {
+        boolean standalone = event.kind().group() == EventKind.Group.FAULT
                 || event.kind() == EventKind.NOTE
                 || event.kind() == EventKind.REQUEST;
         boolean anyMaster = event.kind().group() == EventKind.Group.REPLICATION;
-        if (event.kind() == EventKind.OPERATION && repeats(event)) {
+        if (event.kind() == EventKind.OPERATION && countRepeat(event)) {
             return;
         }
         String text = event.kind() == EventKind.STARTED ? "" : event.text();
-        boolean manyOthers = isAboutAnother(event.kind()) && states.size() > MAX_OTHERS;
-        RowKey key = new RowKey(event.kind(), anyMaster || manyOthers ? null : event.other(), number(event), text);
-        Row row = alone ? null : open.get(key);
-        if (row == null || event.atNs() - row.first.atNs() > MERGE_NS || isAgain(event, row)) {
+        boolean manyOthers = hasTargetNode(event.kind()) && states.size() > MAX_OTHERS;
+        RowKey key = new RowKey(event.kind(), anyMaster || manyOthers ? null : event.other(), mergeNumber(event), text);
+        Row row = standalone ? null : open.get(key);
+        if (row == null || event.atNs() - row.first.atNs() > MERGE_NS || isRecurrence(event, row)) {
             row = sameSubject(event);
         }
         if (row == null) {
@@ -148,7 +148,7 @@ public final class AsciiTimeline {
     }
 
     /** Returns the number that must be equal for events to share a line. */
-    private static long number(Event event) {
+    private static long mergeNumber(RecordedEvent event) {
         return switch (event.kind()) {
             case ROLE -> event.a() == 1 ? event.b() : -1;
             case STATE,
@@ -166,7 +166,7 @@ public final class AsciiTimeline {
     }
 
     /** Returns true if the row already contains the node, whose state must therefore have changed in between. */
-    private static boolean isAgain(Event event, Row row) {
+    private static boolean isRecurrence(RecordedEvent event, Row row) {
         return switch (event.kind().group()) {
             case LIFE, STATE, REPLICATION, CLOCK -> row.lanes.contains(event.lane());
             default -> false;
@@ -174,23 +174,23 @@ public final class AsciiTimeline {
     }
 
     /** Counts a repeat of the client's previous outcome instead of adding a line. */
-    private boolean repeats(Event event) {
+    private boolean countRepeat(RecordedEvent event) {
         Row last = event.lane() == null ? null : lastOperation.get(event.lane());
         if (last == null || last.first.b() != event.b() || !outcome(last.first).equals(outcome(event))) {
             return false;
         }
-        last.again++;
+        last.repeatCount++;
         return true;
     }
 
-    private static String outcome(Event operation) {
+    private static String outcome(RecordedEvent operation) {
         String text = operation.text();
         return text.substring(text.indexOf(" -> ") + 1);
     }
 
     /** Returns the last row if it has the same kind and lane and differs only in the target node. */
-    private @Nullable Row sameSubject(Event event) {
-        if (!isAboutAnother(event.kind()) || rows.isEmpty()) {
+    private @Nullable Row sameSubject(RecordedEvent event) {
+        if (!hasTargetNode(event.kind()) || rows.isEmpty()) {
             return null;
         }
         Row last = rows.get(rows.size() - 1);
@@ -200,7 +200,7 @@ public final class AsciiTimeline {
         return same ? last : null;
     }
 
-    private static boolean isAboutAnother(EventKind kind) {
+    private static boolean hasTargetNode(EventKind kind) {
         return kind == EventKind.SUSPECTED || kind == EventKind.RECOVERED;
     }
 
@@ -232,12 +232,12 @@ public final class AsciiTimeline {
             header(out);
         }
         int from = Math.max(0, rows.size() - MAX_LINES);
-        long earlier = recording.forgotten() + from;
+        long earlier = recording.evicted() + from;
         if (earlier > 0) {
             line(out, "  ... " + earlier + " earlier events");
         }
         for (Row row : rows.subList(from, rows.size())) {
-            line(out, String.format("%10s  %s %s", time(row.first.atNs()), row.columns, words(row)));
+            line(out, String.format("%10s  %s %s", time(row.first.atNs()), row.columns, describe(row)));
         }
         return out.toString();
     }
@@ -265,22 +265,22 @@ public final class AsciiTimeline {
                 .append('\n');
     }
 
-    private static String words(Row row) {
-        String words = Sentence.words(row.first);
+    private static String describe(Row row) {
+        String description = EventFormatter.describe(row.first);
         if (row.others.size() > 1) {
-            words = switch (row.first.kind()) {
+            description = switch (row.first.kind()) {
                 case LINK_UP -> row.first.a() == 1 ? "full sync from their masters" : "in sync with their masters";
                 case LINK_DOWN -> "lose the links to their masters";
                 case SUSPECTED -> "suspects " + names(row.others);
                 case RECOVERED -> "marks " + names(row.others) + " as reachable";
-                default -> words;
+                default -> description;
             };
         }
         if (row.first.kind() == EventKind.STARTED && row.lanes.size() > 1) {
-            words = "started";
+            description = "started";
         }
-        String again = row.again > 0 ? ", and " + row.again + " more" : "";
-        return (row.lanes.isEmpty() ? words : names(row.lanes) + ": " + words) + again;
+        String repeatCount = row.repeatCount > 0 ? ", and " + row.repeatCount + " more" : "";
+        return (row.lanes.isEmpty() ? description : names(row.lanes) + ": " + description) + repeatCount;
     }
 
     private static String names(Set<TimelineLane> lanes) {

@@ -152,7 +152,7 @@ public enum EventKind {
     }
 
     /** Returns true if the event sets a lasting state. The latest such event survives eviction from the ring. */
-    boolean isLasting() {
+    boolean isStateChange() {
         return switch (group) {
             case LIFE, ROLE, SLOTS, EPOCH, SUSPICION, STATE, REPLICATION, FAULT, CLOCK ->
                 this != SLOTS_SEEN && this != REPLICA_OF && this != CLOCK_ADVANCED && this != DEPLOYMENT;

@@ -9,34 +9,34 @@ import org.jspecify.annotations.Nullable;
  * oldest chunk is passed to a callback and reused. Not thread-safe.
  */
 final class EventRing {
-    static final int PIECE = 512;
+    static final int CHUNK_SIZE = 512;
 
-    private final int maxPieces;
-    private final Consumer<Event> forgetting;
-    private final ArrayDeque<Piece> pieces = new ArrayDeque<>(0);
-    private long forgotten;
+    private final int maxChunks;
+    private final Consumer<RecordedEvent> onEvict;
+    private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(0);
+    private long evicted;
 
-    private static final class Piece {
-        final long[] number = new long[PIECE];
-        final long[] atNs = new long[PIECE];
-        final EventKind[] kind = new EventKind[PIECE];
-        final @Nullable TimelineLane[] lane = new TimelineLane[PIECE];
-        final @Nullable TimelineLane[] other = new TimelineLane[PIECE];
-        final long[] a = new long[PIECE];
-        final long[] b = new long[PIECE];
-        final long[] c = new long[PIECE];
-        final String[] text = new String[PIECE];
+    private static final class Chunk {
+        final long[] number = new long[CHUNK_SIZE];
+        final long[] atNs = new long[CHUNK_SIZE];
+        final EventKind[] kind = new EventKind[CHUNK_SIZE];
+        final @Nullable TimelineLane[] lane = new TimelineLane[CHUNK_SIZE];
+        final @Nullable TimelineLane[] other = new TimelineLane[CHUNK_SIZE];
+        final long[] a = new long[CHUNK_SIZE];
+        final long[] b = new long[CHUNK_SIZE];
+        final long[] c = new long[CHUNK_SIZE];
+        final String[] text = new String[CHUNK_SIZE];
         int size;
 
-        Event event(int i) {
-            return new Event(number[i], atNs[i], kind[i], lane[i], other[i], a[i], b[i], c[i], text[i]);
+        RecordedEvent event(int i) {
+            return new RecordedEvent(number[i], atNs[i], kind[i], lane[i], other[i], a[i], b[i], c[i], text[i]);
         }
     }
 
-    /** Creates a ring for {@code limit} events, a multiple of {@link #PIECE}. */
-    EventRing(int limit, Consumer<Event> forgetting) {
-        this.maxPieces = limit / PIECE;
-        this.forgetting = forgetting;
+    /** Creates a ring for {@code limit} events, a multiple of {@link #CHUNK_SIZE}. */
+    EventRing(int limit, Consumer<RecordedEvent> onEvict) {
+        this.maxChunks = limit / CHUNK_SIZE;
+        this.onEvict = onEvict;
     }
 
     void add(
@@ -49,9 +49,9 @@ final class EventRing {
             long b,
             long c,
             String text) {
-        Piece last = pieces.peekLast();
-        if (last == null || last.size == PIECE) {
-            last = next();
+        Chunk last = chunks.peekLast();
+        if (last == null || last.size == CHUNK_SIZE) {
+            last = nextChunk();
         }
         int i = last.size++;
         last.number[i] = number;
@@ -65,36 +65,36 @@ final class EventRing {
         last.text[i] = text;
     }
 
-    private Piece next() {
-        Piece piece;
-        if (pieces.size() < maxPieces) {
-            piece = new Piece();
+    private Chunk nextChunk() {
+        Chunk chunk;
+        if (chunks.size() < maxChunks) {
+            chunk = new Chunk();
         } else {
-            piece = pieces.remove();
-            for (int i = 0; i < piece.size; i++) {
-                forgetting.accept(piece.event(i));
+            chunk = chunks.remove();
+            for (int i = 0; i < chunk.size; i++) {
+                onEvict.accept(chunk.event(i));
             }
-            forgotten += piece.size;
-            piece.size = 0;
+            evicted += chunk.size;
+            chunk.size = 0;
         }
-        pieces.add(piece);
-        return piece;
+        chunks.add(chunk);
+        return chunk;
     }
 
-    long forgotten() {
-        return forgotten;
+    long evicted() {
+        return evicted;
     }
 
     void clear() {
-        pieces.clear();
-        forgotten = 0;
+        chunks.clear();
+        evicted = 0;
     }
 
     /** Visits the events, oldest first. */
-    void forEach(Consumer<Event> consumer) {
-        for (Piece piece : pieces) {
-            for (int i = 0; i < piece.size; i++) {
-                consumer.accept(piece.event(i));
+    void forEach(Consumer<RecordedEvent> consumer) {
+        for (Chunk chunk : chunks) {
+            for (int i = 0; i < chunk.size; i++) {
+                consumer.accept(chunk.event(i));
             }
         }
     }

@@ -7,17 +7,17 @@ import java.util.Map;
 /**
  * A network fault in a recording. Times are relative to the start of the recording.
  *
- * @param endedNs the end time, or -1 while the fault is active
+ * @param endNs the end time, or -1 while the fault is active
  * @param stopped the number of segments and packets that it stopped
- * @param stoppedOn the counts for at most {@value #MAX_LINKS} links
+ * @param stoppedByLink the counts for at most {@value #MAX_LINKS} links
  */
 public record FaultSpan(
         long number,
         String description,
         Links links,
-        long begunNs,
-        long endedNs,
+        long startNs,
+        long endNs,
         long stopped,
-        Map<LinkId, Long> stoppedOn) {
+        Map<LinkId, Long> stoppedByLink) {
     public static final int MAX_LINKS = 256;
 }

@@ -11,11 +11,11 @@ public final class JsonLines {
     private static final int BYTES_PER_LINE = 100;
 
     private final StringBuilder out;
-    private final JsonText json;
+    private final TimelineJsonWriter json;
 
     private JsonLines(int events) {
         out = new StringBuilder(events * BYTES_PER_LINE);
-        json = new JsonText(out);
+        json = new TimelineJsonWriter(out);
     }
 
     /** Returns the text. Every line ends with a line feed. */
@@ -37,7 +37,7 @@ public final class JsonLines {
         }
         json.field("startedMs", recording.startedMs())
                 .field("endedAt", recording.endedNs())
-                .field("forgotten", recording.forgotten());
+                .field("forgotten", recording.evicted());
         end();
     }
 
@@ -45,9 +45,9 @@ public final class JsonLines {
         json.open()
                 .field("kind", "lane")
                 .field("lane", lane.name())
-                .field("type", EventName.of(lane.type()))
-                .fieldIfAny("address", lane.address())
-                .fieldIfAny("id", lane.id());
+                .field("type", JsonNames.of(lane.type()))
+                .fieldIfNotEmpty("address", lane.address())
+                .fieldIfNotEmpty("id", lane.id());
         end();
     }
 
@@ -56,24 +56,24 @@ public final class JsonLines {
                 .field("kind", "fault")
                 .field("fault", fault.number())
                 .field("what", fault.description())
-                .field("t", fault.begunNs());
-        if (fault.endedNs() >= 0) {
-            json.field("ended", fault.endedNs());
+                .field("t", fault.startNs());
+        if (fault.endNs() >= 0) {
+            json.field("ended", fault.endNs());
         }
         side("from", fault.links().from());
         side("to", fault.links().to());
         json.strings(
-                "planes", fault.links().planes().stream().map(EventName::of).toList());
+                "planes", fault.links().planes().stream().map(JsonNames::of).toList());
         json.field("bothWays", fault.links().bothWays() ? 1 : 0).field("stopped", fault.stopped());
         json.name("links");
         out.append('[');
         String comma = "";
-        for (Map.Entry<LinkId, Long> link : fault.stoppedOn().entrySet()) {
+        for (Map.Entry<LinkId, Long> link : fault.stoppedByLink().entrySet()) {
             out.append(comma);
             json.open()
-                    .field("from", EventName.ofEndpoint(link.getKey().from()))
-                    .field("to", EventName.ofEndpoint(link.getKey().to()))
-                    .field("plane", EventName.of(link.getKey().plane()))
+                    .field("from", JsonNames.ofEndpoint(link.getKey().from()))
+                    .field("to", JsonNames.ofEndpoint(link.getKey().to()))
+                    .field("plane", JsonNames.of(link.getKey().plane()))
                     .field("stopped", link.getValue())
                     .close();
             comma = ",";
@@ -84,7 +84,7 @@ public final class JsonLines {
 
     private void side(String name, Endpoints endpoints) {
         List<String> names =
-                endpoints.names().stream().map(EventName::ofEndpoint).toList();
+                endpoints.names().stream().map(JsonNames::ofEndpoint).toList();
         json.strings(endpoints.isAllBut() ? name + "AllBut" : name, names);
     }
 
@@ -94,10 +94,10 @@ public final class JsonLines {
         end();
     }
 
-    private void event(Event event) {
+    private void event(RecordedEvent event) {
         EventKind kind = event.kind();
         json.open().field("t", event.atNs()).field("kind", kind.label());
-        json.fieldIfAny("lane", event.laneName()).fieldIfAny("other", event.otherName());
+        json.fieldIfNotEmpty("lane", event.laneName()).fieldIfNotEmpty("other", event.otherName());
         for (int i = 0; i < kind.numbers().size(); i++) {
             json.field(kind.numbers().get(i), event.value(i));
         }

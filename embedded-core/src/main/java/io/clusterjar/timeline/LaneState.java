@@ -7,7 +7,7 @@ final class LaneState {
     private boolean paused;
     private boolean master;
 
-    void on(Event event) {
+    void apply(RecordedEvent event) {
         switch (event.kind()) {
             case STARTED, RESUMED -> {
                 up = true;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed the random seed, or null if unknown
  * @param startedMs the deployment's wall-clock time at the start, since the Unix epoch
  * @param endedNs the time of the snapshot, relative to the start
- * @param forgotten the number of events evicted from the rings
+ * @param evicted the number of events evicted from the rings
  * @param lanes the nodes in order, then the clients and other participants
  * @param events oldest first
  * @param faults the network faults, in order of injection
@@ -21,8 +21,8 @@ public record Recording(
         @Nullable Long seed,
         long startedMs,
         long endedNs,
-        long forgotten,
+        long evicted,
         List<TimelineLane> lanes,
-        List<Event> events,
+        List<RecordedEvent> events,
         List<FaultSpan> faults,
         Map<TimelineLane, Map<String, Long>> packets) {}

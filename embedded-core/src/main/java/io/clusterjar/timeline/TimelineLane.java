@@ -33,7 +33,7 @@ public final class TimelineLane {
         return address;
     }
 
-    void address(String newAddress) {
+    void setAddress(String newAddress) {
         address = newAddress;
     }
 
@@ -42,7 +42,7 @@ public final class TimelineLane {
         return id;
     }
 
-    void id(String newId) {
+    void setId(String newId) {
         id = newId;
     }
 

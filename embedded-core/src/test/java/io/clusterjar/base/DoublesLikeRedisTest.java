@@ -23,21 +23,21 @@ class DoublesLikeRedisTest {
             for (int done = 0; done < VALUES; done += BATCH) {
                 List<String> expected = new ArrayList<>();
                 List<String> add = new ArrayList<>(List.of("ZADD", "k"));
-                List<String> ask = new ArrayList<>(List.of("ZMSCORE", "k"));
+                List<String> query = new ArrayList<>(List.of("ZMSCORE", "k"));
                 for (int i = 0; i < BATCH; i++) {
                     double value = next(random);
                     expected.add(Numbers.formatDouble(value));
                     add.add(Double.toString(value).toLowerCase(java.util.Locale.ROOT));
                     add.add(Integer.toString(i));
-                    ask.add(Integer.toString(i));
+                    query.add(Integer.toString(i));
                 }
                 client.call(add.toArray(String[]::new));
-                String[] lines = client.call(ask.toArray(String[]::new)).split("\r\n");
-                List<String> theirs = new ArrayList<>();
+                String[] lines = client.call(query.toArray(String[]::new)).split("\r\n");
+                List<String> scores = new ArrayList<>();
                 for (int i = 2; i < lines.length; i += 2) {
-                    theirs.add(lines[i]);
+                    scores.add(lines[i]);
                 }
-                assertThat(expected).isEqualTo(theirs);
+                assertThat(expected).isEqualTo(scores);
             }
         }
     }

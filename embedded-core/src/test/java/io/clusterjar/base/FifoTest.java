@@ -21,17 +21,17 @@ class FifoTest {
     }
 
     @Test
-    void shouldDoAsAnArrayDequeDoes() {
+    void shouldBehaveLikeArrayDeque() {
         SplittableRandom random = new SplittableRandom(42);
         Fifo<Integer> queue = new Fifo<>();
         ArrayDeque<Integer> model = new ArrayDeque<>();
         for (int i = 0; i < 100_000; i++) {
             // Alternate between filling and draining, so that head and tail visit every index.
-            int draw = random.nextInt(100);
-            if (draw < (i / 1000 % 2 == 0 ? 60 : 40)) {
+            int choice = random.nextInt(100);
+            if (choice < (i / 1000 % 2 == 0 ? 60 : 40)) {
                 queue.add(i);
                 model.add(i);
-            } else if (draw < 95) {
+            } else if (choice < 95) {
                 assertThat(queue.poll()).isEqualTo(model.poll());
             } else if (!model.isEmpty()) {
                 assertThat(queue.get(queue.size() - 1)).isEqualTo(model.getLast());
@@ -44,15 +44,15 @@ class FifoTest {
     }
 
     @Test
-    void shouldKeepAllThatIsQueuedWhenThereIsNoMemoryForMore() {
-        boolean[] starved = {true};
+    void shouldKeepElementsWhenGrowthFails() {
+        boolean[] outOfMemory = {true};
         Fifo<Integer> queue = new Fifo<>() {
             @Override
-            protected @Nullable Object[] room(int count) {
-                if (starved[0]) {
+            protected @Nullable Object[] allocate(int count) {
+                if (outOfMemory[0]) {
                     throw new OutOfMemoryError("as if");
                 }
-                return super.room(count);
+                return super.allocate(count);
             }
         };
         queue.add(-1);
@@ -65,14 +65,14 @@ class FifoTest {
         assertThatThrownBy(() -> queue.add(16)).isInstanceOf(OutOfMemoryError.class);
         assertThat(queue.size()).isEqualTo(16);
 
-        starved[0] = false;
+        outOfMemory[0] = false;
         queue.add(17);
         queued.add(17);
         assertThat(drained(queue)).isEqualTo(queued);
     }
 
     @Test
-    void shouldHaveNothingOnceItIsCleared() {
+    void shouldBeEmptyWhenCleared() {
         Fifo<Integer> queue = new Fifo<>();
         queue.add(1);
         queue.clear();

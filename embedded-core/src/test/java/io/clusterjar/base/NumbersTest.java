@@ -42,7 +42,7 @@ class NumbersTest {
     void shouldRefuseOtherIntegers(String text) {
         byte[] bytes = Bytes.latin1(text);
         assertThat(Numbers.isLong(bytes, 0, bytes.length)).isFalse();
-        assertThatThrownBy(() -> Numbers.parseLong(bytes, 0, bytes.length)).isSameAs(NotANumber.INSTANCE);
+        assertThatThrownBy(() -> Numbers.parseLong(bytes, 0, bytes.length)).isSameAs(InvalidNumberException.INSTANCE);
     }
 
     @ParameterizedTest
@@ -74,9 +74,9 @@ class NumbersTest {
                 "", " 1", "1 ", "nan", "NaN", "1f", "1d", "abc", "1e", "1e+", "0x", ".", "-", "+", "1e400", "1e-400",
                 "infi", "1..2", "0x1p", "--1", "1,5"
             })
-    void shouldRefuseWhatIsNoDouble(String text) {
+    void shouldRejectInvalidDoubles(String text) {
         byte[] bytes = Bytes.latin1(text);
-        assertThatThrownBy(() -> Numbers.parseDouble(bytes, 0, bytes.length)).isSameAs(NotANumber.INSTANCE);
+        assertThatThrownBy(() -> Numbers.parseDouble(bytes, 0, bytes.length)).isSameAs(InvalidNumberException.INSTANCE);
     }
 
     @ParameterizedTest
@@ -111,7 +111,7 @@ class NumbersTest {
         "1234567890.123,1234567890.123"
     })
     void shouldPrintDoublesInFewestDigits(double value, String expected) {
-        assertThat(Numbers.shortestDouble(value)).isEqualTo(expected);
+        assertThat(Numbers.formatShortest(value)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -140,7 +140,7 @@ class NumbersTest {
         "-Infinity,-inf"
     })
     void shouldPrintSeventeenDigits(double value, String expected) {
-        assertThat(Numbers.longDouble(value)).isEqualTo(expected);
+        assertThat(Numbers.formatDouble17(value)).isEqualTo(expected);
     }
 
     @Test
@@ -151,7 +151,7 @@ class NumbersTest {
             if (Double.isNaN(value)) {
                 continue;
             }
-            String text = Numbers.shortestDouble(value);
+            String text = Numbers.formatShortest(value);
             assertThat(Numbers.parseDouble(Bytes.latin1(text), 0, text.length()))
                     .as(text)
                     .isEqualTo(value);
@@ -180,9 +180,9 @@ class NumbersTest {
     void shouldKnowInfiniteLongDoubles() {
         assertThat(longDouble("-inf").isFinite()).isFalse();
         assertThat(longDouble("1").plus(longDouble("inf")).isFinite()).isFalse();
-        assertThatThrownBy(() -> longDouble("nan")).isSameAs(NotANumber.INSTANCE);
-        assertThatThrownBy(() -> longDouble("1e5000")).isSameAs(NotANumber.INSTANCE);
-        assertThatThrownBy(() -> longDouble("1e99999999999")).isSameAs(NotANumber.INSTANCE);
+        assertThatThrownBy(() -> longDouble("nan")).isSameAs(InvalidNumberException.INSTANCE);
+        assertThatThrownBy(() -> longDouble("1e5000")).isSameAs(InvalidNumberException.INSTANCE);
+        assertThatThrownBy(() -> longDouble("1e99999999999")).isSameAs(InvalidNumberException.INSTANCE);
     }
 
     private static LongDouble longDouble(String text) {

@@ -14,7 +14,6 @@ class CollectionCheckersTest {
         return ok(kind, argument, List.of(), invoked, returned);
     }
 
-
     private static Verdict counter(Operation... operations) {
         return new CounterChecker().check(History.of(operations));
     }
@@ -33,7 +32,7 @@ class CollectionCheckersTest {
     }
 
     @Test
-    void shouldSayNoWhenACounterLostAnIncrement() {
+    void shouldFailWhenACounterLostAnIncrement() {
         Verdict verdict = counter(
                 ok(Kind.INCREMENT, "1", List.of("1"), 0, 1),
                 ok(Kind.INCREMENT, "1", List.of("2"), 2, 3),
@@ -44,7 +43,7 @@ class CollectionCheckersTest {
 
     /** Clients record a {@code GET} as a plain read, because they cannot know that the key is a counter. */
     @Test
-    void shouldSayNoWhenAGetTellsThatAnIncrementIsLost() {
+    void shouldFailWhenAGetRevealsALostIncrement() {
         History history = History.of(
                 ok(Kind.INCREMENT, "1", List.of("1"), 0, 1),
                 ok(Kind.INCREMENT, "1", List.of("2"), 2, 3),
@@ -56,7 +55,7 @@ class CollectionCheckersTest {
     }
 
     @Test
-    void shouldSayNoWhenACounterCountsTooMuch() {
+    void shouldFailWhenACounterIsTooHigh() {
         assertThat(counter(ok(Kind.INCREMENT, "1", List.of("2"), 0, 1)).explanation())
                 .contains("counted 1 more than was requested");
         assertThat(counter(
@@ -79,13 +78,12 @@ class CollectionCheckersTest {
                 .isTrue();
     }
 
-
     private static Verdict set(Operation... operations) {
         return new SetChecker().check(History.of(operations));
     }
 
     @Test
-    void shouldPassWhenASetHasWhatIsCertainAndOnlyWhatIsPossible() {
+    void shouldPassWhenASetHasAllAcknowledgedAndOnlyAttemptedMembers() {
         assertThat(set(
                                 ok(Kind.ADD, "a", 0, 1),
                                 Operation.unknown("u", Kind.ADD, "k", "b", 0),
@@ -97,14 +95,14 @@ class CollectionCheckersTest {
     }
 
     @Test
-    void shouldSayNoWhenASetLostAMember() {
+    void shouldFailWhenASetLostAMember() {
         assertThat(set(ok(Kind.ADD, "a", 0, 1), ok(Kind.ADD, "b", 2, 3), ok(Kind.MEMBERS, null, List.of("b"), 4, 5))
                         .explanation())
                 .contains("lost 1 acknowledged members of 2", "SADD k \"a\"");
     }
 
     @Test
-    void shouldSayNoWhenASetHasAPhantom() {
+    void shouldFailWhenASetHasAPhantomMember() {
         assertThat(set(Operation.failed("f", Kind.ADD, "k", "a", 0, 1), ok(Kind.MEMBERS, null, List.of("a"), 4, 5))
                         .explanation())
                 .contains("had not been added");
@@ -112,7 +110,6 @@ class CollectionCheckersTest {
                         .isViolation())
                 .isTrue();
     }
-
 
     private static Verdict list(Operation... operations) {
         return new ListChecker().check(History.of(operations));
@@ -131,7 +128,7 @@ class CollectionCheckersTest {
     }
 
     @Test
-    void shouldSayNoWhenAListLosesDoublesOrInvents() {
+    void shouldFailWhenAListHasLostDuplicateOrPhantomElements() {
         Operation a = ok(Kind.APPEND, "a", 0, 1);
         assertThat(list(a, ok(Kind.ELEMENTS, null, List.of(), 2, 3)).explanation())
                 .contains("lost \"a\"");
@@ -142,7 +139,7 @@ class CollectionCheckersTest {
     }
 
     @Test
-    void shouldSayNoWhenAListIsOutOfOrder() {
+    void shouldFailWhenAListIsOutOfOrder() {
         assertThat(list(
                                 ok(Kind.APPEND, "a", 0, 1),
                                 ok(Kind.APPEND, "b", 2, 3),
@@ -152,7 +149,7 @@ class CollectionCheckersTest {
     }
 
     @Test
-    void shouldSayNoWhenAListChangesItsMind() {
+    void shouldFailWhenListReadsDisagreeOnOrder() {
         assertThat(list(
                                 ok(Kind.APPEND, "a", 0, 9),
                                 ok(Kind.APPEND, "b", 0, 9),
@@ -162,9 +159,8 @@ class CollectionCheckersTest {
                 .contains("changed at index 0");
     }
 
-
     @Test
-    void shouldNotKnowWhenWhatIsMissingMayHaveBeenDeleted() {
+    void shouldReturnUnknownWhenMissingDataMayHaveBeenDeleted() {
         Operation deleted = ok(Kind.DELETE, null, 2, 3);
         for (Verdict verdict : List.of(
                 counter(ok(Kind.INCREMENT, "1", 0, 1), deleted, ok(Kind.READ, null, 4, 5)),

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class HistoryTest {
     @Test
-    void shouldReadWellWhenShown() {
+    void shouldFormatOneLinePerOperation() {
         long[] now = {1_000_000_000};
         History history = new History(() -> now[0]);
         History.Pending write = history.invoke("c1", Kind.WRITE, "cart:1", "7");
@@ -33,7 +33,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldKeepTheOrderWhenTheClockStandsStill() {
+    void shouldKeepTheOrderWhenTheClockIsFrozen() {
         History history = new History(() -> 5);
         history.invoke("a", Kind.WRITE, "k", "1").ok();
         history.invoke("b", Kind.WRITE, "k", "2").ok();
@@ -52,7 +52,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldSayNoWithTheExplanationWhenAskedToThrow() {
+    void shouldThrowWithTheExplanationWhenAVerdictIsAViolation() {
         assertThatThrownBy(() -> Verdict.violation("bad", List.of()).orThrow())
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("VIOLATION: bad");
@@ -60,7 +60,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldRecordEverythingWhenManyThreadsAsk() throws InterruptedException {
+    void shouldRecordAllOperationsWhenThreadsRunConcurrently() throws InterruptedException {
         History history = new History(System::nanoTime);
         AtomicInteger register = new AtomicInteger();
         List<Thread> threads = new ArrayList<>();

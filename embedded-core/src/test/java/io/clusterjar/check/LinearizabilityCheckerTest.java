@@ -19,7 +19,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenADeletedValueComesBack() {
+    void shouldFailWhenADeletedValueReappears() {
         LinearizabilityChecker<List<String>> checker = new LinearizabilityChecker<>(Models.register());
         Verdict verdict = checker.check(History.of(
                 ok("a", Kind.WRITE, "1", List.of(), 0, 1),
@@ -43,7 +43,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenTwoIncrementsAnswerTheSame() {
+    void shouldFailWhenTwoIncrementsReturnTheSameValue() {
         LinearizabilityChecker<Long> checker = new LinearizabilityChecker<>(Models.counter());
         assertThat(checker.check(History.of(
                                 ok("a", Kind.INCREMENT, "1", List.of("1"), 0, 5),
@@ -58,7 +58,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void shouldNotBlameAKeyForWhatItsModelDoesNotKnow() {
+    void shouldReturnUnknownWhenTheModelDoesNotSupportAnOperation() {
         History right = History.of(
                 ok("a", Kind.WRITE, "5", List.of(), 0, 1),
                 ok("a", Kind.INCREMENT, "1", List.of("6"), 2, 3),
@@ -69,13 +69,15 @@ class LinearizabilityCheckerTest {
             assertThat(verdict.answer()).isEqualTo(Verdict.Answer.UNKNOWN);
             assertThat(verdict.explanation()).contains("an operation that this checker does not support");
         }
-        assertThat(new LinearizabilityChecker<>(new Both()).check(right).isPass())
+        assertThat(new LinearizabilityChecker<>(new SettableCounterModel())
+                        .check(right)
+                        .isPass())
                 .isTrue();
     }
 
     @Test
-    void shouldReadCountersByAModelThatKnowsThemAsRegisters() {
-        assertThat(new LinearizabilityChecker<>(new Both())
+    void shouldCheckCounterReadsWhenTheModelAlsoSupportsWrites() {
+        assertThat(new LinearizabilityChecker<>(new SettableCounterModel())
                         .check(History.of(
                                 ok("a", Kind.INCREMENT, "1", List.of("1"), 0, 1),
                                 ok("a", Kind.INCREMENT, "1", List.of("2"), 2, 3),
@@ -85,7 +87,7 @@ class LinearizabilityCheckerTest {
     }
 
     /** A model of a number that can be set, incremented and read. */
-    private static final class Both implements Model<Long> {
+    private static final class SettableCounterModel implements Model<Long> {
         @Override
         public Long initial() {
             return 0L;
@@ -108,7 +110,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenAListAnswersOutOfOrder() {
+    void shouldFailWhenAListIsReadOutOfOrder() {
         LinearizabilityChecker<List<String>> checker = new LinearizabilityChecker<>(Models.list());
         assertThat(checker.check(History.of(
                                 ok("a", Kind.APPEND, "x", List.of("1"), 0, 5),
@@ -133,20 +135,22 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void shouldTakeStatesForEqualWhenTheyHoldTheSame() {
-        Set<String> xy = grown(Models.set(), Kind.ADD, "x", "y", "x");
-        assertThat(xy).isEqualTo(grown(Models.set(), Kind.ADD, "y", "x")).hasSameHashCodeAs(Set.of("x", "y"));
-        assertThat(xy).isEqualTo(Set.of("x", "y")).isNotEqualTo(grown(Models.set(), Kind.ADD, "x", "z"));
+    void shouldTreatStatesAsEqualWhenTheirElementsAreEqual() {
+        Set<String> xy = stateAfterAdding(Models.set(), Kind.ADD, "x", "y", "x");
+        assertThat(xy)
+                .isEqualTo(stateAfterAdding(Models.set(), Kind.ADD, "y", "x"))
+                .hasSameHashCodeAs(Set.of("x", "y"));
+        assertThat(xy).isEqualTo(Set.of("x", "y")).isNotEqualTo(stateAfterAdding(Models.set(), Kind.ADD, "x", "z"));
 
-        List<String> abc = grown(Models.list(), Kind.APPEND, "a", "b", "c");
+        List<String> abc = stateAfterAdding(Models.list(), Kind.APPEND, "a", "b", "c");
         assertThat(abc)
-                .isEqualTo(grown(Models.list(), Kind.APPEND, "a", "b", "c"))
+                .isEqualTo(stateAfterAdding(Models.list(), Kind.APPEND, "a", "b", "c"))
                 .hasToString("[a, b, c]");
         assertThat(abc).isEqualTo(List.of("a", "b", "c")).hasSameHashCodeAs(List.of("a", "b", "c"));
-        assertThat(abc).isNotEqualTo(grown(Models.list(), Kind.APPEND, "b", "a", "c"));
+        assertThat(abc).isNotEqualTo(stateAfterAdding(Models.list(), Kind.APPEND, "b", "a", "c"));
     }
 
-    private static <S> S grown(Model<S> model, Kind kind, String... added) {
+    private static <S> S stateAfterAdding(Model<S> model, Kind kind, String... added) {
         S state = model.initial();
         for (String element : added) {
             state = model.step(state, Operation.unknown("c", kind, "k", element, 0));
@@ -155,7 +159,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenASetForgets() {
+    void shouldFailWhenASetLosesAMember() {
         assertThat(new LinearizabilityChecker<>(Models.set())
                         .check(History.of(
                                 ok("a", Kind.ADD, "x", List.of(), 0, 5), ok("c", Kind.MEMBERS, null, List.of(), 6, 7)))
@@ -164,7 +168,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void shouldNotKnowWhenTheStepsRunOut() {
+    void shouldReturnUnknownAtTheStepLimit() {
         List<Operation> operations = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             operations.add(Operation.unknown("c" + i, Kind.WRITE, "k", "v" + i, 0));
@@ -215,7 +219,7 @@ class LinearizabilityCheckerTest {
         calls.sort((a, b) -> Long.compare(a[3], b[3]));
         List<Operation> operations = new ArrayList<>();
         String value = null;
-        int lies = random.nextInt(3);
+        int corruptionRate = random.nextInt(3);
         for (int i = 0; i < calls.size(); i++) {
             long[] call = calls.get(i);
             String client = "c" + call[0];
@@ -224,8 +228,9 @@ class LinearizabilityCheckerTest {
                 boolean done = operations.get(i).outcome() == Outcome.OK || random.nextInt(3) == 0;
                 value = done && operations.get(i).outcome() != Outcome.FAIL ? "v" + i : value;
             } else {
-                String told = random.nextInt(8) < lies ? "v" + random.nextInt(calls.size()) : value;
-                operations.add(ok(client, Kind.READ, null, told == null ? List.of() : List.of(told), call[1], call[2]));
+                String readValue = random.nextInt(8) < corruptionRate ? "v" + random.nextInt(calls.size()) : value;
+                operations.add(ok(
+                        client, Kind.READ, null, readValue == null ? List.of() : List.of(readValue), call[1], call[2]));
             }
         }
         Collections.shuffle(operations, random);

@@ -65,7 +65,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldMissNothingWhenItWasDeleted() {
+    void shouldReportNoLossWhenTheMemberWasDeleted() {
         add("a", 100, "m", 10);
         delete(200);
         add("b", 300, "m", 20);
@@ -75,7 +75,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldMissAMemberWhenOnlyWhatWasBeforeItWasDeleted() {
+    void shouldReportALossWhenTheMemberWasAddedAfterTheDelete() {
         add("a", 100, "m", 10);
         delete(200);
         add("b", 300, "m", 20);
@@ -87,7 +87,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldMissNoValueWhenItMayHaveBeenDeleted() {
+    void shouldReportNoLossWhenTheValueMayHaveBeenDeleted() {
         operations.add(Operation.ok("c", Kind.WRITE, "k", "a", List.of(), 100 * SECOND, 101 * SECOND));
         operations.add(Operation.unknown("c", Kind.DELETE, "k", null, 200 * SECOND));
         operations.add(Operation.ok("c", Kind.READ, "k", null, List.of(), 300 * SECOND, 301 * SECOND));
@@ -96,7 +96,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldExcuseWhenTheWriteLiesAboveThePromotedReplicasOffset() {
+    void shouldExcuseWhenTheWriteIsBeyondThePromotedReplicasOffset() {
         add("a", 99, "m", 10);
         add("b", 100, "m", 20);
         add("c", 103, "m", 30);
@@ -112,7 +112,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenThePromotedReplicaHadIt() {
+    void shouldFailWhenThePromotedReplicaHadTheWrite() {
         add("a", 100, "m", 10);
         members();
 
@@ -121,7 +121,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenNobodyWasPromoted() {
+    void shouldFailWhenNoReplicaWasPromoted() {
         add("a", 100, "m", 10);
         members();
 
@@ -131,7 +131,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenThePromotedReplicaHadConfirmedIt() {
+    void shouldFailWhenThePromotedReplicaHadConfirmedTheWrite() {
         add("a", 100, "m", 10, "r");
         members();
 
@@ -142,7 +142,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenTheMasterAcknowledgedTooLongAfterItWasReplaced() {
+    void shouldFailWhenTheMasterAcknowledgedTooLongAfterItWasReplaced() {
         add("a", 123, "m", 10);
         add("b", 130, "m", 20);
         members();
@@ -155,7 +155,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldExcuseLongerWhenTheMasterStoodStill() {
+    void shouldExcuseLongerWhenTheMasterWasPaused() {
         add("a", 130, "m", 10);
         members();
 
@@ -165,15 +165,15 @@ class LossCheckerTest {
 
     /** A pause at another time does not extend the window in which a replaced master may acknowledge writes. */
     @Test
-    void shouldExcuseLongerOnlyForPausesAboutThePromotion() {
+    void shouldExcuseLongerOnlyForPausesAroundThePromotion() {
         Duration nodeTimeout = Duration.ofSeconds(2);
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
                 .replicas(1)
                 .nodeTimeout(nodeTimeout)
                 .startStepped(1)) {
-            Scene scene = new LiveScene(cluster);
-            LostWrites losses = new LostWrites(scene, LossContract.of(nodeTimeout));
+            Scene scene = new DeploymentScene(cluster);
+            LostWritesWatch losses = new LostWritesWatch(scene, LossContract.of(nodeTimeout));
             ClusterNode master = cluster.masterOf("k");
             master.pause();
             master.crash();
@@ -222,7 +222,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenTheWriteIsTooOldForAValidReplica() {
+    void shouldFailWhenTheWriteIsTooOldForAValidReplica() {
         add("a", 100, "m", 10);
         members();
 
@@ -235,7 +235,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenMoreIsLostThanTheMaximumLagAllows() {
+    void shouldFailWhenMoreIsLostThanTheMaximumLagAllows() {
         add("a", 100, "m", 10);
         add("b", 105, "m", 20);
         add("c", 118, "m", 30);
@@ -249,7 +249,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldFollowTheWriteWhenASecondReplicaIsPromoted() {
+    void shouldTrackTheWriteWhenASecondReplicaIsPromoted() {
         add("a", 100, "m", 10);
         members();
 
@@ -294,7 +294,7 @@ class LossCheckerTest {
     /** The write may have been executed before the master learned that it was replaced. */
     @Test
     void shouldExcuseWhenAReplyWasHeldForLongAfterAPromotion() {
-        for (long askedS : new long[] {118, 190}) {
+        for (long invokedS : new long[] {118, 190}) {
             operations.clear();
             operations.add(new Operation(
                     "c",
@@ -302,19 +302,19 @@ class LossCheckerTest {
                     "k",
                     "a",
                     List.of(),
-                    askedS * SECOND,
+                    invokedS * SECOND,
                     200 * SECOND,
                     Outcome.OK,
                     new Receipt("m", 10, "")));
             members();
 
             assertThat(report(CONTRACT, promotion(116, "m", "r", 5)).verdict().isPass())
-                    .isEqualTo(askedS == 118);
+                    .isEqualTo(invokedS == 118);
         }
     }
 
     @Test
-    void shouldExcuseWhenThePromotedReplicaHadForgottenWhatItConfirmed() {
+    void shouldExcuseWhenThePromotedReplicaRestartedEmptyAfterConfirming() {
         add("a", 100, "m", 10, "r");
         members();
         Succession promotion = promotion(116, "m", "r", 0);
@@ -330,7 +330,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldMissNoIncrementAsIfItWereAMember() {
+    void shouldNotReportIncrementsAsLostMembers() {
         operations.add(Operation.ok("c", Kind.INCREMENT, "k", "1", List.of("1"), 1, 2));
         operations.add(Operation.ok("c", Kind.INCREMENT, "k", "1", List.of("2"), 3, 4));
         operations.add(Operation.ok("c", Kind.READ, "k", null, List.of("2"), 5, 6));
@@ -339,7 +339,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldRefuseWhenSentinelsPromote() {
+    void shouldRejectSentinelDeployments() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().startStepped(1)) {
             assertThatThrownBy(() -> WriteLedger.of(redis, CONTRACT))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -349,18 +349,19 @@ class LossCheckerTest {
 
     /** Tests can share a deployment and each create a ledger, so the deployment must not retain ledgers. */
     @Test
-    void shouldLetGoOfWhatALedgerKnowsWhenNobodyHasTheLedgerAnyMore() {
+    void shouldReleaseALedgerWhenItIsUnreachable() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(1).startStepped(1)) {
-            WeakReference<Object> known = new WeakReference<>(new LostWrites(new LiveScene(cluster), CONTRACT));
-            for (int i = 0; i < 100 && known.get() != null; i++) {
+            WeakReference<Object> reference =
+                    new WeakReference<>(new LostWritesWatch(new DeploymentScene(cluster), CONTRACT));
+            for (int i = 0; i < 100 && reference.get() != null; i++) {
                 System.gc();
             }
-            assertThat(known.get()).isNull();
+            assertThat(reference.get()).isNull();
         }
     }
 
     @Test
-    void shouldExcuseWhenThePromotedReplicaHadAnotherHistory() {
+    void shouldExcuseWhenThePromotedReplicaHadAnotherReplicationId() {
         operations.add(new Operation(
                 "c",
                 Kind.ADD,
@@ -381,7 +382,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldExcuseWhatWasInAMovedSlotOnlyWhenOneOfTheTwoMastersWasReplaced() {
+    void shouldExcuseLossInAMigratedSlotOnlyWhenSourceOrTargetWasReplaced() {
         add("a", 100, "source", 10);
         members();
 
@@ -410,7 +411,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldFindALostValueWhenAnOlderOneStandsInARegister() {
+    void shouldReportALossWhenARegisterHasAnOlderValue() {
         for (int i = 1; i <= 3; i++) {
             operations.add(Operation.ok("c", Kind.WRITE, "k", "v" + i, List.of(), i * 10L, i * 10 + 5));
         }
@@ -423,7 +424,7 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldRefuseWhenAContractHasTimesThatCannotBe() {
+    void shouldRejectAContractWithOutOfRangeValues() {
         assertThatThrownBy(() -> LossContract.of(Duration.ofSeconds(-1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("nodeTimeout=-1s must be between 0s and 100d");
@@ -435,7 +436,7 @@ class LossCheckerTest {
                         () -> new LossContract(Duration.ofDays(1), 1001, Duration.ZERO, Duration.ZERO, Duration.ZERO))
                 .hasMessage("validityFactor=1001 must be between 0 and 1000");
         Duration longest = Duration.ofDays(100);
-        assertThat(new LossContract(longest, 1000, longest, longest, longest).earliestBeforeNs())
+        assertThat(new LossContract(longest, 1000, longest, longest, longest).maxAgeNs())
                 .isPositive();
     }
 }

@@ -29,7 +29,7 @@ class RegisterCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenAReadIsStale() {
+    void shouldFailWhenAReadIsStale() {
         Verdict verdict = check(write("a", "1", 0, 1), write("a", "2", 2, 3), read("b", "1", 4, 5));
 
         assertThat(verdict.isViolation()).isTrue();
@@ -45,14 +45,14 @@ class RegisterCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenANewValueVanishesAgain() {
+    void shouldFailWhenANewValueReverts() {
         assertThat(check(write("a", "1", 0, 1), write("a", "2", 2, 9), read("b", "2", 3, 4), read("b", "1", 5, 6))
                         .isViolation())
                 .isTrue();
     }
 
     @Test
-    void shouldSayNoWhenAnAcknowledgedWriteIsNotThere() {
+    void shouldFailWhenAnAcknowledgedWriteIsMissing() {
         Verdict verdict = check(write("a", "1", 0, 1), read("b", null, 2, 3));
 
         assertThat(verdict.isViolation()).isTrue();
@@ -60,25 +60,25 @@ class RegisterCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenNobodyWroteWhatWasRead() {
+    void shouldFailWhenAReadValueWasNeverWritten() {
         assertThat(check(read("b", "7", 2, 3)).explanation()).contains("was never written");
     }
 
     @Test
-    void shouldSayNoWhenAReadComesBeforeItsWrite() {
+    void shouldFailWhenAReadPrecedesItsWrite() {
         assertThat(check(read("b", "7", 2, 3), write("a", "7", 4, 5)).explanation())
                 .contains("before it was written");
     }
 
     @Test
-    void shouldSayNoWhenARefusedWriteIsRead() {
+    void shouldFailWhenARefusedWriteIsRead() {
         assertThat(check(Operation.failed("a", Kind.WRITE, "k", "7", 0, 1), read("b", "7", 2, 3))
                         .explanation())
                 .contains("refused");
     }
 
     @Test
-    void shouldTakeARefusedWriteForNoneWhenItIsTriedAgain() {
+    void shouldIgnoreARefusedWriteWhenItIsRetried() {
         Operation refused = Operation.failed("a", Kind.WRITE, "k", "7", 0, 1);
         Operation refusedAgain = Operation.failed("a", Kind.WRITE, "k", "7", 8, 9);
 
@@ -92,21 +92,22 @@ class RegisterCheckerTest {
     }
 
     @Test
-    void shouldLeaveCountersToOthers() {
+    void shouldIgnoreCounters() {
         Operation increment = Operation.ok("a", Kind.INCREMENT, "k", "1", List.of("1"), 0, 1);
 
         assertThat(check(increment, read("b", "1", 2, 3)).isPass()).isTrue();
     }
 
     @Test
-    void shouldNotKnowWhenAKeyIsSetAndIncremented() {
+    void shouldReturnUnknownWhenAKeyIsSetAndIncremented() {
         Operation set = write("a", "0", 0, 1);
         Operation increment = Operation.ok("a", Kind.INCREMENT, "k", "1", List.of("1"), 2, 3);
-        Operation lie = Operation.ok("c", Kind.READ, "other", null, List.of("7"), 6, 7);
+        Operation phantomRead = Operation.ok("c", Kind.READ, "other", null, List.of("7"), 6, 7);
 
         assertThat(check(set, increment, read("b", "1", 4, 5)).explanation())
                 .contains("set and incremented, such as k");
-        assertThat(check(set, increment, read("b", "1", 4, 5), lie).witnesses()).containsExactly(lie);
+        assertThat(check(set, increment, read("b", "1", 4, 5), phantomRead).witnesses())
+                .containsExactly(phantomRead);
         assertThat(check(set, Operation.failed("a", Kind.INCREMENT, "k", "1", 2, 3), read("b", "1", 4, 5))
                         .isViolation())
                 .isTrue();
@@ -131,7 +132,7 @@ class RegisterCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenAWriteOfUnknownOutcomeComesAndGoes() {
+    void shouldFailWhenAWriteOfUnknownOutcomeIsSeenAndThenReverts() {
         assertThat(check(
                                 Operation.unknown("a", Kind.WRITE, "k", "1", 0),
                                 write("b", "2", 2, 3),
@@ -142,7 +143,7 @@ class RegisterCheckerTest {
     }
 
     @Test
-    void shouldSayNoWhenTwoReadersSeeWritesInDifferentOrder() {
+    void shouldFailWhenTwoReadersSeeWritesInDifferentOrder() {
         assertThat(check(
                                 write("a", "1", 0, 100),
                                 write("b", "2", 0, 100),
@@ -161,7 +162,7 @@ class RegisterCheckerTest {
     }
 
     @Test
-    void shouldNotKnowWhenAValueIsWrittenTwiceOrAKeyDeleted() {
+    void shouldReturnUnknownWhenAValueIsWrittenTwiceOrAKeyDeleted() {
         assertThat(check(write("a", "1", 0, 1), write("a", "1", 2, 3)).answer()).isEqualTo(Verdict.Answer.UNKNOWN);
         assertThat(check(Operation.ok("a", Kind.DELETE, "k", null, List.of(), 2, 3))
                         .answer())

@@ -22,24 +22,24 @@ class BusFuzzTest {
     private static final int[] FIELDS = {4, 8, 10, 12, 14, 16, 24, 32, 40, 80, 2128, 2168, 2214, 2246, 2248, 2250, 2253
     };
 
-    private final BusWorld world = new BusWorld();
+    private final SimulatedBus bus = new SimulatedBus();
     private final List<byte[]> sent = new ArrayList<>();
 
-    private void record() {
-        world.tap = sent::add;
-        world.cluster(3, 1);
-        world.members.get(0).brain.membership().publish(new byte[] {'c'}, new byte[] {'m'}, false);
-        world.members.get(0).brain.membership().publish(new byte[] {'c'}, new byte[] {'m'}, true);
-        world.members.get(3).brain.failOver(false, world.nowMs);
-        world.run(5000);
-        world.members.get(1).crash();
-        world.run(10_000);
-        world.members.get(1).restart();
-        world.run(5000);
-        world.tap = packet -> {};
+    private void recordPackets() {
+        bus.packetListener = sent::add;
+        bus.formCluster(3, 1);
+        bus.nodes.get(0).stateMachine.membership().publish(new byte[] {'c'}, new byte[] {'m'}, false);
+        bus.nodes.get(0).stateMachine.membership().publish(new byte[] {'c'}, new byte[] {'m'}, true);
+        bus.nodes.get(3).stateMachine.startManualFailover(false, bus.nowMs);
+        bus.run(5000);
+        bus.nodes.get(1).crash();
+        bus.run(10_000);
+        bus.nodes.get(1).restart();
+        bus.run(5000);
+        bus.packetListener = packet -> {};
     }
 
-    private static byte[] damaged(byte[] packet, SplittableRandom random) {
+    private static byte[] corrupt(byte[] packet, SplittableRandom random) {
         byte[] bytes = packet.clone();
         int changes = 1 + random.nextInt(4);
         for (int i = 0; i < changes; i++) {
@@ -67,38 +67,38 @@ class BusFuzzTest {
     }
 
     @Test
-    void shouldLiveOnWhateverComesByTheBus() {
-        record();
+    void shouldSurviveCorruptPackets() {
+        recordPackets();
         SplittableRandom random = new SplittableRandom(7);
-        BusWorld.Member target = world.members.get(0);
+        SimulatedBus.FakeNode target = bus.nodes.get(0);
         for (int i = 0; i < PACKETS; i++) {
-            byte[] bytes = damaged(sent.get(random.nextInt(sent.size())), random);
+            byte[] bytes = corrupt(sent.get(random.nextInt(sent.size())), random);
             List<MemoryLink> links = target.links;
             MemoryLink link = links.isEmpty() || random.nextInt(4) == 0
-                    ? new MemoryLink(world, target, null, world.nowMs)
+                    ? new MemoryLink(bus, target, null, bus.nowMs)
                     : links.get(random.nextInt(links.size()));
-            String what = "packet " + i + " of type " + BusCodec.typeOf(bytes, 0);
+            String description = "packet " + i + " of type " + BusCodec.typeOf(bytes, 0);
             assertThatCode(() -> {
-                        boolean taken = new BusFramer()
+                        boolean accepted = new BusFramer()
                                 .accept(
                                         bytes,
                                         0,
                                         bytes.length,
                                         (packet, at, length) ->
-                                                target.brain.onPacket(link, packet, at, length, world.nowMs));
-                        if (!taken) {
-                            target.brain.membership().onGarbage(link);
+                                                target.stateMachine.onPacket(link, packet, at, length, bus.nowMs));
+                        if (!accepted) {
+                            target.stateMachine.membership().onProtocolError(link);
                         }
-                        target.brain.endOfTurn(world.nowMs);
+                        target.stateMachine.runDeferred(bus.nowMs);
                     })
-                    .as(what)
+                    .as(description)
                     .doesNotThrowAnyException();
             if (i % 100 == 0) {
-                world.run(200);
+                bus.run(200);
                 byte[] saved = target.disk;
                 assertThat(saved).isNotNull();
-                assertThatCode(() -> NodesFile.read(saved, "nodes.conf", world.nowMs, (slot, owner) -> {}))
-                        .as("nodes.conf after " + what + ":\n"
+                assertThatCode(() -> NodesFile.read(saved, "nodes.conf", bus.nowMs, (slot, owner) -> {}))
+                        .as("nodes.conf after " + description + ":\n"
                                 + new String(saved, java.nio.charset.StandardCharsets.ISO_8859_1))
                         .doesNotThrowAnyException();
             }

@@ -3,8 +3,8 @@ package io.clusterjar.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.cluster.SteppedNodes.Client;
-import io.clusterjar.cluster.SteppedNodes.Node;
+import io.clusterjar.cluster.VirtualTimeNodes.Client;
+import io.clusterjar.cluster.VirtualTimeNodes.Node;
 import io.clusterjar.gossip.NodesFileException;
 import io.clusterjar.slot.Slots;
 import io.clusterjar.testing.Allocated;
@@ -12,17 +12,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ClusterAgentTest {
-    private SteppedNodes world;
+    private VirtualTimeNodes fixture;
 
     @AfterEach
     void close() {
-        if (world != null) {
-            world.close();
+        if (fixture != null) {
+            fixture.close();
         }
     }
 
     private Node node(int i) {
-        return world.nodes.get(i);
+        return fixture.nodes.get(i);
     }
 
     private static int slot(String key) {
@@ -30,9 +30,9 @@ class ClusterAgentTest {
     }
 
     @Test
-    void shouldServeAtOnceWhenMadeFromAPlan() {
-        world = SteppedNodes.cluster(3, 1);
-        for (Node node : world.nodes) {
+    void shouldServeImmediatelyWhenStartedConverged() {
+        fixture = VirtualTimeNodes.cluster(3, 1);
+        for (Node node : fixture.nodes) {
             assertThat(node.call("CLUSTER INFO"))
                     .contains("cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_slots_ok:16384\r\n")
                     .contains("cluster_known_nodes:6\r\ncluster_size:3\r\ncluster_current_epoch:6\r\n");
@@ -40,7 +40,7 @@ class ClusterAgentTest {
         assertThat(node(2).call("SET foo bar")).isEqualTo("+OK\r\n");
         assertThat(node(0).call("SET foo bar")).isEqualTo("-MOVED 12182 10.0.0.3:7000\r\n");
         assertThat(node(5).call("GET foo")).isEqualTo("-MOVED 12182 10.0.0.3:7000\r\n");
-        world.run(3000);
+        fixture.run(3000);
         Client reader = node(5).client();
         assertThat(reader.call("READONLY")).isEqualTo("+OK\r\n");
         assertThat(reader.call("GET foo")).isEqualTo("$3\r\nbar\r\n");
@@ -51,7 +51,7 @@ class ClusterAgentTest {
 
     @Test
     void shouldRefuseKeysOfSeveralSlotsBeforeAnythingElse() {
-        world = SteppedNodes.cluster(3, 0);
+        fixture = VirtualTimeNodes.cluster(3, 0);
         assertThat(node(0).call("MGET foo bar"))
                 .isEqualTo("-CROSSSLOT Keys in request don't hash to the same slot\r\n");
         Client client = node(0).client();
@@ -61,20 +61,20 @@ class ClusterAgentTest {
     }
 
     @Test
-    void shouldKeepNothingOfALongRequest() {
-        world = SteppedNodes.cluster(3, 0);
+    void shouldReleaseTheBufferOfALargeRequest() {
+        fixture = VirtualTimeNodes.cluster(3, 0);
         Client client = node(2).client();
         client.call("SET foo 1");
         long before = Allocated.inUseBytes();
         assertThat(client.call("SET foo " + "x".repeat(40_000_000) + " PX 1")).isEqualTo("+OK\r\n");
-        world.run(1000);
+        fixture.run(1000);
         assertThat(node(2).keys()).isZero();
         assertThat(Allocated.inUseBytes() - before).isLessThan(20_000_000);
     }
 
     @Test
     void shouldAnswerAskAndTryAgainWhileASlotMoves() {
-        world = SteppedNodes.cluster(3, 0);
+        fixture = VirtualTimeNodes.cluster(3, 0);
         Node source = node(2);
         Node target = node(0);
         String slot = Integer.toString(slot("{foo}a"));
@@ -107,14 +107,14 @@ class ClusterAgentTest {
         assertThat(source.call("CLUSTER SETSLOT " + slot + " NODE " + target.id()))
                 .isEqualTo("+OK\r\n");
         assertThat(target.call("GET {foo}a")).isEqualTo("$1\r\n1\r\n");
-        world.run(2000);
+        fixture.run(2000);
         assertThat(node(1).call("GET {foo}a")).isEqualTo("-MOVED " + slot + " 10.0.0.1:7000\r\n");
         assertThat(target.configEpoch()).isEqualTo(4);
     }
 
     @Test
-    void shouldTellWhyWhenMigrateFails() {
-        world = SteppedNodes.cluster(3, 0);
+    void shouldReportTheCauseWhenMigrateFails() {
+        fixture = VirtualTimeNodes.cluster(3, 0);
         node(2).call("SET foo 1");
         assertThat(node(2).call("MIGRATE 10.0.0.99 7000 foo 0 100"))
                 .isEqualTo("-IOERR error or timeout writing to target instance\r\n");
@@ -128,7 +128,7 @@ class ClusterAgentTest {
 
     @Test
     void shouldHoldWritersUntilTheTargetAnsweredWhenMigrating() {
-        world = SteppedNodes.cluster(3, 0);
+        fixture = VirtualTimeNodes.cluster(3, 0);
         Node source = node(2);
         String slot = Integer.toString(slot("foo"));
         source.call("SET foo 1");
@@ -140,7 +140,7 @@ class ClusterAgentTest {
         writer.call("PING");
         mover.send("MIGRATE 10.0.0.1 7000 foo 0 1000");
         writer.send("SET foo 2");
-        world.run(100);
+        fixture.run(100);
 
         assertThat(mover.text()).isEqualTo("+OK\r\n");
         assertThat(writer.text()).isEqualTo("-ASK " + slot + " 10.0.0.1:7000\r\n");
@@ -148,21 +148,21 @@ class ClusterAgentTest {
 
     @Test
     void shouldFailOverWithDataWhenAMasterCrashes() {
-        world = SteppedNodes.cluster(3, 1);
+        fixture = VirtualTimeNodes.cluster(3, 1);
         node(2).call("SET foo bar");
-        world.run(3000);
+        fixture.run(3000);
         node(2).crash();
 
-        assertThat(world.runUntil(10_000, () -> node(5).isMaster())).isTrue();
+        assertThat(fixture.runUntil(10_000, () -> node(5).isMaster())).isTrue();
         assertThat(node(5).call("GET foo")).isEqualTo("$3\r\nbar\r\n");
         assertThat(node(5).call("SET foo baz")).isEqualTo("+OK\r\n");
-        world.run(500);
+        fixture.run(500);
         assertThat(node(0).call("GET foo")).isEqualTo("-MOVED 12182 10.0.0.6:7000\r\n");
 
         Node back = node(2);
         back.restart();
-        assertThat(world.runUntil(10_000, () -> !back.isMaster())).isTrue();
-        world.run(3000);
+        assertThat(fixture.runUntil(10_000, () -> !back.isMaster())).isTrue();
+        fixture.run(3000);
         Client reader = back.client();
         reader.call("READONLY");
         assertThat(reader.call("GET foo")).isEqualTo("$3\r\nbaz\r\n");
@@ -170,9 +170,9 @@ class ClusterAgentTest {
 
     /** The replica has received a snapshot but cannot load it until a script ends. Clients must not be routed to it. */
     @Test
-    void shouldNameNoReplicaWithoutDataWhenItBeginsAnewWithItsMaster() {
-        world = SteppedNodes.cluster(1, 1);
-        world.run(2000);
+    void shouldOmitAReplicaFromClusterSlotsDuringFullResync() {
+        fixture = VirtualTimeNodes.cluster(1, 1);
+        fixture.run(2000);
         assertThat(node(0).call("CLUSTER SLOTS")).contains(node(1).id());
         Client debugger = node(1).client();
         debugger.call("SCRIPT DEBUG SYNC");
@@ -180,34 +180,34 @@ class ClusterAgentTest {
 
         node(0).call("DEBUG CHANGE-REPL-ID");
         node(0).call("CLIENT KILL TYPE replica");
-        world.run(3000);
+        fixture.run(3000);
         assertThat(node(0).call("CLUSTER SLOTS")).doesNotContain(node(1).id());
 
         debugger.call("c");
-        world.run(3000);
+        fixture.run(3000);
         assertThat(node(0).call("CLUSTER SLOTS")).contains(node(1).id());
     }
 
     @Test
     void shouldLoseNothingWhenAnOperatorFailsOver() {
-        world = SteppedNodes.cluster(3, 1);
+        fixture = VirtualTimeNodes.cluster(3, 1);
         node(2).call("SET foo bar");
-        world.run(3000);
+        fixture.run(3000);
         assertThat(node(2).call("CLUSTER FAILOVER"))
                 .isEqualTo("-ERR You should send CLUSTER FAILOVER to a replica\r\n");
         assertThat(node(5).call("CLUSTER FAILOVER")).isEqualTo("+OK\r\n");
 
-        assertThat(world.runUntil(3000, () -> node(5).isMaster() && !node(2).isMaster()))
+        assertThat(fixture.runUntil(3000, () -> node(5).isMaster() && !node(2).isMaster()))
                 .isTrue();
-        world.run(3000);
+        fixture.run(3000);
         assertThat(node(5).call("SET foo baz")).isEqualTo("+OK\r\n");
         assertThat(node(2).call("SET foo baz")).startsWith("-MOVED 12182 10.0.0.6");
     }
 
     @Test
-    void shouldCarryMessagesToAllNodesAndShardMessagesWithinTheShard() {
-        world = SteppedNodes.cluster(3, 1);
-        world.run(500);
+    void shouldBroadcastMessagesAndKeepShardMessagesWithinTheShard() {
+        fixture = VirtualTimeNodes.cluster(3, 1);
+        fixture.run(500);
         Client far = node(4).client();
         far.call("SUBSCRIBE news");
         Client sibling = node(5).client();
@@ -215,7 +215,7 @@ class ClusterAgentTest {
         assertThat(node(0).call("SSUBSCRIBE foo")).startsWith("-MOVED 12182 10.0.0.3:7000");
         assertThat(node(0).call("PUBLISH news hi")).isEqualTo(":0\r\n");
         assertThat(node(2).call("SPUBLISH foo hi")).isEqualTo(":0\r\n");
-        world.run(100);
+        fixture.run(100);
 
         assertThat(far.text()).contains("message").contains("hi");
         assertThat(sibling.text()).contains("smessage").contains("hi");
@@ -223,43 +223,43 @@ class ClusterAgentTest {
 
     @Test
     void shouldDropShardChannelsWhenTheirSlotIsLost() {
-        world = SteppedNodes.cluster(3, 0);
+        fixture = VirtualTimeNodes.cluster(3, 0);
         Client client = node(2).client();
         client.call("SSUBSCRIBE foo");
         node(2).call("CLUSTER DELSLOTS 12182");
-        world.run(10);
+        fixture.run(10);
         assertThat(client.text()).isEqualTo("*3\r\n$12\r\nsunsubscribe\r\n$3\r\nfoo\r\n:0\r\n");
         assertThat(node(2).call("GET foo")).isEqualTo("-CLUSTERDOWN Hash slot not served\r\n");
     }
 
     /** Matches Redis 7.2. Later versions unsubscribe the client on {@code CLUSTER REPLICATE}. */
     @Test
-    void shouldKeepShardChannelsUntilTheirSlotMovesWhenAReplicaFollowsAnother() {
-        world = SteppedNodes.cluster(3, 1);
-        world.run(500);
+    void shouldKeepShardChannelsUntilTheirSlotMovesWhenAReplicaChangesMaster() {
+        fixture = VirtualTimeNodes.cluster(3, 1);
+        fixture.run(500);
         Client client = node(5).client();
         client.call("SSUBSCRIBE foo");
         assertThat(node(5).call("CLUSTER REPLICATE " + node(0).id())).isEqualTo("+OK\r\n");
-        world.run(3000);
+        fixture.run(3000);
         assertThat(client.text()).isEmpty();
         assertThat(node(5).call("PUBSUB SHARDCHANNELS")).isEqualTo("*1\r\n$3\r\nfoo\r\n");
 
         node(1).call("CLUSTER SETSLOT 12182 IMPORTING " + node(2).id());
         node(1).call("CLUSTER SETSLOT 12182 NODE " + node(1).id());
-        world.run(3000);
+        fixture.run(3000);
         assertThat(client.text()).isEqualTo("*3\r\n$12\r\nsunsubscribe\r\n$3\r\nfoo\r\n:0\r\n");
     }
 
     @Test
     void shouldWakeAWaitingClientWhenTheClusterGoesDown() {
-        world = SteppedNodes.cluster(3, 0);
+        fixture = VirtualTimeNodes.cluster(3, 0);
         Client client = node(2).client();
         client.call("PING");
         client.send("BLPOP foo 0");
-        world.run(10);
+        fixture.run(10);
         node(0).crash();
         node(1).crash();
-        world.run(6000);
+        fixture.run(6000);
 
         assertThat(client.text()).isEqualTo("-CLUSTERDOWN The cluster is down\r\n");
         assertThat(node(2).call("GET foo")).isEqualTo("-CLUSTERDOWN The cluster is down\r\n");
@@ -267,8 +267,8 @@ class ClusterAgentTest {
     }
 
     @Test
-    void shouldFormAClusterWhenToldByCommandsAsRedisCliDoes() {
-        world = SteppedNodes.strangers(4);
+    void shouldFormAClusterWithTheCommandsOfRedisCli() {
+        fixture = VirtualTimeNodes.unconnected(4);
         for (int i = 0; i < 3; i++) {
             int[] from = {0, 5461, 10923, 16384};
             assertThat(node(i).call("CLUSTER ADDSLOTSRANGE " + from[i] + " " + (from[i + 1] - 1)))
@@ -280,10 +280,10 @@ class ClusterAgentTest {
         for (int i = 1; i < 4; i++) {
             assertThat(node(i).call("CLUSTER MEET 10.0.0.1 7000")).isEqualTo("+OK\r\n");
         }
-        world.run(6000);
+        fixture.run(6000);
         assertThat(node(3).call("CLUSTER REPLICATE " + node(0).id())).isEqualTo("+OK\r\n");
-        world.run(4000);
-        for (Node node : world.nodes) {
+        fixture.run(4000);
+        for (Node node : fixture.nodes) {
             assertThat(node.call("CLUSTER INFO")).contains("cluster_state:ok").contains("cluster_known_nodes:4");
         }
         assertThat(node(1).call("CLUSTER REPLICAS " + node(0).id())).contains(node(3).id());
@@ -291,7 +291,7 @@ class ClusterAgentTest {
 
     @Test
     void shouldRefuseToStartWhenNodesConfIsCorrupt() {
-        world = SteppedNodes.strangers(1);
+        fixture = VirtualTimeNodes.unconnected(1);
         Node node = node(0);
         node.crash();
         byte[] broken = "abc\n".getBytes();
@@ -304,9 +304,9 @@ class ClusterAgentTest {
 
     @Test
     void shouldForgetItsClusterWhenReset() {
-        world = SteppedNodes.cluster(3, 1);
+        fixture = VirtualTimeNodes.cluster(3, 1);
         node(2).call("SET foo bar");
-        world.run(3000);
+        fixture.run(3000);
         String id = node(5).id();
         assertThat(node(2).call("CLUSTER RESET"))
                 .isEqualTo("-ERR CLUSTER RESET can't be called with master nodes containing keys\r\n");
@@ -322,16 +322,16 @@ class ClusterAgentTest {
 
     @Test
     void shouldClaimTheSlotsOfItsKeysWhenItStartsWithData() {
-        world = SteppedNodes.withKey("foo");
+        fixture = VirtualTimeNodes.withKey("foo");
 
         assertThat(node(0).call("CLUSTER SLOTS")).startsWith("*1\r\n*3\r\n:12182\r\n:12182\r\n");
     }
 
     @Test
-    void shouldNameNodesAsItsClientsSeeThemWhenEndpointsAreConfigured() {
-        world = SteppedNodes.cluster(
+    void shouldUseThePreferredEndpointType() {
+        fixture = VirtualTimeNodes.cluster(
                 3, 0, "cluster-announce-hostname=here.example", "cluster-preferred-endpoint-type=hostname");
-        world.run(500);
+        fixture.run(500);
         assertThat(node(0).call("GET foo")).isEqualTo("-MOVED 12182 here.example:7000\r\n");
         node(0).call("CONFIG SET cluster-preferred-endpoint-type unknown-endpoint");
         assertThat(node(0).call("GET foo")).isEqualTo("-MOVED 12182 :7000\r\n");
@@ -342,12 +342,12 @@ class ClusterAgentTest {
     }
 
     @Test
-    void shouldTellItsHostNameWhenItsOtherNameCannotBeWrittenDown() {
-        world = SteppedNodes.cluster(3, 0);
-        world.run(500);
+    void shouldAnnounceItsHostnameWhenItsNodenameContainsASpace() {
+        fixture = VirtualTimeNodes.cluster(3, 0);
+        fixture.run(500);
         node(2).call("CONFIG SET cluster-announce-hostname cart.example "
                 + "cluster-announce-human-nodename \"cart master\"");
-        world.run(10_000);
+        fixture.run(10_000);
         assertThat(node(0).call("CLUSTER NODES")).contains("10.0.0.3:7000@17000,cart.example master");
         node(2).crash();
         node(2).restart();
@@ -355,8 +355,8 @@ class ClusterAgentTest {
     }
 
     @Test
-    void shouldCountItsLinksAmongTheClientsThatItMayHave() {
-        world = SteppedNodes.cluster(3, 0, "maxclients=5");
+    void shouldCountBusLinksTowardsMaxclients() {
+        fixture = VirtualTimeNodes.cluster(3, 0, "maxclients=5");
         assertThat(node(0).client().call("INFO clients"))
                 .contains("connected_clients:1\r\ncluster_connections:4\r\nmaxclients:5\r\n");
         assertThat(node(0).client().call("PING"))
@@ -365,20 +365,20 @@ class ClusterAgentTest {
 
     @Test
     void shouldCountTheEmptyQueueOfALinkAsRedisDoes() {
-        world = SteppedNodes.cluster(2, 0);
-        world.run(500);
+        fixture = VirtualTimeNodes.cluster(2, 0);
+        fixture.run(500);
         assertThat(node(0).call("CLUSTER LINKS"))
                 .contains("send-buffer-allocated\r\n:48\r\n", "send-buffer-used\r\n:48\r\n");
     }
 
     @Test
     void shouldServeReadsOfAMinorityWhenAllowedTo() {
-        world = SteppedNodes.cluster(
+        fixture = VirtualTimeNodes.cluster(
                 3, 0, "cluster-allow-reads-when-down=yes", "cluster-allow-pubsubshard-when-down=no");
         node(2).call("SET foo bar");
         node(0).crash();
         node(1).crash();
-        world.run(6000);
+        fixture.run(6000);
 
         assertThat(node(2).call("GET foo")).isEqualTo("$3\r\nbar\r\n");
         assertThat(node(2).call("SET foo 1"))
@@ -387,16 +387,16 @@ class ClusterAgentTest {
     }
 
     @Test
-    void shouldTellTheOthersWhenItsPortIsAnother() {
-        world = SteppedNodes.cluster(3, 1);
-        world.run(500);
+    void shouldAnnounceItsNewPort() {
+        fixture = VirtualTimeNodes.cluster(3, 1);
+        fixture.run(500);
         assertThat(node(2).call("CONFIG SET port 7111")).isEqualTo("+OK\r\n");
-        world.run(3000);
+        fixture.run(3000);
 
         assertThat(node(2).address()).hasToString("10.0.0.3:7111");
         assertThat(node(0).call("GET foo")).isEqualTo("-MOVED 12182 10.0.0.3:7111\r\n");
         assertThat(node(2).call("SET foo 1")).isEqualTo("+OK\r\n");
-        world.run(3000);
+        fixture.run(3000);
         assertThat(node(5).call("INFO replication"))
                 .contains("master_port:7111")
                 .contains("master_link_status:up");
@@ -407,8 +407,8 @@ class ClusterAgentTest {
     }
 
     @Test
-    void shouldKeepStrangersOutWhenProtectedAndWithoutPassword() {
-        world = SteppedNodes.cluster(2, 0);
+    void shouldRejectRemoteClientsInProtectedModeWithoutPassword() {
+        fixture = VirtualTimeNodes.cluster(2, 0);
         node(1).call("SET foo 1");
         assertThat(node(0).call("CONFIG SET protected-mode yes")).isEqualTo("+OK\r\n");
         assertThat(node(1).call("MIGRATE 10.0.0.1 7000 foo 0 1000"))
@@ -418,30 +418,30 @@ class ClusterAgentTest {
     }
 
     @Test
-    void shouldLearnAnOwnerAnewWhenASlotIsGivenUpThatWasToCome() {
-        world = SteppedNodes.cluster(3, 0);
+    void shouldRelearnTheOwnerWhenAnImportingSlotIsDeleted() {
+        fixture = VirtualTimeNodes.cluster(3, 0);
         assertThat(node(0).call("CLUSTER SETSLOT 12182 IMPORTING " + node(2).id()))
                 .isEqualTo("+OK\r\n");
         assertThat(node(0).call("CLUSTER DELSLOTS 12182")).isEqualTo("+OK\r\n");
         assertThat(node(0).call("CLUSTER NODES")).doesNotContain("[12182");
-        world.run(3000);
+        fixture.run(3000);
         assertThat(node(0).call("GET foo")).isEqualTo("-MOVED 12182 10.0.0.3:7000\r\n");
     }
 
     @Test
-    void shouldTellNoClientOfADeletionWhenKeysAreElsewhere() {
-        world = SteppedNodes.cluster(3, 1, "notify-keyspace-events=KEA");
+    void shouldNotNotifyWhenDeletingKeysOfALostSlot() {
+        fixture = VirtualTimeNodes.cluster(3, 1, "notify-keyspace-events=KEA");
         Node loser = node(2);
         loser.call("SET foo 1");
         loser.call("SET {foo}2 2");
-        world.run(2000);
+        fixture.run(2000);
         assertThat(node(5).keys()).isEqualTo(2);
         Client listener = loser.client();
         listener.call("PSUBSCRIBE __key*");
         node(0).call("CLUSTER SETSLOT 12182 IMPORTING " + loser.id());
         node(0).call("CLUSTER SETSLOT 12182 NODE " + node(0).id());
 
-        assertThat(world.runUntil(5000, () -> loser.keys() == 0 && node(5).keys() == 0))
+        assertThat(fixture.runUntil(5000, () -> loser.keys() == 0 && node(5).keys() == 0))
                 .isTrue();
         assertThat(listener.text()).isEmpty();
     }

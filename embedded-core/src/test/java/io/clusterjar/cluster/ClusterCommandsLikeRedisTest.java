@@ -2,7 +2,7 @@ package io.clusterjar.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.cluster.SteppedNodes.Client;
+import io.clusterjar.cluster.VirtualTimeNodes.Client;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class ClusterCommandsLikeRedisTest {
-    private static final String NOBODY = "0".repeat(40);
+    private static final String UNKNOWN_ID = "0".repeat(40);
 
     private static final String SCRIPT = """
             CLUSTER
@@ -169,7 +169,7 @@ class ClusterCommandsLikeRedisTest {
             """;
 
     @Test
-    void shouldAnswerLikeRedisWhenAskedAboutSlotsAndNodes() {
+    void shouldReplyLikeRedisToSlotAndNodeCommands() {
         compare(SCRIPT);
     }
 
@@ -179,35 +179,36 @@ class ClusterCommandsLikeRedisTest {
     }
 
     private void compare(String script) {
-        try (SteppedNodes world = SteppedNodes.strangers(1);
+        try (VirtualTimeNodes fixture = VirtualTimeNodes.unconnected(1);
                 RealRedis redis = RealRedis.start("--cluster-enabled", "yes", "--cluster-node-timeout", "2000");
-                RespClient theirs = redis.connect();
-                RespClient beside = redis.connect()) {
-            SteppedNodes.Node node = world.nodes.get(0);
-            Client ours = node.client();
-            String theirPort = Integer.toString(redis.port());
+                RespClient reference = redis.connect();
+                RespClient control = redis.connect()) {
+            VirtualTimeNodes.Node node = fixture.nodes.get(0);
+            Client embedded = node.client();
+            String referencePort = Integer.toString(redis.port());
             StringBuilder expected = new StringBuilder();
-            StringBuilder got = new StringBuilder();
+            StringBuilder actual = new StringBuilder();
             for (String line : script.split("\n")) {
                 if (line.equals("WAIT-UNTIL-UP")) {
-                    world.run(5000);
-                    while (!beside.call("CLUSTER", "INFO").contains("cluster_state:ok")) {
+                    fixture.run(5000);
+                    while (!control.call("CLUSTER", "INFO").contains("cluster_state:ok")) {
                         Thread.onSpinWait();
                     }
                     continue;
                 }
-                String theirId = id(beside.call("CLUSTER", "MYID"));
-                String ourId = node.id();
-                String fromThem = RespText.show(theirs.call(
-                        RespText.words(line.replace("MYSELF", theirId).replace("NOBODY", NOBODY))));
-                String fromUs =
-                        RespText.show(ours.call(line.replace("MYSELF", ourId).replace("NOBODY", NOBODY))
+                String referenceId = id(control.call("CLUSTER", "MYID"));
+                String embeddedId = node.id();
+                String referenceReply = RespText.show(reference.call(
+                        RespText.splitArgs(line.replace("MYSELF", referenceId).replace("NOBODY", UNKNOWN_ID))));
+                String embeddedReply = RespText.show(
+                        embedded.call(line.replace("MYSELF", embeddedId).replace("NOBODY", UNKNOWN_ID))
                                 .getBytes(StandardCharsets.ISO_8859_1));
                 expected.append(line).append(" -> ");
-                expected.append(same(fromThem, id(beside.call("CLUSTER", "MYID")), theirId, theirPort));
-                got.append(line).append(" -> ").append(same(fromUs, node.id(), ourId, "none"));
+                expected.append(
+                        normalise(referenceReply, id(control.call("CLUSTER", "MYID")), referenceId, referencePort));
+                actual.append(line).append(" -> ").append(normalise(embeddedReply, node.id(), embeddedId, "none"));
             }
-            assertThat(got.toString()).isEqualTo(expected.toString());
+            assertThat(actual.toString()).isEqualTo(expected.toString());
         }
     }
 
@@ -216,8 +217,8 @@ class ClusterCommandsLikeRedisTest {
     }
 
     /** Masks node IDs, ports and the number of known nodes. */
-    private static String same(String shown, String id, String idBefore, String port) {
-        return shown.replace(id, "<id>")
+    private static String normalise(String reply, String id, String idBefore, String port) {
+        return reply.replace(id, "<id>")
                         .replace(idBefore, "<id>")
                         .replace(":" + port, ":7000")
                         .replace("Invalid TCP ", "Invalid ") // Redis 7.0 has the word TCP here, 7.2 does not

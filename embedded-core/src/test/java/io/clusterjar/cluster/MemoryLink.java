@@ -1,25 +1,25 @@
 package io.clusterjar.cluster;
 
+import io.clusterjar.gossip.BusLink;
 import io.clusterjar.gossip.BusType;
 import io.clusterjar.gossip.KnownNode;
-import io.clusterjar.gossip.Link;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory bus link that delivers packets after a fixed latency, unless its nodes are partitioned. */
-final class MemoryLink extends Link {
-    private final BusWorld world;
-    private final BusWorld.Member owner;
+final class MemoryLink extends BusLink {
+    private final SimulatedBus bus;
+    private final SimulatedBus.FakeNode owner;
 
     @Nullable
-    MemoryLink pair;
+    MemoryLink peer;
 
     /** Size of the buffer that held the last sent packet. */
     int bufferBytes;
 
-    MemoryLink(BusWorld world, BusWorld.Member owner, @Nullable KnownNode node, long createdMs) {
+    MemoryLink(SimulatedBus bus, SimulatedBus.FakeNode owner, @Nullable KnownNode node, long createdMs) {
         super(node, createdMs);
-        this.world = world;
+        this.bus = bus;
         this.owner = owner;
     }
 
@@ -27,25 +27,25 @@ final class MemoryLink extends Link {
     protected void send(byte[] bytes, int length, BusType type) {
         bufferBytes = bytes.length;
         byte[] packet = Arrays.copyOf(bytes, length);
-        world.tap.accept(packet);
-        MemoryLink to = pair;
+        bus.packetListener.accept(packet);
+        MemoryLink to = peer;
         if (to == null) {
             return;
         }
-        world.after(BusWorld.LATENCY_MS, () -> {
-            if (!to.closed() && to.owner.up && !to.owner.cut.contains(owner)) {
-                to.owner.brain.onPacket(to, packet, 0, packet.length, world.nowMs);
+        bus.schedule(SimulatedBus.LATENCY_MS, () -> {
+            if (!to.closed() && to.owner.up && !to.owner.unreachable.contains(owner)) {
+                to.owner.stateMachine.onPacket(to, packet, 0, packet.length, bus.nowMs);
             }
         });
     }
 
-    void breakPair() {
-        MemoryLink other = pair;
+    void closePeer() {
+        MemoryLink other = peer;
         if (other != null) {
-            world.after(BusWorld.LATENCY_MS, () -> {
-                if (!other.closed() && other.owner.up && !other.owner.cut.contains(owner)) {
+            bus.schedule(SimulatedBus.LATENCY_MS, () -> {
+                if (!other.closed() && other.owner.up && !other.owner.unreachable.contains(owner)) {
                     other.owner.links.remove(other);
-                    other.owner.brain.onClosed(other, world.nowMs);
+                    other.owner.stateMachine.onClosed(other, bus.nowMs);
                 }
             });
         }
@@ -54,7 +54,7 @@ final class MemoryLink extends Link {
     @Override
     protected void disconnect() {
         owner.links.remove(this);
-        breakPair();
+        closePeer();
     }
 
     @Override
@@ -69,6 +69,6 @@ final class MemoryLink extends Link {
 
     @Override
     public String peerIp() {
-        return pair == null ? "" : pair.owner.ip;
+        return peer == null ? "" : peer.owner.ip;
     }
 }

@@ -19,21 +19,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @BesideRedis
 class MigrateLikeRedisTest {
-    private final RespClient ours;
-    private final RespClient theirs;
+    private final RespClient embeddedClient;
+    private final RespClient referenceClient;
     private final EmbeddedRedis target = EmbeddedRedis.builder().start();
-    private final LocalClient atTarget = target.client();
+    private final LocalClient targetClient = target.client();
 
     MigrateLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) throws IOException {
-        theirs = redis.connect();
-        ours = new RespClient(new Socket(InetAddress.getLoopbackAddress(), embedded.port()));
+        referenceClient = redis.connect();
+        embeddedClient = new RespClient(new Socket(InetAddress.getLoopbackAddress(), embedded.port()));
     }
 
     @AfterEach
     void close() {
-        ours.close();
-        theirs.close();
-        atTarget.close();
+        embeddedClient.close();
+        referenceClient.close();
+        targetClient.close();
         target.close();
     }
 
@@ -41,21 +41,21 @@ class MigrateLikeRedisTest {
     private List<Object> migrate(RespClient source, String key, String... more) {
         source.call("FLUSHALL");
         source.call("MSET", "a", "1", "b", "2", "c", "3", "d", "4");
-        atTarget.execute("FLUSHALL");
-        atTarget.execute("SET", "b", "old");
-        String[] words = new String[more.length + 6];
+        targetClient.execute("FLUSHALL");
+        targetClient.execute("SET", "b", "old");
+        String[] args = new String[more.length + 6];
         List<String> head = List.of("MIGRATE", "127.0.0.1", Integer.toString(target.port()), key, "0", "5000");
-        for (int i = 0; i < words.length; i++) {
-            words[i] = i < head.size() ? head.get(i) : more[i - head.size()];
+        for (int i = 0; i < args.length; i++) {
+            args[i] = i < head.size() ? head.get(i) : more[i - head.size()];
         }
-        String reply = source.call(words);
+        String reply = source.call(args);
         return List.of(
                 reply,
                 source.call("EXISTS", "a"),
                 source.call("EXISTS", "b"),
                 source.call("EXISTS", "c"),
                 source.call("EXISTS", "d"),
-                new TreeSet<>((List<?>) atTarget.execute("KEYS", "*")));
+                new TreeSet<>((List<?>) targetClient.execute("KEYS", "*")));
     }
 
     @ParameterizedTest
@@ -69,15 +69,16 @@ class MigrateLikeRedisTest {
                 "AUTH wrong KEYS a c",
                 "AUTH2 nobody wrong KEYS a c"
             })
-    void shouldKeepWhatTheTargetHasNotTaken(String options) {
-        String[] words = options.split(" ");
-        assertThat(migrate(ours, "", words)).isEqualTo(migrate(theirs, "", words));
-        assertThat(migrate(ours, "", words)).isEqualTo(migrate(theirs, "", words)); // reuses the cached connection
+    void shouldKeepKeysThatTheTargetRejects(String options) {
+        String[] args = options.split(" ");
+        assertThat(migrate(embeddedClient, "", args)).isEqualTo(migrate(referenceClient, "", args));
+        assertThat(migrate(embeddedClient, "", args))
+                .isEqualTo(migrate(referenceClient, "", args)); // reuses the cached connection
     }
 
     @Test
-    void shouldGoOnAfterAnErrorByTheSameConnection() {
-        assertThat(migrate(ours, "b")).isEqualTo(migrate(theirs, "b"));
-        assertThat(migrate(ours, "a")).isEqualTo(migrate(theirs, "a"));
+    void shouldReuseTheConnectionAfterAnError() {
+        assertThat(migrate(embeddedClient, "b")).isEqualTo(migrate(referenceClient, "b"));
+        assertThat(migrate(embeddedClient, "a")).isEqualTo(migrate(referenceClient, "a"));
     }
 }

@@ -2,7 +2,7 @@ package io.clusterjar.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.cluster.BusWorld.Member;
+import io.clusterjar.cluster.SimulatedBus.FakeNode;
 import io.clusterjar.gossip.KnownNode;
 import io.clusterjar.slot.Slots;
 import io.clusterjar.time.RandomSource;
@@ -22,14 +22,14 @@ class RandomFaultsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
-    void shouldAgreeAgainWhenAllFaultsAreHealed(int seed) {
-        BusWorld world = new BusWorld();
-        world.cluster(3, 2);
-        RandomSource random = BusWorld.random(seed * 7919L);
+    void shouldConvergeWhenAllFaultsAreHealed(int seed) {
+        SimulatedBus bus = new SimulatedBus();
+        bus.formCluster(3, 2);
+        RandomSource random = SimulatedBus.random(seed * 7919L);
         List<String> plan = new ArrayList<>();
         for (int step = 0; step < STEPS; step++) {
-            Member one = world.members.get(random.nextInt(world.members.size()));
-            Member other = world.members.get(random.nextInt(world.members.size()));
+            FakeNode one = bus.nodes.get(random.nextInt(bus.nodes.size()));
+            FakeNode other = bus.nodes.get(random.nextInt(bus.nodes.size()));
             switch (random.nextInt(5)) {
                 case 0 -> {
                     if (one.up) {
@@ -44,9 +44,9 @@ class RandomFaultsTest {
                     }
                 }
                 case 2 -> {
-                    if (one != other && !one.cut.contains(other)) {
+                    if (one != other && !one.unreachable.contains(other)) {
                         plan.add("cut " + one.number + " from " + other.number);
-                        one.cutFrom(other);
+                        one.partitionFrom(other);
                     }
                 }
                 case 3 -> {
@@ -56,29 +56,29 @@ class RandomFaultsTest {
                 default -> {
                     if (one.up && one.self().isReplica() && one.self().master() != null) {
                         plan.add("fail over to " + one.number);
-                        one.brain.failOver(random.nextInt(2) == 0, world.nowMs);
-                        one.brain.endOfTurn(world.nowMs);
+                        one.stateMachine.startManualFailover(random.nextInt(2) == 0, bus.nowMs);
+                        one.stateMachine.runDeferred(bus.nowMs);
                     }
                 }
             }
-            world.run(random.nextInt(4000));
+            bus.run(random.nextInt(4000));
         }
-        for (Member member : world.members) {
+        for (FakeNode member : bus.nodes) {
             member.heal();
             if (!member.up) {
                 member.restart();
             }
         }
-        boolean agreed = world.runUntil(120_000, () -> agreed(world));
-        assertThat(agreed).describedAs(() -> plan + "\n" + views(world)).isTrue();
-        for (Member member : world.members) {
-            assertThat(member.story.stream().filter(s -> s.startsWith("voted")).toList())
+        boolean converged = bus.runUntil(120_000, () -> isConverged(bus));
+        assertThat(converged).describedAs(() -> plan + "\n" + views(bus)).isTrue();
+        for (FakeNode member : bus.nodes) {
+            assertThat(member.log.stream().filter(s -> s.startsWith("voted")).toList())
                     .describedAs("votes of " + member.number + " in " + plan)
                     .doesNotHaveDuplicates();
         }
         Map<String, Integer> winners = new HashMap<>();
-        for (Member member : world.members) {
-            for (String line : member.story) {
+        for (FakeNode member : bus.nodes) {
+            for (String line : member.log) {
                 if (line.startsWith("elected")) {
                     assertThat(winners.put(line, member.number))
                             .describedAs(line)
@@ -88,11 +88,11 @@ class RandomFaultsTest {
         }
     }
 
-    private static boolean agreed(BusWorld world) {
-        Member first = world.members.get(0);
+    private static boolean isConverged(SimulatedBus bus) {
+        FakeNode first = bus.nodes.get(0);
         List<Long> epochs = new ArrayList<>();
-        for (Member member : world.members) {
-            if (!member.brain.state().ok()) {
+        for (FakeNode member : bus.nodes) {
+            if (!member.stateMachine.state().ok()) {
                 return false;
             }
             KnownNode self = member.self();
@@ -102,9 +102,9 @@ class RandomFaultsTest {
                 return false;
             }
             for (int slot = 0; slot < Slots.COUNT; slot += 512) {
-                KnownNode mine = member.brain.state().owner(slot);
-                KnownNode theirs = first.brain.state().owner(slot);
-                if (mine == null || theirs == null || !mine.id().equals(theirs.id())) {
+                KnownNode owner = member.stateMachine.state().owner(slot);
+                KnownNode firstOwner = first.stateMachine.state().owner(slot);
+                if (owner == null || firstOwner == null || !owner.id().equals(firstOwner.id())) {
                     return false;
                 }
             }
@@ -112,14 +112,14 @@ class RandomFaultsTest {
         return epochs.stream().distinct().count() == epochs.size();
     }
 
-    private static String views(BusWorld world) {
+    private static String views(SimulatedBus bus) {
         StringBuilder text = new StringBuilder();
-        for (Member member : world.members) {
+        for (FakeNode member : bus.nodes) {
             text.append(member.number)
                     .append(member.up ? "" : " down")
                     .append(" ok=")
-                    .append(member.brain.state().ok());
-            text.append('\n').append(new String(io.clusterjar.gossip.NodesFile.write(member.brain.state())));
+                    .append(member.stateMachine.state().ok());
+            text.append('\n').append(new String(io.clusterjar.gossip.NodesFile.write(member.stateMachine.state())));
         }
         return text.toString();
     }

@@ -30,7 +30,7 @@ class RealClientsStreamsTest {
     private static final Map<String, StreamEntryID> NEW = Map.of("orders", StreamEntryID.UNRECEIVED_ENTRY);
 
     @Test
-    void shouldKeepWhatIsPendingWhenTheMasterCrashes() {
+    void shouldKeepPendingEntriesWhenTheMasterCrashes() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).start();
                 JedisCluster jedis = new JedisCluster(Set.of(
@@ -71,7 +71,7 @@ class RealClientsStreamsTest {
 
     @Test
     @SuppressWarnings("unchecked") // Lettuce has generic varargs
-    void shouldLetLettuceClaimWhatOthersLeft() {
+    void shouldLetLettuceClaimPendingEntries() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).start()) {
             RedisClusterClient client = RedisClusterClient.create(RedisURI.create(
                     "redis://" + cluster.node(0).host() + ":" + cluster.node(0).port()));

@@ -18,7 +18,7 @@ import redis.clients.jedis.JedisCluster;
 @SuppressWarnings("deprecation") // most applications still use JedisCluster
 class RealClientsTest {
     @Test
-    void shouldLeadJedisToTheNewMasterWhenTheOldOneCrashed() {
+    void shouldRedirectJedisToTheNewMasterAfterFailover() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).start();
                 JedisCluster jedis = new JedisCluster(Set.of(

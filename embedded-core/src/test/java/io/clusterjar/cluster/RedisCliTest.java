@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.launch.LaunchSpec;
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.launch.Member;
+import io.clusterjar.launch.ManagedNode;
 import io.clusterjar.net.Address;
-import io.clusterjar.runtime.Disks;
-import io.clusterjar.runtime.LiveWorld;
+import io.clusterjar.runtime.DiskFactory;
+import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.testing.RedisCli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,8 +30,8 @@ class RedisCliTest {
         config.set("cluster-enabled", "yes");
         config.set("cluster-node-timeout", "5000");
         nodes = Launcher.start(
-                new LaunchSpec("redis-cli", LaunchSpec.alike(config, new int[7]), Disks.memory(), 1L, 1),
-                new LiveWorld("redis-cli", 1),
+                new LaunchSpec("redis-cli", LaunchSpec.uniformNodes(config, new int[7]), DiskFactory.memory(), 1L, 1),
+                new RealTimeRuntime("redis-cli", 1),
                 members -> {});
     }
 
@@ -43,17 +43,17 @@ class RedisCliTest {
     }
 
     private Address address(int i) {
-        return nodes.members().get(i).address();
+        return nodes.nodes().get(i).address();
     }
 
     private String id(int i) {
-        Member member = nodes.members().get(i);
-        return nodes.query(() -> member.facts().id());
+        ManagedNode member = nodes.nodes().get(i);
+        return nodes.query(() -> member.status().id());
     }
 
-    private static String cli(String... words) throws IOException, InterruptedException {
+    private static String cli(String... args) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(RedisCli.binary()));
-        line.addAll(List.of(words));
+        line.addAll(List.of(args));
         Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
@@ -61,15 +61,15 @@ class RedisCliTest {
         return output + "\nexit " + process.exitValue();
     }
 
-    private String client(String... words) throws IOException, InterruptedException {
+    private String client(String... args) throws IOException, InterruptedException {
         List<String> line =
                 new ArrayList<>(List.of("-c", "-p", Integer.toString(address(0).port())));
-        line.addAll(List.of(words));
+        line.addAll(List.of(args));
         return cli(line.toArray(new String[0]));
     }
 
     @Test
-    void shouldMakeCheckAndReshardAClusterWhenToldByRedisCli() throws Exception {
+    void shouldCreateCheckAndReshardACluster() throws Exception {
         List<String> create = new ArrayList<>(List.of("--cluster", "create"));
         for (int i = 0; i < 6; i++) {
             create.add(address(i).toString());
@@ -80,7 +80,7 @@ class RedisCliTest {
                 .contains("[OK] All 16384 slots covered.")
                 .endsWith("exit 0");
 
-        nodes.world().time().advance(Duration.ofSeconds(3)); // masters accept writes two seconds after start-up
+        nodes.runtime().time().advance(Duration.ofSeconds(3)); // masters accept writes two seconds after start-up
         for (int i = 0; i < 20; i++) {
             assertThat(client("set", "{k" + i % 7 + "}" + i, "v" + i)).contains("OK");
         }
@@ -102,7 +102,7 @@ class RedisCliTest {
                 .contains("[OK] 20 keys in 3 masters")
                 .endsWith("exit 0");
         assertThat(cli("--cluster", "add-node", address(6).toString(), first)).endsWith("exit 0");
-        nodes.world().time().advance(Duration.ofSeconds(3)); // until all nodes know the new one
+        nodes.runtime().time().advance(Duration.ofSeconds(3)); // until all nodes know the new one
         assertThat(cli("--cluster", "del-node", first, id(6))).endsWith("exit 0");
         assertThat(cli("--cluster", "check", first))
                 .contains("[OK] 20 keys in 3 masters")

@@ -1,6 +1,6 @@
 package io.clusterjar.cluster;
 
-import io.clusterjar.cluster.SteppedNodes.Client;
+import io.clusterjar.cluster.VirtualTimeNodes.Client;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
@@ -82,21 +82,21 @@ class ScriptsInClusterLikeRedisTest {
     @Test
     void shouldAnswerAsRedis() {
         SoftAssertions softly = new SoftAssertions();
-        try (SteppedNodes world = SteppedNodes.strangers(1);
+        try (VirtualTimeNodes fixture = VirtualTimeNodes.unconnected(1);
                 RealRedis redis = RealRedis.start("--cluster-enabled", "yes", "--cluster-node-timeout", "2000");
-                RespClient theirs = redis.connect()) {
-            Client ours = world.nodes.get(0).client();
+                RespClient reference = redis.connect()) {
+            Client embedded = fixture.nodes.get(0).client();
             for (String request : REQUESTS) {
                 if (request.equals(UP)) {
-                    world.run(5000);
-                    while (!theirs.call("CLUSTER", "INFO").contains("cluster_state:ok")) {
+                    fixture.run(5000);
+                    while (!reference.call("CLUSTER", "INFO").contains("cluster_state:ok")) {
                         Thread.onSpinWait();
                     }
                     continue;
                 }
-                String expected = RespText.show(theirs.call(RespText.words(request)));
-                String got = RespText.show(ours.call(request).getBytes(StandardCharsets.ISO_8859_1));
-                softly.assertThat(got).as(request).isEqualTo(expected);
+                String expected = RespText.show(reference.call(RespText.splitArgs(request)));
+                String actual = RespText.show(embedded.call(request).getBytes(StandardCharsets.ISO_8859_1));
+                softly.assertThat(actual).as(request).isEqualTo(expected);
             }
         }
         softly.assertAll();

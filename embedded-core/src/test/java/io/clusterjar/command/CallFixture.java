@@ -29,8 +29,8 @@ public final class CallFixture implements Call {
     private static final int DATABASES = 16;
     private static final long HASH_SEED = 42;
 
-    private final Map<String, CommandRow> rows = new LinkedHashMap<>();
-    private final Map<CommandRow, CommandGroup> groups = new LinkedHashMap<>();
+    private final Map<String, CommandDefinition> rows = new LinkedHashMap<>();
+    private final Map<CommandDefinition, CommandGroup> groups = new LinkedHashMap<>();
     private Keyspace keyspace = new Keyspace(DATABASES, HASH_SEED, false);
     private final Reply reply = new Reply(new RespWriter());
     private final RandomSource random = new SeededRandom(new SplittableRandom(1));
@@ -46,11 +46,11 @@ public final class CallFixture implements Call {
     private long dirty;
     private long totalDirty;
     private boolean verbatim;
-    private byte @Nullable [][] instead;
+    private byte @Nullable [][] rewritten;
 
     public CallFixture(CommandGroup... groups) {
         for (CommandGroup group : groups) {
-            for (CommandRow row : group.rows()) {
+            for (CommandDefinition row : group.definitions()) {
                 rows.put(row.spec().name(), row);
                 this.groups.put(row, group);
             }
@@ -62,20 +62,20 @@ public final class CallFixture implements Call {
 
     /** Runs a command in {@code redis-cli} quoting and returns the reply as formatted by {@link RespText#show}. */
     public String run(String line) {
-        return RespText.show(run(RespText.words(line)));
+        return RespText.show(run(RespText.splitArgs(line)));
     }
 
     /** Runs a command and returns the raw reply. */
-    public byte[] run(byte[]... words) {
-        args = Args.of(words);
+    public byte[] run(byte[]... args) {
+        this.args = Args.of(args);
         dirty = 0;
         verbatim = true;
-        instead = null;
+        rewritten = null;
         alsoPropagated.clear();
         RespWriter out = reply.out();
         out.truncate(0);
         try {
-            CommandRow row = rowOf(words);
+            CommandDefinition row = definitionOf(args);
             CommandGroup group = groups.get(row);
             if (group == null) {
                 throw new AssertionError("no group for " + row);
@@ -86,26 +86,26 @@ public final class CallFixture implements Call {
             out.error(e.text());
         }
         if (dirty > 0 && verbatim) {
-            propagated.add(RespText.line(instead != null ? instead : words));
+            propagated.add(RespText.line(rewritten != null ? rewritten : args));
         }
         propagated.addAll(alsoPropagated);
         totalDirty += dirty;
-        keyspace.all().forEach(Database::settle);
+        keyspace.all().forEach(Database::inlineValues);
         return Arrays.copyOf(out.buffer(), out.length());
     }
 
-    private CommandRow rowOf(byte[][] words) {
-        if (new String(words[0], StandardCharsets.ISO_8859_1).equalsIgnoreCase("select")) {
-            return selectRow();
+    private CommandDefinition definitionOf(byte[][] args) {
+        if (new String(args[0], StandardCharsets.ISO_8859_1).equalsIgnoreCase("select")) {
+            return selectDefinition();
         }
-        String name = new String(words[0], StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
-        CommandRow row = rows.get(name);
+        String name = new String(args[0], StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+        CommandDefinition row = rows.get(name);
         if (row == null) {
             throw new AssertionError("the fixture was not given this command: " + name);
         }
-        if (words.length > 1 && rows.keySet().stream().anyMatch(other -> other.startsWith(name + "|"))) {
-            String sub = new String(words[1], StandardCharsets.ISO_8859_1);
-            CommandRow subRow = rows.get(name + "|" + sub.toLowerCase(Locale.ROOT));
+        if (args.length > 1 && rows.keySet().stream().anyMatch(other -> other.startsWith(name + "|"))) {
+            String sub = new String(args[1], StandardCharsets.ISO_8859_1);
+            CommandDefinition subRow = rows.get(name + "|" + sub.toLowerCase(Locale.ROOT));
             if (subRow == null) {
                 throw new CommandError(
                         "ERR unknown subcommand '" + sub + "'. Try " + name.toUpperCase(Locale.ROOT) + " HELP.");
@@ -113,26 +113,26 @@ public final class CallFixture implements Call {
             row = subRow;
         }
         int arity = row.spec().arity();
-        if (arity > 0 ? words.length != arity : words.length < -arity) {
+        if (arity > 0 ? args.length != arity : args.length < -arity) {
             throw new CommandError(
                     "ERR wrong number of arguments for '" + row.spec().name() + "' command");
         }
         return row;
     }
 
-    private CommandRow selectRow() {
+    private CommandDefinition selectDefinition() {
         CommandSpec spec = CommandSpec.of("select", 2, CommandFlag.FAST, AclCategory.CONNECTION);
-        CommandRow row = () -> spec;
+        CommandDefinition row = () -> spec;
         groups.put(row, new CommandGroup() {
             @Override
-            public CommandRow[] rows() {
-                return new CommandRow[] {row};
+            public CommandDefinition[] definitions() {
+                return new CommandDefinition[] {row};
             }
 
             @Override
-            public CallOutcome run(CommandRow called, Call call) {
+            public CallOutcome run(CommandDefinition called, Call call) {
                 groups.remove(row);
-                long index = Words.integer(call.args(), 1);
+                long index = NumericArgs.parseLong(call.args(), 1);
                 selected = db((int) Math.max(-1, Math.min(index, DATABASES))).index();
                 return call.reply().ok();
             }
@@ -144,11 +144,11 @@ public final class CallFixture implements Call {
     public void flushAll() {
         keyspace = new Keyspace(DATABASES, HASH_SEED, false);
         selected = 0;
-        forget();
+        clearEffects();
     }
 
     /** Clears the recorded effects but keeps the keys. */
-    public void forget() {
+    public void clearEffects() {
         events.clear();
         propagated.clear();
         totalDirty = 0;
@@ -233,14 +233,14 @@ public final class CallFixture implements Call {
     }
 
     @Override
-    public void claim(long bytes) {
-        if (!lends(bytes)) {
+    public void reserveMemory(long bytes) {
+        if (!hasMemoryFor(bytes)) {
             throw CommandError.outOfMemory();
         }
     }
 
     @Override
-    public boolean lends(long bytes) {
+    public boolean hasMemoryFor(long bytes) {
         return bytes <= memoryBytes;
     }
 
@@ -256,7 +256,7 @@ public final class CallFixture implements Call {
 
     @Override
     public @Nullable KeyEntry readEntry(Database db, byte[] key) {
-        KeyEntry entry = live(db, key);
+        KeyEntry entry = findUnexpired(db, key);
         if (entry != null) {
             entry.access((int) (nowMs / 1000));
         }
@@ -268,7 +268,7 @@ public final class CallFixture implements Call {
         return readEntry(db, key);
     }
 
-    private @Nullable KeyEntry live(Database db, byte[] key) {
+    private @Nullable KeyEntry findUnexpired(Database db, byte[] key) {
         KeyEntry entry = db.find(key);
         if (entry == null || !entry.isExpired(nowMs)) {
             return entry;
@@ -292,7 +292,7 @@ public final class CallFixture implements Call {
 
     @Override
     public KeyEntry put(Database db, byte[] key, Value value, boolean keepTtl) {
-        live(db, key);
+        findUnexpired(db, key);
         KeyEntry entry = db.put(key, value, keepTtl);
         entry.access((int) (nowMs / 1000));
         return entry;
@@ -315,7 +315,7 @@ public final class CallFixture implements Call {
 
     @Override
     public void changed(Database db, byte[] key, int type, String event) {
-        touched(db, key);
+        signalModified(db, key);
         notify(db, key, type, event);
         dirty(1);
     }
@@ -326,22 +326,22 @@ public final class CallFixture implements Call {
     }
 
     @Override
-    public void touched(Database db, byte[] key) {}
+    public void signalModified(Database db, byte[] key) {}
 
     @Override
-    public void awaken(int word) {}
+    public void signalKeyReady(int word) {}
 
     @Override
-    public void flushing(List<Database> going) {}
+    public void beforeFlush(List<Database> databases) {}
 
     @Override
-    public void swapping(Database first, Database second) {}
+    public void beforeSwap(Database first, Database second) {}
 
     @Override
-    public void databaseFilled(Database db) {}
+    public void signalDatabaseReady(Database db) {}
 
     @Override
-    public void lazilyFreed(long objects) {}
+    public void countLazyFreed(long objects) {}
 
     @Override
     public void dirty(long changes) {
@@ -349,13 +349,13 @@ public final class CallFixture implements Call {
     }
 
     @Override
-    public void propagateAs(byte[]... words) {
-        instead = words;
+    public void propagateAs(byte[]... args) {
+        rewritten = args;
     }
 
     @Override
-    public void propagateAlso(byte[]... words) {
-        alsoPropagated.add(RespText.line(words));
+    public void propagateAlso(byte[]... args) {
+        alsoPropagated.add(RespText.line(args));
     }
 
     @Override
@@ -364,12 +364,12 @@ public final class CallFixture implements Call {
     }
 
     @Override
-    public CallOutcome waitForKeys(int firstKey, int lastKey, ValueType type, long timeoutMs) {
+    public CallOutcome blockForKeys(int firstKey, int lastKey, ValueType type, long timeoutMs) {
         return reply.nullArray();
     }
 
     @Override
-    public CallOutcome waitForKeys(
+    public CallOutcome blockForKeys(
             Args again, int firstKey, int lastKey, ValueType type, long timeoutMs, boolean whenGone) {
         return reply.nullArray();
     }

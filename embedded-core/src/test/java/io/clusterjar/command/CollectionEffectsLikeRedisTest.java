@@ -9,7 +9,7 @@ import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
 /** Compares the notifications and propagation of list, set and sorted set commands with redis-server. */
-@BesideRedis(SameEffects.OPTIONS)
+@BesideRedis(EffectComparison.OPTIONS)
 class CollectionEffectsLikeRedisTest {
     private final RealRedis redis;
 
@@ -17,14 +17,14 @@ class CollectionEffectsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameEffects.table(
+    private void compare(String table) {
+        EffectComparison.table(
                 redis, table, new StringCommands(), new ListCommands(), new SetCommands(), new SortedSetCommands());
     }
 
     @Test
     void shouldHaveTheEffectsOfRedisWhenListChanges() {
-        same("""
+        compare("""
                 LPUSH l a b c
                 RPUSH l d e
                 LPUSHX none x
@@ -73,7 +73,7 @@ class CollectionEffectsLikeRedisTest {
 
     @Test
     void shouldHaveTheEffectsOfRedisWhenSetChanges() {
-        same("""
+        compare("""
                 SADD s 1 2 3 4
                 SADD s 1
                 SADD s 1 5
@@ -111,7 +111,7 @@ class CollectionEffectsLikeRedisTest {
 
     @Test
     void shouldHaveTheEffectsOfRedisWhenSortedSetChanges() {
-        same("""
+        compare("""
                 ZADD z 1 a 2 b 3 c
                 ZADD z 1 a
                 ZADD z 5 a 6 d

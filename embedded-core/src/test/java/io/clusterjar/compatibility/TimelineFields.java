@@ -5,8 +5,8 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
 import io.clusterjar.timeline.EventKind;
 import io.clusterjar.timeline.JsonLines;
-import io.clusterjar.timeline.Recorder;
 import io.clusterjar.timeline.TimelineLane;
+import io.clusterjar.timeline.TimelineRecorder;
 import java.time.Duration;
 import java.util.Set;
 import java.util.SortedSet;
@@ -69,7 +69,7 @@ final class TimelineFields {
     }
 
     private static String everyEventKind() {
-        Recorder recorder = new Recorder("events", null, () -> 0, () -> 0);
+        TimelineRecorder recorder = new TimelineRecorder("events", null, () -> 0, () -> 0);
         TimelineLane lane = recorder.lane("node-1", TimelineLane.Type.NODE);
         TimelineLane other = recorder.lane("application", TimelineLane.Type.CLIENT);
         for (EventKind kind : EventKind.values()) {

@@ -1,6 +1,6 @@
 package io.clusterjar.config;
 
-import io.clusterjar.testing.Page;
+import io.clusterjar.testing.GeneratedPage;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -45,18 +45,18 @@ class ParametersPageTest {
                 .toList();
         for (ConfigKey key : keys) {
             String name = "`" + key.configName() + "`";
-            String preset = key.preset().isEmpty() ? "empty" : "`" + key.preset() + "`";
-            String refusal = WithoutEffect.refusal(key);
-            String excuse = WithoutEffect.excuse(key);
-            if (refusal != null) {
-                rejected.append(row(name, preset, reason(key, refusal)));
-            } else if (excuse != null) {
-                ignored.append(row(name, preset, reason(key, excuse)));
+            String preset = key.defaultValue().isEmpty() ? "empty" : "`" + key.defaultValue() + "`";
+            String rejectionReason = UnsupportedParameters.rejectionReason(key);
+            String ignoreReason = UnsupportedParameters.ignoreReason(key);
+            if (rejectionReason != null) {
+                rejected.append(row(name, preset, reason(key, rejectionReason)));
+            } else if (ignoreReason != null) {
+                ignored.append(row(name, preset, reason(key, ignoreReason)));
             } else {
                 supported.append(row(name, type(key.kind()), preset, key.immutable() ? "no" : "yes"));
             }
         }
-        Page.check("reference/configuration-parameters.md", supported.toString() + ignored + rejected);
+        GeneratedPage.check("reference/configuration-parameters.md", supported.toString() + ignored + rejected);
     }
 
     /** Two parameters are rejected with an error text of Redis, which does not explain the actual reason. */

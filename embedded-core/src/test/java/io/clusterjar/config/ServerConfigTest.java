@@ -21,13 +21,13 @@ class ServerConfigTest {
     void shouldHaveTheDefaultsOfRedis() {
         try (RealRedis redis = RealRedis.start();
                 RespClient client = redis.connect()) {
-            Map<String, String> theirs = pairs(client.call("CONFIG", "GET", "*"));
-            Map<String, String> ours = get("*");
-            assertThat(ours.keySet()).isEqualTo(theirs.keySet());
-            List<String> ofTheMachine = List.of("port", "bind", "dir", "save", "logfile");
-            for (Map.Entry<String, String> entry : theirs.entrySet()) {
-                if (!ofTheMachine.contains(entry.getKey())) {
-                    assertThat(ours).containsEntry(entry.getKey(), entry.getValue());
+            Map<String, String> expected = pairs(client.call("CONFIG", "GET", "*"));
+            Map<String, String> actual = get("*");
+            assertThat(actual.keySet()).isEqualTo(expected.keySet());
+            List<String> hostSpecific = List.of("port", "bind", "dir", "save", "logfile");
+            for (Map.Entry<String, String> entry : expected.entrySet()) {
+                if (!hostSpecific.contains(entry.getKey())) {
+                    assertThat(actual).containsEntry(entry.getKey(), entry.getValue());
                 }
             }
         }
@@ -109,10 +109,10 @@ class ServerConfigTest {
                 words[0] = "CONFIG";
                 words[1] = "SET";
                 System.arraycopy(attempt, 0, words, 2, attempt.length);
-                String theirs = client.call(words);
+                String expected = client.call(words);
                 String error = config.setAll(List.of(attempt), false);
-                String ours = error == null ? "+OK\r\n" : "-" + error + "\r\n";
-                assertThat(ours).as(String.join(" ", attempt)).isEqualTo(theirs);
+                String actual = error == null ? "+OK\r\n" : "-" + error + "\r\n";
+                assertThat(actual).as(String.join(" ", attempt)).isEqualTo(expected);
                 if (ConfigNames.find(attempt[0]) != null && !attempt[0].equals("dir")) {
                     assertThat(get(attempt[0]))
                             .as(String.join(" ", attempt))
@@ -126,7 +126,7 @@ class ServerConfigTest {
     }
 
     @Test
-    void shouldTakeBlanksButNoBarsWhenANodeIsNamedForPeople() {
+    void shouldAllowSpacesButNotPipesInHumanNodename() {
         config.set("cluster-announce-human-nodename", "a b");
         assertThat(config.text(ConfigKey.CLUSTER_ANNOUNCE_HUMAN_NODENAME)).isEqualTo("a b");
         assertThatThrownBy(() -> config.set("cluster-announce-human-nodename", "a|b"))
@@ -148,17 +148,17 @@ class ServerConfigTest {
     }
 
     @Test
-    void shouldUndoEverythingWhenAListenerRefuses() {
-        List<String> heard = new ArrayList<>();
-        config.onChange(ConfigKey.TIMEOUT, () -> heard.add(config.text(ConfigKey.TIMEOUT)));
+    void shouldRollBackWhenListenerRejectsValue() {
+        List<String> observed = new ArrayList<>();
+        config.onChange(ConfigKey.TIMEOUT, () -> observed.add(config.text(ConfigKey.TIMEOUT)));
         config.onChange(ConfigKey.PORT, () -> {
-            throw new ConfigRefused("Unable to listen on this port. Check server logs.");
+            throw new InvalidConfigException("Unable to listen on this port. Check server logs.");
         });
         assertThat(config.setAll(List.of("timeout", "9", "port", "7"), false))
                 .isEqualTo(
                         "ERR CONFIG SET failed (possibly related to argument 'port') - Unable to listen on this port. "
                                 + "Check server logs.");
-        assertThat(heard).containsExactly("9", "0");
+        assertThat(observed).containsExactly("9", "0");
         assertThat(config.number(ConfigKey.PORT)).isEqualTo(6379);
     }
 
@@ -194,29 +194,29 @@ class ServerConfigTest {
     /** Applies to file names as well as to values sent to other nodes. */
     @ParameterizedTest
     @ValueSource(strings = {"dbfilename", "masterauth", "cluster-announce-human-nodename"})
-    void shouldTellClientsInTheirBytesWhatPeopleWriteInLetters(String name) {
+    void shouldExposeNonAsciiValuesAsUtf8(String name) {
         config.set(name, "\u017c\u00f3\u0142w");
         String sent = Bytes.text(Bytes.utf8("\u017c\u00f3\u0142w"));
         assertThat(get(name)).containsEntry(name, sent);
 
         ServerConfig other = ServerConfig.redisDefaults();
         assertThat(other.setAll(List.of(name, sent), true)).isNull();
-        assertThat(other.hasValuesOf(config)).isTrue();
+        assertThat(other.hasSameValues(config)).isTrue();
     }
 
     /** {@code CONFIG GET} omits the {@code n} flag when {@code A} is set. */
     @Test
-    void shouldWriteThatNewKeysAreToldOfBesideAllElse() {
+    void shouldKeepNewKeyFlagWhenRewriting() {
         config.set("notify-keyspace-events", "KEAn");
         assertThat(config.text(ConfigKey.NOTIFY_KEYSPACE_EVENTS)).isEqualTo("AKE");
-        assertThat(ConfigFile.rewrite(config, "", List.of())).contains("\nnotify-keyspace-events AKEn\n");
+        assertThat(ConfigRewriter.rewrite(config, "", List.of())).contains("\nnotify-keyspace-events AKEn\n");
     }
 
     /** Otherwise a client that can set a password could inject a directive. */
     @Test
-    void shouldKeepAValueOfSeveralLinesInOneWhenItIsWrittenDown() {
+    void shouldEscapeNewlinesWhenRewriting() {
         ServerConfig config = new ServerConfig();
         config.set("masterauth", "a\nport 1");
-        assertThat(ConfigFile.rewrite(config, "", List.of())).contains("\nmasterauth \"a\\nport 1\"\n");
+        assertThat(ConfigRewriter.rewrite(config, "", List.of())).contains("\nmasterauth \"a\\nport 1\"\n");
     }
 }

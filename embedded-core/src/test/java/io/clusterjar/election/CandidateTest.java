@@ -9,28 +9,28 @@ import org.junit.jupiter.api.Test;
 
 class CandidateTest {
     private static final long START_MS = 1_000_000;
-    private static final int CHANCE_MS = 123;
+    private static final int JITTER_MS = 123;
 
-    private final FakeElectorate cluster = new FakeElectorate();
+    private final FakeElectionContext cluster = new FakeElectionContext();
     private final List<String> barred = new ArrayList<>();
     private final ElectionTrace trace = new ElectionTrace() {
         @Override
-        public void onElectionBarred(String reason) {
+        public void onElectionBlocked(String reason) {
             barred.add(reason);
         }
     };
     private final ManualFailover manual = new ManualFailover(cluster, cluster, trace);
-    private final Candidate candidate = new Candidate(cluster, cluster, manual, trace, new FixedChance());
+    private final Candidate candidate = new Candidate(cluster, cluster, manual, trace, new FixedRandom());
 
-    private static final class FixedChance implements RandomSource {
+    private static final class FixedRandom implements RandomSource {
         @Override
         public long nextLong() {
-            return CHANCE_MS;
+            return JITTER_MS;
         }
 
         @Override
         public int nextInt(int bound) {
-            return CHANCE_MS;
+            return JITTER_MS;
         }
 
         @Override
@@ -45,65 +45,65 @@ class CandidateTest {
     }
 
     @Test
-    void shouldAskAfterItsDelayAndWinWithAMajority() {
+    void shouldRequestVotesAfterItsDelayAndWinWithAMajority() {
         candidate.advance(START_MS);
-        assertThat(cluster.done).containsExactly("announce");
-        candidate.advance(START_MS + 500 + CHANCE_MS - 1);
-        assertThat(cluster.done).containsExactly("announce");
-        candidate.advance(START_MS + 500 + CHANCE_MS);
-        assertThat(cluster.done).containsExactly("announce", "save 0", "ask");
+        assertThat(cluster.actions).containsExactly("announce");
+        candidate.advance(START_MS + 500 + JITTER_MS - 1);
+        assertThat(cluster.actions).containsExactly("announce");
+        candidate.advance(START_MS + 500 + JITTER_MS);
+        assertThat(cluster.actions).containsExactly("announce", "save 0", "ask");
         candidate.onVote("a", 6);
         candidate.onVote("b", 5);
         candidate.advance(START_MS + 700);
-        assertThat(cluster.done).doesNotContain("promote 6");
+        assertThat(cluster.actions).doesNotContain("promote 6");
         candidate.onVote("c", 6);
         candidate.advance(START_MS + 700);
-        assertThat(cluster.done).containsExactly("announce", "save 0", "ask", "promote 6");
+        assertThat(cluster.actions).containsExactly("announce", "save 0", "ask", "promote 6");
     }
 
     @Test
     void shouldWinOnceWithTheSameVotesWhenAWinnerBecomesAReplicaAgain() {
         candidate.advance(START_MS);
-        candidate.advance(START_MS + 500 + CHANCE_MS);
+        candidate.advance(START_MS + 500 + JITTER_MS);
         candidate.onVote("a", 6);
         candidate.onVote("b", 6);
         candidate.advance(START_MS + 700);
-        assertThat(cluster.done).endsWith("promote 6");
+        assertThat(cluster.actions).endsWith("promote 6");
 
         candidate.advance(START_MS + 800); // the fake still reports a replica of a failed master
         candidate.onVote("c", 6);
         candidate.advance(START_MS + 900);
 
-        assertThat(cluster.done).containsOnlyOnce("promote 6").endsWith("announce");
+        assertThat(cluster.actions).containsOnlyOnce("promote 6").endsWith("announce");
     }
 
     @Test
-    void shouldWaitASecondForEachSiblingThatHasMore() {
+    void shouldDelayOneSecondPerRank() {
         cluster.rank = 1;
         candidate.advance(START_MS);
         cluster.rank = 2;
-        candidate.advance(START_MS + 1500 + CHANCE_MS);
-        assertThat(cluster.done).containsExactly("announce");
+        candidate.advance(START_MS + 1500 + JITTER_MS);
+        assertThat(cluster.actions).containsExactly("announce");
         cluster.rank = 0;
-        candidate.advance(START_MS + 2500 + CHANCE_MS);
-        assertThat(cluster.done).contains("ask");
+        candidate.advance(START_MS + 2500 + JITTER_MS);
+        assertThat(cluster.actions).contains("ask");
     }
 
     @Test
-    void shouldTryAgainAfterTwiceTheTimeoutWhenNobodyVoted() {
+    void shouldRetryAfterTwiceTheTimeoutWithoutVotes() {
         candidate.advance(START_MS);
-        long askedMs = START_MS + 500 + CHANCE_MS;
-        candidate.advance(askedMs);
-        candidate.advance(askedMs + 4001);
+        long requestedMs = START_MS + 500 + JITTER_MS;
+        candidate.advance(requestedMs);
+        candidate.advance(requestedMs + 4001);
         assertThat(barred).containsExactly("election expired");
-        candidate.advance(askedMs + 8000);
-        assertThat(cluster.done).containsOnlyOnce("announce");
-        candidate.advance(askedMs + 8001);
-        assertThat(cluster.done).containsExactly("announce", "save 0", "ask", "announce");
+        candidate.advance(requestedMs + 8000);
+        assertThat(cluster.actions).containsOnlyOnce("announce");
+        candidate.advance(requestedMs + 8001);
+        assertThat(cluster.actions).containsExactly("announce", "save 0", "ask", "announce");
     }
 
     @Test
-    void shouldNotStandWhenItMayNot() {
+    void shouldNotStartAnElectionWhenIneligible() {
         cluster.dataAgeMs = 2000 + 10_000 + 20_000 + 1;
         candidate.advance(START_MS);
         candidate.advance(START_MS + 100);
@@ -117,39 +117,39 @@ class CandidateTest {
         cluster.masterOwnsSlots = true;
         cluster.masterFailed = false;
         candidate.advance(START_MS + 400);
-        assertThat(cluster.done).isEmpty();
+        assertThat(cluster.actions).isEmpty();
         cluster.masterFailed = true;
         candidate.advance(START_MS + 500);
-        assertThat(cluster.done).containsExactly("announce");
+        assertThat(cluster.actions).containsExactly("announce");
     }
 
     @Test
-    void shouldAskAtOnceAndByForceWhenAnOperatorWantsIt() {
+    void shouldRequestForcedVotesWithoutDelayInAManualFailover() {
         cluster.masterFailed = false;
         cluster.noFailover = true;
         cluster.dataAgeMs = 1_000_000;
         manual.onCommand(false, START_MS);
-        assertThat(cluster.done).containsExactly("request pause");
+        assertThat(cluster.actions).containsExactly("request pause");
         candidate.advance(START_MS);
         manual.onMasterOffset(101);
-        manual.check();
+        manual.checkOffset();
         candidate.advance(START_MS + 1);
-        assertThat(cluster.done).containsExactly("request pause");
+        assertThat(cluster.actions).containsExactly("request pause");
         cluster.offset = 101;
-        manual.check();
+        manual.checkOffset();
         candidate.advance(START_MS + 2);
         candidate.advance(START_MS + 2);
-        assertThat(cluster.done).containsExactly("request pause", "announce", "save 0", "ask by force");
+        assertThat(cluster.actions).containsExactly("request pause", "announce", "save 0", "ask by force");
     }
 
     @Test
-    void shouldPauseWritersWhenItsReplicaAsksAndResumeWhenTimeIsOver() {
-        manual.onRequest("replica", START_MS);
+    void shouldPauseWritesUntilTheManualFailoverTimesOut() {
+        manual.onPauseRequest("replica", START_MS);
         assertThat(manual.replica()).isEqualTo("replica");
         manual.onCron(START_MS + 5000);
-        assertThat(manual.active()).isTrue();
+        assertThat(manual.isActive()).isTrue();
         manual.onCron(START_MS + 5001);
-        assertThat(manual.active()).isFalse();
-        assertThat(cluster.done).containsExactly("pause until " + (START_MS + 10_000), "resume");
+        assertThat(manual.isActive()).isFalse();
+        assertThat(cluster.actions).containsExactly("pause until " + (START_MS + 10_000), "resume");
     }
 }

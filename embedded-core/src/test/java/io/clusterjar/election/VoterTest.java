@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class VoterTest {
     private static final long NOW_MS = 1_000_000;
 
-    private final FakeElectorate cluster = new FakeElectorate();
+    private final FakeElectionContext cluster = new FakeElectionContext();
     private final Voter voter = new Voter(cluster, cluster, new ElectionTrace() {});
     private boolean replica = true;
     private boolean masterFailed = true;
@@ -18,12 +18,12 @@ class VoterTest {
     private boolean force;
 
     @BeforeEach
-    void beVoter() {
+    void setUp() {
         cluster.master = true;
         cluster.ownsSlots = true;
     }
 
-    private Ballot ask() {
+    private VoteDecision requestVote() {
         return voter.onRequest(
                 new VoteRequest(
                         "a", replica, masterFailed, masterVotedMs, currentEpoch, configEpoch, slot -> slot == 7, force),
@@ -31,56 +31,56 @@ class VoterTest {
     }
 
     @Test
-    void shouldVoteOnceWhenAllIsRight() {
-        assertThat(ask()).isEqualTo(Ballot.GRANTED);
-        assertThat(cluster.done).containsExactly("save 5");
-        assertThat(ask()).isEqualTo(Ballot.ALREADY_VOTED);
+    void shouldVoteOncePerEpoch() {
+        assertThat(requestVote()).isEqualTo(VoteDecision.GRANTED);
+        assertThat(cluster.actions).containsExactly("save 5");
+        assertThat(requestVote()).isEqualTo(VoteDecision.ALREADY_VOTED);
         currentEpoch = 6;
         cluster.currentEpoch = 6;
-        assertThat(ask()).isEqualTo(Ballot.GRANTED);
+        assertThat(requestVote()).isEqualTo(VoteDecision.GRANTED);
     }
 
     @Test
     void shouldNotVoteWhenItOwnsNoSlots() {
         cluster.ownsSlots = false;
-        assertThat(ask()).isEqualTo(Ballot.NOT_A_VOTER);
+        assertThat(requestVote()).isEqualTo(VoteDecision.NOT_A_VOTER);
         cluster.ownsSlots = true;
         cluster.master = false;
-        assertThat(ask()).isEqualTo(Ballot.NOT_A_VOTER);
-        assertThat(cluster.done).isEmpty();
+        assertThat(requestVote()).isEqualTo(VoteDecision.NOT_A_VOTER);
+        assertThat(cluster.actions).isEmpty();
     }
 
     @Test
     void shouldNotVoteWhenTheRequestIsOld() {
         currentEpoch = 4;
-        assertThat(ask()).isEqualTo(Ballot.STALE_EPOCH);
+        assertThat(requestVote()).isEqualTo(VoteDecision.STALE_EPOCH);
     }
 
     @Test
     void shouldNotVoteWhenTheMasterIsUpUnlessForced() {
         masterFailed = false;
-        assertThat(ask()).isEqualTo(Ballot.MASTER_UP);
+        assertThat(requestVote()).isEqualTo(VoteDecision.MASTER_UP);
         force = true;
-        assertThat(ask()).isEqualTo(Ballot.GRANTED);
+        assertThat(requestVote()).isEqualTo(VoteDecision.GRANTED);
     }
 
     @Test
-    void shouldNotVoteWhenTheAskerIsNoReplica() {
+    void shouldNotVoteWhenTheCandidateIsNotAReplica() {
         replica = false;
-        assertThat(ask()).isEqualTo(Ballot.NO_CANDIDATE);
+        assertThat(requestVote()).isEqualTo(VoteDecision.NO_CANDIDATE);
     }
 
     @Test
     void shouldNotVoteWhenItVotedForASiblingWithinTwiceTheTimeout() {
         masterVotedMs = NOW_MS - 3999;
-        assertThat(ask()).isEqualTo(Ballot.TOO_SOON);
+        assertThat(requestVote()).isEqualTo(VoteDecision.TOO_SOON);
     }
 
     @Test
     void shouldNotVoteWhenASlotHasANewerOwner() {
         cluster.slotEpoch = 4;
-        assertThat(ask()).isEqualTo(Ballot.STALE_SLOTS);
+        assertThat(requestVote()).isEqualTo(VoteDecision.STALE_SLOTS);
         cluster.slotEpoch = -1;
-        assertThat(ask()).isEqualTo(Ballot.GRANTED);
+        assertThat(requestVote()).isEqualTo(VoteDecision.GRANTED);
     }
 }

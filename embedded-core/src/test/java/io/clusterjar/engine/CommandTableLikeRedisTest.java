@@ -68,9 +68,9 @@ class CommandTableLikeRedisTest {
             new StreamCommands(),
             new DumpCommands()
         };
-        EngineFixture world = new EngineFixture(List.of(), groups);
-        new EngineCommands(world.engine());
-        engine = world.engine();
+        EngineFixture fixture = new EngineFixture(List.of(), groups);
+        new EngineCommands(fixture.engine());
+        engine = fixture.engine();
     }
 
     @Test
@@ -78,12 +78,12 @@ class CommandTableLikeRedisTest {
         SoftAssertions softly = new SoftAssertions();
         try (RespClient client = redis.connect()) {
             for (String name : names()) {
-                List<RespValue> theirs = elements(tree(client.call(RespText.words("command info " + name))));
-                List<RespValue> ours = elements(ask("command info " + name));
-                if (!CHANGED_SINCE.contains(name) && theirs.get(0) instanceof RespValue.Array) {
-                    softly.assertThat(description(elements(ours.get(0))))
+                List<RespValue> expected = elements(parse(client.call(RespText.splitArgs("command info " + name))));
+                List<RespValue> actual = elements(executeAndParse("command info " + name));
+                if (!CHANGED_SINCE.contains(name) && expected.get(0) instanceof RespValue.Array) {
+                    softly.assertThat(description(elements(actual.get(0))))
                             .as(name)
-                            .isEqualTo(description(elements(theirs.get(0))));
+                            .isEqualTo(description(elements(expected.get(0))));
                 }
             }
         }
@@ -117,7 +117,7 @@ class CommandTableLikeRedisTest {
             })
     void shouldAnswerTheSame(String line) {
         try (RespClient client = redis.connect()) {
-            assertThat(RespText.show(execute(line))).isEqualTo(RespText.show(client.call(RespText.words(line))));
+            assertThat(RespText.show(execute(line))).isEqualTo(RespText.show(client.call(RespText.splitArgs(line))));
         }
     }
 
@@ -133,14 +133,14 @@ class CommandTableLikeRedisTest {
     }
 
     private byte[] execute(String line) {
-        return engine.execute(0, Args.of(RespText.words(line)));
+        return engine.execute(0, Args.of(RespText.splitArgs(line)));
     }
 
-    private RespValue ask(String line) {
-        return tree(execute(line));
+    private RespValue executeAndParse(String line) {
+        return parse(execute(line));
     }
 
-    private static RespValue tree(byte[] reply) {
+    private static RespValue parse(byte[] reply) {
         RespReader reader = new RespReader();
         reader.feed(reply, 0, reply.length);
         RespValue value = reader.next();

@@ -35,32 +35,32 @@ class DigestLikeRedisTest {
     @Test
     void shouldHaveTheSameDigestWhenTheDataIsTheSame(RealRedis redis) {
         CommandGroup[] groups = {new GenericCommands(), new DumpCommands()};
-        EngineFixture world = new EngineFixture(List.of(), groups);
-        new EngineCommands(world.engine());
+        EngineFixture fixture = new EngineFixture(List.of(), groups);
+        new EngineCommands(fixture.engine());
         try (RespClient client = redis.connect()) {
             for (int db = 0; db < 2; db++) {
                 client.call("SELECT", Integer.toString(db));
                 for (String line : DATA) {
-                    byte[][] words = RespText.words(line);
-                    client.call(words);
-                    byte[] payload = body(client.call(RespText.words("dump " + key(words))));
-                    byte[][] restore = {bytes("restore"), words[1], bytes(line.contains(" px ") ? "5" : "0"), payload};
-                    assertThat(text(world.engine().execute(db, Args.of(restore))))
+                    byte[][] args = RespText.splitArgs(line);
+                    client.call(args);
+                    byte[] payload = body(client.call(RespText.splitArgs("dump " + key(args))));
+                    byte[][] restore = {bytes("restore"), args[1], bytes(line.contains(" px ") ? "5" : "0"), payload};
+                    assertThat(text(fixture.engine().execute(db, Args.of(restore))))
                             .as(line)
                             .isEqualTo("+OK\r\n");
-                    assertThat(text(world.engine()
-                                    .execute(db, Args.of(RespText.words("debug digest-value " + key(words))))))
+                    assertThat(text(fixture.engine()
+                                    .execute(db, Args.of(RespText.splitArgs("debug digest-value " + key(args))))))
                             .as(line)
-                            .isEqualTo(text(client.call(RespText.words("debug digest-value " + key(words)))));
+                            .isEqualTo(text(client.call(RespText.splitArgs("debug digest-value " + key(args)))));
                 }
-                assertThat(text(world.engine().execute(db, Args.of(RespText.words("debug digest")))))
-                        .isEqualTo(text(client.call(RespText.words("debug digest"))));
+                assertThat(text(fixture.engine().execute(db, Args.of(RespText.splitArgs("debug digest")))))
+                        .isEqualTo(text(client.call(RespText.splitArgs("debug digest"))));
             }
         }
     }
 
-    private static String key(byte[][] words) {
-        return text(words[1]);
+    private static String key(byte[][] args) {
+        return text(args[1]);
     }
 
     private static byte[] body(byte[] bulk) {

@@ -36,7 +36,7 @@ public final class EngineFixture {
      * {@code name=value}.
      */
     public EngineFixture(List<String> settings, CommandGroup... more) {
-        this(Memory.PLENTY, settings, more);
+        this(Memory.UNLIMITED, settings, more);
     }
 
     EngineFixture(Memory memory, List<String> settings, CommandGroup... more) {
@@ -45,9 +45,9 @@ public final class EngineFixture {
             config.set(setting.substring(0, equals), setting.substring(equals + 1));
         }
         engine = new Engine(new Engine.Ports(new FakeClock(), timers, new SeededRandom(7), memory), config);
-        List.of(more).forEach(engine::add);
-        engine.add(new StringCommands());
-        engine.add(new TestCommands(this::sleep));
+        List.of(more).forEach(engine::addCommands);
+        engine.addCommands(new StringCommands());
+        engine.addCommands(new TestCommands(this::sleep));
     }
 
     public EngineFixture() {
@@ -62,7 +62,7 @@ public final class EngineFixture {
     Recorder record() {
         Recorder recorder = new Recorder();
         engine.setReplicator(recorder);
-        engine.addFeed(recorder);
+        engine.addSink(recorder);
         return recorder;
     }
 
@@ -75,7 +75,7 @@ public final class EngineFixture {
     }
 
     /** Sets the wall clock back. Monotonic time is unaffected. */
-    void putBack(long ms) {
+    void rewindWallClock(long ms) {
         wallMs -= ms;
     }
 
@@ -95,11 +95,11 @@ public final class EngineFixture {
             monotonicNs += step;
             wallMs += step / 1_000_000;
             task.run.run();
-            engine.endTurn();
+            engine.endIteration();
         }
         wallMs += (target - monotonicNs) / 1_000_000;
         monotonicNs = target;
-        engine.endTurn();
+        engine.endIteration();
     }
 
     /** Advances time within the current iteration, without running timers. */
@@ -122,7 +122,7 @@ public final class EngineFixture {
         Client(String host) {
             super(new Address("127.0.0.1", 6379), new Address(host, nextPort++), "client", StreamPlane.CLIENT);
             connection = engine.onAccept(this);
-            engine.endTurn();
+            engine.endIteration();
         }
 
         Connection connection() {
@@ -148,7 +148,7 @@ public final class EngineFixture {
             byte[] reused = bytes.clone();
             connection.onData(this, reused, 0, reused.length);
             java.util.Arrays.fill(reused, (byte) '!'); // exposes code that retains a view of the receive buffer
-            engine.endTurn();
+            engine.endIteration();
         }
 
         String replies() {
@@ -164,10 +164,10 @@ public final class EngineFixture {
             return bytes;
         }
 
-        void hangUp() {
+        void disconnect() {
             close();
             connection.onClose(this, CloseCause.END_OF_STREAM);
-            engine.endTurn();
+            engine.endIteration();
         }
 
         void stall(boolean stalled) {
@@ -175,7 +175,7 @@ public final class EngineFixture {
         }
 
         /** Ends a stall and drains the simulated output queue. */
-        void catchUp() {
+        void resumeReading() {
             stalled = false;
             queued = 0;
         }
@@ -207,9 +207,9 @@ public final class EngineFixture {
     /** Encodes a command line as a RESP array. */
     static String request(String line) {
         StringBuilder text = new StringBuilder();
-        byte[][] words = RespText.words(line);
-        text.append('*').append(words.length).append("\r\n");
-        for (byte[] word : words) {
+        byte[][] args = RespText.splitArgs(line);
+        text.append('*').append(args.length).append("\r\n");
+        for (byte[] word : args) {
             text.append('$').append(word.length).append("\r\n");
             text.append(new String(word, StandardCharsets.ISO_8859_1)).append("\r\n");
         }
@@ -217,13 +217,13 @@ public final class EngineFixture {
     }
 
     /** A stub replicator that records propagated commands. */
-    static class Recorder implements Replicator, Feed {
-        final List<String> fed = new ArrayList<>();
+    static class Recorder implements Replicator, PropagationSink {
+        final List<String> propagated = new ArrayList<>();
         boolean replica;
         boolean linkUp = true;
         boolean loading;
-        int good = 1;
-        int turns;
+        int goodReplicaCount = 1;
+        int iterations;
 
         @Override
         public boolean isReplica() {
@@ -231,18 +231,18 @@ public final class EngineFixture {
         }
 
         @Override
-        public boolean masterLinkUp() {
+        public boolean isMasterLinkUp() {
             return linkUp;
         }
 
         @Override
-        public boolean loading() {
+        public boolean isLoading() {
             return loading;
         }
 
         @Override
         public int goodReplicas() {
-            return good;
+            return goodReplicaCount;
         }
 
         @Override
@@ -251,18 +251,18 @@ public final class EngineFixture {
         }
 
         @Override
-        public void feed(int db, Args words) {
-            fed.add(db + ":" + RespText.line(words.toArray()));
+        public void feed(int db, Args args) {
+            propagated.add(db + ":" + RespText.line(args.toArray()));
         }
 
         @Override
         public long offset() {
-            return fed.size();
+            return propagated.size();
         }
 
         @Override
-        public void endOfTurn() {
-            turns++;
+        public void endIteration() {
+            iterations++;
         }
     }
 

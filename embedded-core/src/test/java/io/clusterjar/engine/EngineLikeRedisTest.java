@@ -73,15 +73,15 @@ class EngineLikeRedisTest {
             })
     void shouldAnswerTheSameBytes(String script) throws IOException {
         String request = script.replace("~", "\r\n");
-        real("del k t w\r\n");
-        String expected = real(request);
-        EngineFixture world = new EngineFixture();
-        EngineFixture.Client client = world.client();
+        sendToRedis("del k t w\r\n");
+        String expected = sendToRedis(request);
+        EngineFixture fixture = new EngineFixture();
+        EngineFixture.Client client = fixture.client();
         client.raw(request);
         assertThat(client.replies()).isEqualTo(expected);
     }
 
-    private String real(String request) throws IOException {
+    private String sendToRedis(String request) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), redis.port())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));

@@ -9,12 +9,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some debugging commands find a key that has expired logically but is still stored. */
 class ExpiredKeyInspectionTest {
-    private final EngineFixture world = new EngineFixture(List.of("enable-debug-command=yes"));
+    private final EngineFixture fixture = new EngineFixture(List.of("enable-debug-command=yes"));
     private final EngineFixture.Client client;
 
     ExpiredKeyInspectionTest() {
-        new EngineCommands(world.engine());
-        client = world.client();
+        new EngineCommands(fixture.engine());
+        client = fixture.client();
         client.call("DEBUG SET-ACTIVE-EXPIRE 0");
         client.call("SET k v PX 1");
     }
@@ -24,18 +24,18 @@ class ExpiredKeyInspectionTest {
     void shouldFindKeyWhenItHasExpired(String command) {
         String before = client.call(command);
 
-        world.advance(10);
+        fixture.advance(10);
 
         assertThat(client.call(command)).isEqualTo(before).doesNotContain("ERR");
-        assertThat(world.engine().database(0).size()).isEqualTo(1);
+        assertThat(fixture.engine().database(0).size()).isEqualTo(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"DEBUG LISTPACK k", "DEBUG QUICKLIST k", "DEBUG HTSTATS-KEY k"})
     void shouldDeleteKeyWhenItHasExpired(String command) {
-        world.advance(10);
+        fixture.advance(10);
 
         assertThat(client.call(command)).contains("no such key");
-        assertThat(world.engine().database(0).size()).isZero();
+        assertThat(fixture.engine().database(0).size()).isZero();
     }
 }

@@ -11,13 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A replica counts and logs commands from its master that fail. The expected lines are those of Redis 7.2. */
 class FailedMasterCommandsTest {
-    private final EngineFixture world = new EngineFixture();
+    private final EngineFixture fixture = new EngineFixture();
     private final RecordedLog log = new RecordedLog();
     private final Connection master =
-            world.engine().openMaster(Objects.requireNonNull(world.client().connection().stream()));
+            fixture.engine().openMaster(Objects.requireNonNull(fixture.client().connection().stream()));
 
     FailedMasterCommandsTest() {
-        world.engine().setLog(log);
+        fixture.engine().setLog(log);
     }
 
     @ParameterizedTest
@@ -34,7 +34,7 @@ class FailedMasterCommandsTest {
     void shouldCountAndLogWhenCommandFails(String stream, String error, String command) {
         feed(stream);
 
-        assertThat(world.engine().stats().unexpectedErrorReplies).isEqualTo(1);
+        assertThat(fixture.engine().stats().unexpectedErrorReplies).isEqualTo(1);
         assertThat(log.lines())
                 .containsExactly("# == CRITICAL == This replica is sending an error to its master: '" + error
                         + "' after processing the command '" + command + "'");
@@ -44,15 +44,15 @@ class FailedMasterCommandsTest {
     void shouldReportTwoErrorsWhenTransactionContainsUnknownCommand() {
         feed("MULTI; HSETEX h; SET k v; EXEC");
 
-        assertThat(world.engine().stats().unexpectedErrorReplies).isEqualTo(2);
+        assertThat(fixture.engine().stats().unexpectedErrorReplies).isEqualTo(2);
         assertThat(log.lines().get(1)).contains("'-EXECABORT Transaction discarded because of previous errors.'");
     }
 
     @Test
     void shouldNotCountWhenOrdinaryClientFails() {
-        world.client().call("HSETEX h");
+        fixture.client().call("HSETEX h");
 
-        assertThat(world.engine().stats().unexpectedErrorReplies).isZero();
+        assertThat(fixture.engine().stats().unexpectedErrorReplies).isZero();
         assertThat(log.lines()).isEmpty();
     }
 
@@ -60,10 +60,10 @@ class FailedMasterCommandsTest {
     void shouldLimitLinesButCountAllWhenManyCommandsFail() {
         int limit = PropagationErrors.MAX_LINES_PER_SECOND;
         feed("HSETEX h; ".repeat(limit + 5));
-        world.advance(1000);
+        fixture.advance(1000);
         feed("HSETEX h");
 
-        assertThat(world.engine().stats().unexpectedErrorReplies).isEqualTo(limit + 6);
+        assertThat(fixture.engine().stats().unexpectedErrorReplies).isEqualTo(limit + 6);
         assertThat(log.lines()).hasSize(limit + 1);
     }
 

@@ -87,25 +87,25 @@ class FrequencyLikeRedisTest {
             new SortedSetCommands(),
             new StreamCommands()
         };
-        EngineFixture world = new EngineFixture(List.of("maxmemory-policy=allkeys-lfu", "lfu-log-factor=0"), groups);
-        new EngineCommands(world.engine());
-        engine = world.engine();
+        EngineFixture fixture = new EngineFixture(List.of("maxmemory-policy=allkeys-lfu", "lfu-log-factor=0"), groups);
+        new EngineCommands(fixture.engine());
+        engine = fixture.engine();
     }
 
     @Test
-    void shouldCountTheSameUses() {
+    void shouldCountTheSameAccesses() {
         try (RespClient real = redis.connect()) {
             for (String script : SCRIPTS) {
                 real.call("FLUSHALL");
                 call("flushall");
                 for (String line : script.split("; ")) {
-                    String expected = RespText.show(real.call(RespText.words(line)));
-                    String ours = call(line);
+                    String expected = RespText.show(real.call(RespText.splitArgs(line)));
+                    String actual = call(line);
                     if (line.startsWith("object idletime ") && expected.matches(":[0-9]\\\\r\\\\n")) {
                         expected = ":0\\r\\n"; // redis-server's clock may cross a second; the fixture's is frozen
                     }
                     if (line.startsWith("object ")) {
-                        assertThat(ours).as(line + " in " + script).isEqualTo(expected);
+                        assertThat(actual).as(line + " in " + script).isEqualTo(expected);
                     }
                 }
             }
@@ -113,20 +113,20 @@ class FrequencyLikeRedisTest {
     }
 
     @Test
-    void shouldTakeTheSameCounterWhenRestored() {
+    void shouldSetTheSameCounterWhenRestored() {
         try (RespClient real = redis.connect()) {
             real.call("SET", "k", "v");
-            byte[] bulk = real.call(RespText.words("dump k"));
-            byte[] payload = RespText.wordsOf(concat("*1\r\n".getBytes(StandardCharsets.ISO_8859_1), bulk))[0];
+            byte[] bulk = real.call(RespText.splitArgs("dump k"));
+            byte[] payload = RespText.bulkStrings(concat("*1\r\n".getBytes(StandardCharsets.ISO_8859_1), bulk))[0];
             for (String options :
                     new String[] {"replace", "replace freq 77", "replace freq 0", "replace idletime 50"}) {
-                byte[][] words = RespText.words("restore k 0 payload " + options);
-                words[3] = payload;
-                real.call(words);
-                engine.execute(0, Args.of(words));
+                byte[][] args = RespText.splitArgs("restore k 0 payload " + options);
+                args[3] = payload;
+                real.call(args);
+                engine.execute(0, Args.of(args));
                 assertThat(call("object freq k"))
                         .as(options)
-                        .isEqualTo(RespText.show(real.call(RespText.words("object freq k"))));
+                        .isEqualTo(RespText.show(real.call(RespText.splitArgs("object freq k"))));
             }
         }
     }
@@ -138,6 +138,6 @@ class FrequencyLikeRedisTest {
     }
 
     private String call(String line) {
-        return RespText.show(engine.execute(0, Args.of(RespText.words(line))));
+        return RespText.show(engine.execute(0, Args.of(RespText.splitArgs(line))));
     }
 }

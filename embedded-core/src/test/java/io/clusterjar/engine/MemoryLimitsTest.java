@@ -32,7 +32,7 @@ class MemoryLimitsTest {
                     + "XAUTOCLAIM xK gK cK 0 0;XGROUP DELCONSUMER xK gK cK;XGROUP DESTROY xK gK")
             .split(";"));
 
-    private final EngineFixture world = new EngineFixture(
+    private final EngineFixture fixture = new EngineFixture(
             List.of(),
             new GenericCommands(),
             new BitmapCommands(),
@@ -41,16 +41,16 @@ class MemoryLimitsTest {
             new SetCommands(),
             new SortedSetCommands(),
             new StreamCommands());
-    private final EngineFixture.Client client = world.client();
+    private final EngineFixture.Client client = fixture.client();
 
     @BeforeEach
     void addServerCommands() {
-        new EngineCommands(world.engine());
+        new EngineCommands(fixture.engine());
     }
 
     private long used() {
-        world.engine().usedMemory().measureClients();
-        return world.engine().usedMemory().countedBytes();
+        fixture.engine().usedMemory().measureClients();
+        return fixture.engine().usedMemory().countedBytes();
     }
 
     @Test
@@ -97,7 +97,7 @@ class MemoryLimitsTest {
     void shouldNotDriftWhenValuesAreChangedInEveryWay() {
         client.call("CONFIG SET list-max-listpack-size 4 set-max-listpack-entries 8 stream-node-max-entries 3");
         long empty = used();
-        Database db = world.engine().database(0);
+        Database db = fixture.engine().database(0);
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 4000; i++) {
             String request = fill(WRITES.get(random.nextInt(WRITES.size())), random);
@@ -117,7 +117,7 @@ class MemoryLimitsTest {
         client.call("CONFIG SET list-max-listpack-size 4");
         List<String> writes =
                 WRITES.stream().filter(write -> write.contains(" lK")).toList();
-        Database db = world.engine().database(0);
+        Database db = fixture.engine().database(0);
         SplittableRandom random = new SplittableRandom(2);
         for (int i = 0; i < 1000; i++) {
             String request = fill(writes.get(random.nextInt(writes.size())), random);
@@ -131,7 +131,7 @@ class MemoryLimitsTest {
 
     private static void weighAll(Database db) {
         db.forEachWhile(entry -> {
-            db.weigh(entry);
+            db.updateSize(entry);
             return true;
         });
     }
@@ -156,13 +156,13 @@ class MemoryLimitsTest {
     @ValueSource(strings = {"WATCH", "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "CLIENT TRACKING ON BCAST PREFIX"})
     void shouldEvictAClientWhenItsRegistrationsExceedTheClientLimit(String command) {
         client.call("CONFIG SET maxmemory-clients 150kb");
-        EngineFixture.Client greedy = world.client();
+        EngineFixture.Client greedy = fixture.client();
         int items = 0;
         while (!greedy.connection().closed && items < 5000) {
             greedy.call(command + " item:" + items++ + ":");
         }
         assertThat(items).isBetween(1300, 3300);
-        assertThat(world.engine().stats.evictedClients).isOne();
+        assertThat(fixture.engine().stats.evictedClients).isOne();
         assertThat(client.call("PING")).startsWith("+PONG");
     }
 }

@@ -28,11 +28,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis
 class MemoryUsageLikeRedisTest {
     private static final int LARGE = 3000;
-    private static final int CALL = 50;
+    private static final int BATCH_SIZE = 50;
     /** Sampling order differs, and so do table sizes during rehashing. */
     private static final double TOLERANCE_PERCENT = 15;
     /** Skip list nodes have random sizes, which a small sample does not average out. */
-    private static final double TOLERANCE_OF_FEW_PERCENT = 60;
+    private static final double SMALL_SAMPLE_TOLERANCE_PERCENT = 60;
 
     private final Engine engine = engine();
 
@@ -40,19 +40,20 @@ class MemoryUsageLikeRedisTest {
     void shouldEstimateMemoryAsRedisDoes(RealRedis redis) {
         try (RespClient real = redis.connect()) {
             for (String line : lines()) {
-                real.call(RespText.words(line));
-                engine.execute(0, Args.of(RespText.words(line)));
+                real.call(RespText.splitArgs(line));
+                engine.execute(0, Args.of(RespText.splitArgs(line)));
             }
-            for (byte[] key : RespText.wordsOf(real.call(RespText.words("keys *")))) {
+            for (byte[] key : RespText.bulkStrings(real.call(RespText.splitArgs("keys *")))) {
                 String name = new String(key, StandardCharsets.ISO_8859_1);
                 for (String samples : new String[] {"", " samples 1000", " samples 0"}) {
                     String usage = "memory usage " + name + samples;
-                    long expected = integer(real.call(RespText.words(usage)));
-                    assertThat(integer(engine.execute(0, Args.of(RespText.words(usage)))))
+                    long expected = integer(real.call(RespText.splitArgs(usage)));
+                    assertThat(integer(engine.execute(0, Args.of(RespText.splitArgs(usage)))))
                             .as(usage)
                             .isCloseTo(
                                     expected,
-                                    withinPercentage(samples.isEmpty() ? TOLERANCE_OF_FEW_PERCENT : TOLERANCE_PERCENT));
+                                    withinPercentage(
+                                            samples.isEmpty() ? SMALL_SAMPLE_TOLERANCE_PERCENT : TOLERANCE_PERCENT));
                 }
             }
         }
@@ -74,14 +75,14 @@ class MemoryUsageLikeRedisTest {
                 "hset k a b",
                 "xadd k 1-1 a b"
             })
-    void shouldKnowToTheByteWhatSmallValuesTake(String line, RealRedis redis) {
-        byte[][] write = RespText.words(line);
-        byte[][] ask = {Bytes.latin1("memory"), Bytes.latin1("usage"), write[1]};
+    void shouldMatchExactlyWhenValueIsSmall(String line, RealRedis redis) {
+        byte[][] write = RespText.splitArgs(line);
+        byte[][] query = {Bytes.latin1("memory"), Bytes.latin1("usage"), write[1]};
         try (RespClient real = redis.connect()) {
             real.call("FLUSHALL");
             real.call(write);
             engine.execute(0, Args.of(write));
-            assertThat(RespText.show(engine.execute(0, Args.of(ask)))).isEqualTo(RespText.show(real.call(ask)));
+            assertThat(RespText.show(engine.execute(0, Args.of(query)))).isEqualTo(RespText.show(real.call(query)));
         }
     }
 
@@ -96,7 +97,7 @@ class MemoryUsageLikeRedisTest {
         lines.add("zadd zset-pack 1 a 2.5 b");
         lines.add("sadd set-ints 1 2 300");
         lines.add("sadd set-longs 1 2 30000000000");
-        for (int i = 0; i < LARGE; i += CALL) {
+        for (int i = 0; i < LARGE; i += BATCH_SIZE) {
             lines.add(call("hset hash-table", i, n -> "field:" + n + " " + "v".repeat(30)));
             lines.add(call("rpush quicklist", i, n -> "element:" + n));
             lines.add(call("sadd set-table", i, n -> "member:" + n));
@@ -114,7 +115,7 @@ class MemoryUsageLikeRedisTest {
 
     private static String call(String begin, int from, IntFunction<String> element) {
         StringBuilder line = new StringBuilder(begin);
-        for (int i = from; i < from + CALL; i++) {
+        for (int i = from; i < from + BATCH_SIZE; i++) {
             line.append(' ').append(element.apply(i));
         }
         return line.toString();
@@ -124,9 +125,9 @@ class MemoryUsageLikeRedisTest {
         CommandGroup[] groups = {
             new HashCommands(), new ListCommands(), new SetCommands(), new SortedSetCommands(), new StreamCommands()
         };
-        EngineFixture world = new EngineFixture(List.of(), groups);
-        new EngineCommands(world.engine());
-        return world.engine();
+        EngineFixture fixture = new EngineFixture(List.of(), groups);
+        new EngineCommands(fixture.engine());
+        return fixture.engine();
     }
 
     private static long integer(byte[] reply) {

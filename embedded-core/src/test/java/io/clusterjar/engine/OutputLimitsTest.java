@@ -10,17 +10,17 @@ import org.junit.jupiter.api.Test;
 
 /** The hard output buffer limit applies before a reply is sent, even if the client reads at once. */
 class OutputLimitsTest {
-    private final EngineFixture world =
+    private final EngineFixture fixture =
             new EngineFixture(List.of("client-output-buffer-limit=normal 50000 0 0 pubsub 50000 0 0"));
     private final RecordedLog log = new RecordedLog();
     private final EngineFixture.Client other;
     private final EngineFixture.Client client;
 
     OutputLimitsTest() {
-        new EngineCommands(world.engine());
-        world.engine().setLog(log);
-        other = world.client();
-        client = world.client();
+        new EngineCommands(fixture.engine());
+        fixture.engine().setLog(log);
+        other = fixture.client();
+        client = fixture.client();
         other.call("SET large " + "x".repeat(100_000));
         other.call("SET small " + "x".repeat(1000));
     }
@@ -30,7 +30,7 @@ class OutputLimitsTest {
         client.raw(request("PING") + request("GET large") + request("SET after 1"));
 
         assertClosedWithoutReply();
-        assertThat(world.engine().database(0).size()).isEqualTo(2);
+        assertThat(fixture.engine().database(0).size()).isEqualTo(2);
         assertThat(log.lines())
                 .singleElement()
                 .asString()
@@ -49,7 +49,7 @@ class OutputLimitsTest {
         client.raw(request("MULTI") + request("GET large") + request("SET after 1") + request("EXEC"));
 
         assertClosedWithoutReply();
-        assertThat(world.engine().database(0).size()).isEqualTo(3);
+        assertThat(fixture.engine().database(0).size()).isEqualTo(3);
     }
 
     @Test

@@ -29,7 +29,7 @@ class ReplyModesLikeRedisTest {
                 "a multi; a client reply off; a discard; a multi; a client reply off; a foo; a exec; a ping"
             })
     void shouldSendTheSameBytesWhenTransactionSwitchesReplies(String script) throws IOException {
-        try (SideBySide both = new SideBySide(redis)) {
+        try (MultiClientComparison both = new MultiClientComparison(redis)) {
             both.play(script);
         }
     }

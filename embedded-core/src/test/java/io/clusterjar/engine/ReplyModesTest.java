@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 
 /** {@code CLIENT REPLY} inside transactions. */
 class ReplyModesTest {
-    private final EngineFixture world = new EngineFixture();
+    private final EngineFixture fixture = new EngineFixture();
     private final EngineFixture.Client client;
 
     ReplyModesTest() {
-        new EngineCommands(world.engine());
-        client = world.client();
+        new EngineCommands(fixture.engine());
+        client = fixture.client();
     }
 
     @Test

@@ -2,16 +2,16 @@ package io.clusterjar.engine;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
 import io.clusterjar.command.KeyEvent;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.RespWriter;
 import io.clusterjar.store.KeyEntry;
@@ -22,7 +22,7 @@ import java.util.function.LongConsumer;
 
 /** Minimal commands for testing the engine's dispatch, blocking and propagation. */
 final class TestCommands implements CommandGroup {
-    private enum Row implements CommandRow {
+    private enum Row implements CommandDefinition {
         T_PING("t.ping", -1, CommandFlag.FAST | CommandFlag.LOADING | CommandFlag.STALE),
         T_AUTH("t.auth", 2, CommandFlag.NO_AUTH | CommandFlag.LOADING | CommandFlag.STALE),
         T_DB("t.db", 2, CommandFlag.FAST | CommandFlag.LOADING | CommandFlag.STALE),
@@ -69,12 +69,12 @@ final class TestCommands implements CommandGroup {
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return Row.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
+    public CallOutcome run(CommandDefinition row, Call call) {
         Connection client = EngineCall.of(call).connection();
         switch ((Row) row) {
             case T_PING -> {
@@ -82,13 +82,13 @@ final class TestCommands implements CommandGroup {
             }
             case T_AUTH -> {
                 client.authenticate(
-                        EngineCall.of(call).engine().access().users().first());
+                        EngineCall.of(call).engine().access().users().defaultUser());
                 return call.reply().ok();
             }
             case T_DB -> {
-                int index = (int) Words.integer(call.args(), 1);
+                int index = (int) NumericArgs.parseLong(call.args(), 1);
                 call.db(index);
-                client.session().database(index);
+                client.session().setDatabase(index);
                 return call.reply().ok();
             }
             case T_DEL -> {
@@ -99,7 +99,7 @@ final class TestCommands implements CommandGroup {
                 if (entry == null) {
                     return call.reply().integer(0);
                 }
-                call.db().setExpire(entry, Words.integer(call.args(), 2));
+                call.db().setExpire(entry, NumericArgs.parseLong(call.args(), 2));
                 call.changed(1, KeyEvent.GENERIC, "expire");
                 return call.reply().integer(1);
             }
@@ -107,11 +107,11 @@ final class TestCommands implements CommandGroup {
                 return take(call);
             }
             case ASKING -> {
-                client.session().asking(true);
+                client.session().setAsking(true);
                 return call.reply().ok();
             }
             case T_PARK -> {
-                long timeoutMs = Words.integer(call.args(), 1);
+                long timeoutMs = NumericArgs.parseLong(call.args(), 1);
                 return EngineCall.of(call).park(timeoutMs, () -> client.out().status("LATE"));
             }
             case T_SAVE -> {
@@ -129,7 +129,7 @@ final class TestCommands implements CommandGroup {
                 return call.reply().ok();
             }
             case T_SLEEP -> {
-                sleep.accept(Words.integer(call.args(), 1));
+                sleep.accept(NumericArgs.parseLong(call.args(), 1));
                 return call.reply().ok();
             }
             case T_TWO -> {
@@ -151,31 +151,31 @@ final class TestCommands implements CommandGroup {
 
     private static CallOutcome within(EngineCall call) {
         byte[][] all = call.args().toArray();
-        Args words = Args.of(Arrays.copyOfRange(all, 2, all.length));
+        Args args = Args.of(Arrays.copyOfRange(all, 2, all.length));
         RespWriter out = new RespWriter();
         out.version(3);
-        Caller inner = call.caller().within(out);
-        inner.session().database((int) Words.integer(call.args(), 1));
-        Command command = call.engine().commands().find(words);
+        Caller inner = call.caller().nested(out);
+        inner.session().setDatabase((int) NumericArgs.parseLong(call.args(), 1));
+        Command command = call.engine().commands().find(args);
         assert command != null;
-        call.run(inner, command, words);
+        call.run(inner, command, args);
         return call.reply().bulk(out.buffer(), 0, out.length());
     }
 
     private static CallOutcome delete(Call call) {
-        int gone = 0;
+        int deleted = 0;
         for (int word = 1; word < call.args().count(); word++) {
             if (call.writeEntry(word) != null && call.remove(word)) {
                 call.changed(word, KeyEvent.GENERIC, "del");
-                gone++;
+                deleted++;
             }
         }
-        return call.reply().integer(gone);
+        return call.reply().integer(deleted);
     }
 
     private static CallOutcome take(Call call) {
         int last = call.args().count() - 2;
-        long timeoutMs = Words.integer(call.args(), last + 1);
+        long timeoutMs = NumericArgs.parseLong(call.args(), last + 1);
         for (int word = 1; word <= last; word++) {
             KeyEntry entry = call.writeEntry(word);
             if (entry != null) {
@@ -190,6 +190,6 @@ final class TestCommands implements CommandGroup {
                 return call.reply().bulk(bytes);
             }
         }
-        return call.waitForKeys(1, last, ValueType.STRING, timeoutMs);
+        return call.blockForKeys(1, last, ValueType.STRING, timeoutMs);
     }
 }

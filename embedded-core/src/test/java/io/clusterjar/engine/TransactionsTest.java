@@ -7,32 +7,32 @@ import org.junit.jupiter.api.Test;
 
 class TransactionsTest {
     private static final String OK = "+OK\\r\\n";
-    private static final String NOTHING = "*-1\\r\\n";
+    private static final String NULL_ARRAY = "*-1\\r\\n";
 
-    private final EngineFixture world = new EngineFixture();
-    private final Client client = world.client();
-    private final Client other = world.client();
+    private final EngineFixture fixture = new EngineFixture();
+    private final Client client = fixture.client();
+    private final Client other = fixture.client();
 
     @Test
     void shouldRunTheQueueAndPropagateItAsOne() {
-        EngineFixture.Recorder recorder = world.record();
+        EngineFixture.Recorder recorder = fixture.record();
         assertThat(client.call("MULTI")).isEqualTo(OK);
         assertThat(client.call("SET a 1")).isEqualTo("+QUEUED\\r\\n");
         assertThat(client.call("INCR a")).isEqualTo("+QUEUED\\r\\n");
         assertThat(client.call("GET a")).isEqualTo("+QUEUED\\r\\n");
         assertThat(other.call("GET a")).isEqualTo("$-1\\r\\n");
         assertThat(client.call("EXEC")).isEqualTo("*3\\r\\n+OK\\r\\n:2\\r\\n$1\\r\\n2\\r\\n");
-        assertThat(recorder.fed).containsExactly("-1:MULTI", "0:SET a 1", "0:INCR a", "-1:EXEC");
+        assertThat(recorder.propagated).containsExactly("-1:MULTI", "0:SET a 1", "0:INCR a", "-1:EXEC");
         assertThat(client.connection().lastWriteOffset()).isEqualTo(4);
         assertThat(other.connection().lastWriteOffset()).isZero();
-        recorder.fed.clear();
+        recorder.propagated.clear();
         client.raw(EngineFixture.request("MULTI") + EngineFixture.request("SET a 1") + EngineFixture.request("EXEC"));
-        assertThat(recorder.fed).containsExactly("0:SET a 1");
+        assertThat(recorder.propagated).containsExactly("0:SET a 1");
         assertThat(client.connection().session().inTransaction()).isFalse();
     }
 
     @Test
-    void shouldGoOnAfterAnErrorAtRunTime() {
+    void shouldContinueAfterRuntimeError() {
         client.call("SET a x");
         client.call("MULTI");
         client.call("INCR a");
@@ -51,7 +51,7 @@ class TransactionsTest {
     }
 
     @Test
-    void shouldRefuseWhatMakesNoSenseWithoutSpoilingTheTransaction() {
+    void shouldRejectMisplacedTransactionCommands() {
         assertThat(client.call("EXEC")).isEqualTo("-ERR EXEC without MULTI\\r\\n");
         assertThat(client.call("DISCARD")).isEqualTo("-ERR DISCARD without MULTI\\r\\n");
         client.call("MULTI");
@@ -73,7 +73,7 @@ class TransactionsTest {
         other.call("SET b 1");
         client.call("MULTI");
         client.call("SET a 1");
-        assertThat(client.call("EXEC")).isEqualTo(NOTHING);
+        assertThat(client.call("EXEC")).isEqualTo(NULL_ARRAY);
         client.call("MULTI");
         client.call("SET a 1");
         assertThat(client.call("EXEC")).isEqualTo("*1\\r\\n+OK\\r\\n");
@@ -84,7 +84,7 @@ class TransactionsTest {
         client.call("WATCH a");
         client.call("SET a 1");
         client.call("MULTI");
-        assertThat(client.call("EXEC")).isEqualTo(NOTHING);
+        assertThat(client.call("EXEC")).isEqualTo(NULL_ARRAY);
     }
 
     @Test
@@ -106,22 +106,22 @@ class TransactionsTest {
     }
 
     @Test
-    void shouldDoNothingWhenTheTimeOfAWatchedKeyCame() {
-        world.engine().expiry().active(false);
+    void shouldAbortWhenWatchedKeyExpires() {
+        fixture.engine().expiry().setActive(false);
         client.call("SET a 1");
-        client.call("T.PEXPIREAT a " + (world.wallMs() + 10));
+        client.call("T.PEXPIREAT a " + (fixture.wallMs() + 10));
         client.call("WATCH a");
-        world.advance(11);
+        fixture.advance(11);
         client.call("MULTI");
-        assertThat(client.call("EXEC")).isEqualTo(NOTHING);
+        assertThat(client.call("EXEC")).isEqualTo(NULL_ARRAY);
     }
 
     @Test
-    void shouldNotMindTheRemovalOfAKeyThatHadExpiredBefore() {
-        world.engine().expiry().active(false);
+    void shouldIgnoreDeletionOfKeyThatExpiredBeforeWatch() {
+        fixture.engine().expiry().setActive(false);
         client.call("SET a 1");
-        client.call("T.PEXPIREAT a " + (world.wallMs() + 10));
-        world.advance(11);
+        client.call("T.PEXPIREAT a " + (fixture.wallMs() + 10));
+        fixture.advance(11);
         client.call("WATCH a");
         other.call("GET a");
         client.call("MULTI");
@@ -129,7 +129,7 @@ class TransactionsTest {
     }
 
     @Test
-    void shouldNotWaitWithinATransaction() {
+    void shouldNotBlockInTransaction() {
         client.call("MULTI");
         client.call("T.TAKE k 0");
         client.call("SET k v");
@@ -138,7 +138,7 @@ class TransactionsTest {
 
     @Test
     void shouldCountAppliedBytesOnlyAtTheEndOfATransaction() {
-        Connection master = world.engine().openMaster(world.client());
+        Connection master = fixture.engine().openMaster(fixture.client());
         byte[] multi = EngineFixture.request("MULTI").getBytes();
         byte[] set = EngineFixture.request("SET a 1").getBytes();
         byte[] exec = EngineFixture.request("EXEC").getBytes();

@@ -8,7 +8,7 @@ import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.command.list.ListCommands;
 import io.clusterjar.command.set.SetCommands;
 import io.clusterjar.command.stream.StreamCommands;
-import io.clusterjar.engine.scripting.Scripts;
+import io.clusterjar.engine.scripting.ScriptingService;
 import io.clusterjar.engine.server.EngineCommands;
 import io.clusterjar.store.Database;
 import io.clusterjar.store.StringValue;
@@ -27,30 +27,30 @@ class UsedMemoryTest {
     private static final int COUNT = 2000;
     private static final String TEXT = "x".repeat(100);
 
-    private final EngineFixture world = new EngineFixture(
+    private final EngineFixture fixture = new EngineFixture(
             List.of(), new GenericCommands(), new ListCommands(), new SetCommands(), new StreamCommands());
-    private final EngineFixture.Client client = clientOf(world);
+    private final EngineFixture.Client client = clientOf(fixture);
 
-    private static EngineFixture.Client clientOf(EngineFixture world) {
-        new EngineCommands(world.engine()); // registers SELECT
-        return world.client();
+    private static EngineFixture.Client clientOf(EngineFixture fixture) {
+        new EngineCommands(fixture.engine()); // registers SELECT
+        return fixture.client();
     }
 
     private static long bytesOfCopy(Database db) {
         Database copy = new Database(0, 1, false);
         db.forEachWhile(entry -> copy.put(entry.key(), entry.value().copy(), false) != null);
-        copy.settle();
+        copy.inlineValues();
         return copy.memoryBytes();
     }
 
     private void checkBytes() {
-        Database db = world.engine().database(0);
+        Database db = fixture.engine().database(0);
         assertThat(db.memoryBytes()).isCloseTo(bytesOfCopy(db), Percentage.withPercentage(30));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"LTRIM l 0 9", "LPOP l 1990", "DEL l"})
-    void shouldBeLessWhenAListIsCut(String request) {
+    void shouldDecreaseWhenListShrinks(String request) {
         for (int i = 0; i < COUNT; i++) {
             client.call("RPUSH l " + TEXT + i);
         }
@@ -71,19 +71,19 @@ class UsedMemoryTest {
     }
 
     @Test
-    void shouldBeLessAtOnceWhenMostMembersArePopped() {
+    void shouldDecreaseImmediatelyWhenMostMembersArePopped() {
         for (int i = 0; i < 5 * COUNT; i++) {
             client.call("SADD s " + TEXT + i);
         }
-        Database db = world.engine().database(0);
+        Database db = fixture.engine().database(0);
         client.call("SPOP s " + (5 * COUNT - 10));
-        long said = db.memoryBytes();
+        long reported = db.memoryBytes();
         client.call("SADD s another");
-        assertThat(db.memoryBytes()).isCloseTo(said, Percentage.withPercentage(5));
+        assertThat(db.memoryBytes()).isCloseTo(reported, Percentage.withPercentage(5));
     }
 
     @Test
-    void shouldCountWhatConsumersHaveNotAcknowledged() {
+    void shouldCountPendingEntries() {
         client.call("XGROUP CREATE s g 0 MKSTREAM");
         for (int i = 1; i <= COUNT; i++) {
             client.call("XADD s " + i + " f v");
@@ -103,14 +103,14 @@ class UsedMemoryTest {
             client.call("RPUSH l" + i + " " + TEXT);
         }
         client.call("SELECT 0");
-        long empty = world.engine().database(0).memoryBytes();
+        long empty = fixture.engine().database(0).memoryBytes();
         client.call("RPUSH l " + TEXT);
         assertThat(client.call("MOVE l 1")).isEqualTo(":1\\r\\n");
-        assertThat(world.engine().database(0).memoryBytes()).isCloseTo(empty, Offset.offset(100L));
+        assertThat(fixture.engine().database(0).memoryBytes()).isCloseTo(empty, Offset.offset(100L));
     }
 
     @Test
-    void shouldKeepNothingOfALongRequest() {
+    void shouldNotRetainLargeRequest() {
         client.call("MSET a 1 b 1");
         long before = Allocated.inUseBytes();
         client.call("MSET a 1 b " + "x".repeat(40_000_000));
@@ -126,30 +126,30 @@ class UsedMemoryTest {
                 "MULTI; SET b %s PX 1; EXEC",
                 "EVAL \"return {ok = 'OK', more = string.rep('x', 40000000)}\" 0"
             })
-    void shouldKeepNothingOfWhatWasLongUntilTheNextRequest(String requests) {
-        new Scripts(world.engine());
+    void shouldReleaseLargeBuffersBeforeNextRequest(String requests) {
+        new ScriptingService(fixture.engine());
         client.call("EVAL \"return 1\" 0");
         long before = Allocated.inUseBytes();
         for (String request : requests.split("; ")) {
             assertThat(client.call(request.formatted("x".repeat(40_000_000)))).doesNotStartWith("-");
         }
-        world.advance(1000);
-        assertThat(world.engine().database(0).size()).isZero();
+        fixture.advance(1000);
+        assertThat(fixture.engine().database(0).size()).isZero();
         assertThat(Allocated.inUseBytes() - before).isLessThan(20_000_000);
     }
 
     /** Those pages may be all that prevents new writes. */
     @Test
-    void shouldSoonGiveBackThePagesOfDeletedKeysWhenMemoryIsScarce() {
+    void shouldReleasePagesOfDeletedKeysWhenMemoryIsLow() {
         boolean[] full = {false};
         Memory memory = new Memory() {
             @Override
-            public boolean lends(long bytes) {
+            public boolean canAllocate(long bytes) {
                 return true;
             }
 
             @Override
-            public boolean keeps(long bytes) {
+            public boolean canStore(long bytes) {
                 return !full[0];
             }
         };
@@ -164,6 +164,6 @@ class UsedMemoryTest {
         full[0] = true;
         assertThat(small.client().call("SET a 1")).startsWith("-OOM");
         small.advance(200);
-        assertThat(db.tidy(1)).as("whether there is more to do").isFalse();
+        assertThat(db.compact(1)).as("whether there is more to do").isFalse();
     }
 }

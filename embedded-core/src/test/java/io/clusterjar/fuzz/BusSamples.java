@@ -27,7 +27,7 @@ final class BusSamples {
             packet.port = 7000;
             packet.busPort = 17000;
             packet.slots.set(5);
-            packet.about = "d".repeat(40);
+            packet.subject = "d".repeat(40);
             packet.channel = new byte[] {1, 0, 2};
             packet.message = new byte[20];
             if (type == BusType.PING || type == BusType.PONG || type == BusType.MEET) {

@@ -13,23 +13,23 @@ import io.clusterjar.gossip.BusPacket;
 import io.clusterjar.gossip.ClusterState;
 import io.clusterjar.gossip.NodesFile;
 import io.clusterjar.gossip.NodesFileException;
-import io.clusterjar.persistence.CorruptRdb;
+import io.clusterjar.persistence.ByteSource;
+import io.clusterjar.persistence.CorruptRdbException;
 import io.clusterjar.persistence.Crc64;
 import io.clusterjar.persistence.DumpPayload;
 import io.clusterjar.persistence.FunctionsPayload;
 import io.clusterjar.persistence.RdbInfo;
 import io.clusterjar.persistence.RdbLoader;
 import io.clusterjar.persistence.RdbReader;
-import io.clusterjar.persistence.Snapshot;
-import io.clusterjar.persistence.Source;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.persistence.RdbSnapshots;
 import io.clusterjar.protocol.RequestParser;
+import io.clusterjar.protocol.RespProtocolException;
 import io.clusterjar.protocol.RespReader;
 import io.clusterjar.store.EncodingLimits;
+import io.clusterjar.store.FunctionLibraries;
 import io.clusterjar.store.Keyspace;
-import io.clusterjar.store.Libraries;
 import io.clusterjar.store.Value;
-import io.clusterjar.testing.Damage;
+import io.clusterjar.testing.ByteMutator;
 import io.clusterjar.testing.RespClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -67,9 +67,9 @@ class DecodersFuzzTest {
     private static final long NOW_MS = 1_700_000_000_000L;
 
     /** Allowed allocation per input byte. A compressed byte may expand a hundredfold. */
-    private static final long BYTES_FOR_EACH = 1000;
+    private static final long MAX_BYTES_PER_INPUT_BYTE = 1000;
 
-    private static final long BYTES_FOR_ALL = 512 * 1024;
+    private static final long MAX_BASE_BYTES = 512 * 1024;
 
     private static final com.sun.management.ThreadMXBean THREADS =
             (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -90,8 +90,9 @@ class DecodersFuzzTest {
             @Override
             void read(byte[] bytes) {
                 Keyspace keyspace = new Keyspace(2, 1, false);
-                RdbLoader loader = new RdbLoader(keyspace, new Libraries(), EncodingLimits.DEFAULT, NOW_MS, true);
-                new RdbReader(Source.of(bytes), loader, EncodingLimits.DEFAULT).read();
+                RdbLoader loader =
+                        new RdbLoader(keyspace, new FunctionLibraries(), EncodingLimits.DEFAULT, NOW_MS, true);
+                new RdbReader(ByteSource.of(bytes), loader, EncodingLimits.DEFAULT).read();
             }
         },
         /** A {@code RESTORE} payload with a valid checksum. An accepted value must be consistent. */
@@ -113,7 +114,7 @@ class DecodersFuzzTest {
             }
 
             private Value decoded(byte[] bytes) {
-                return signed(bytes) ? DumpPayload.decode(bytes, EncodingLimits.DEFAULT) : null;
+                return writeFooter(bytes) ? DumpPayload.decode(bytes, EncodingLimits.DEFAULT) : null;
             }
         },
         FUNCTIONS {
@@ -124,7 +125,7 @@ class DecodersFuzzTest {
 
             @Override
             void read(byte[] bytes) {
-                if (signed(bytes)) {
+                if (writeFooter(bytes)) {
                     FunctionsPayload.decode(
                             bytes, claimed -> {}, source -> assertThat(source).isNotNull());
                 }
@@ -150,11 +151,11 @@ class DecodersFuzzTest {
 
             @Override
             void read(byte[] bytes) {
-                boolean sound = new BusFramer().accept(bytes, 0, bytes.length, (packet, offset, length) -> {
+                boolean valid = new BusFramer().accept(bytes, 0, bytes.length, (packet, offset, length) -> {
                     BusPacket read = BusCodec.decode(packet, offset, length);
                     return read == null || BusCodec.encode(read).length > 0;
                 });
-                if (!sound) {
+                if (!valid) {
                     throw new IllegalArgumentException("no packets of the bus");
                 }
             }
@@ -192,19 +193,19 @@ class DecodersFuzzTest {
 
         abstract List<byte[]> samples();
 
-        /** Decodes the bytes. {@link #refuses} lists the permitted exceptions. */
+        /** Decodes the bytes. {@link #isRejection} lists the permitted exceptions. */
         abstract void read(byte[] bytes);
 
-        static boolean refuses(RuntimeException thrown) {
-            return thrown instanceof CorruptRdb
+        static boolean isRejection(RuntimeException thrown) {
+            return thrown instanceof CorruptRdbException
                     || thrown instanceof NodesFileException
-                    || thrown instanceof ProtocolError
+                    || thrown instanceof RespProtocolException
                     || thrown.getClass() == IllegalArgumentException.class && thrown.getMessage() != null;
         }
     }
 
     /** Writes a valid footer. Returns false if the payload is too short for one. */
-    private static boolean signed(byte[] payload) {
+    private static boolean writeFooter(byte[] payload) {
         int end = payload.length - 8;
         if (end < 3) {
             return false;
@@ -254,7 +255,7 @@ class DecodersFuzzTest {
             }
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             RdbInfo info = RdbInfo.of("7.2.4", NOW_MS, 1);
-            Snapshot.write(keyspace, List.of(), info, ServerConfig.redisDefaults(), Memory.PLENTY, file::write);
+            RdbSnapshots.write(keyspace, List.of(), info, ServerConfig.redisDefaults(), Memory.UNLIMITED, file::write);
             RDBS.add(file.toByteArray());
         }
         try (EmbeddedCluster cluster =
@@ -271,13 +272,13 @@ class DecodersFuzzTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldReadOrRefuseWhateverBytesThereAre(Decoder decoder) {
+    void shouldAcceptOrRejectCorruptInput(Decoder decoder) {
         long inputs = 0;
-        long refused = 0;
+        long rejected = 0;
         for (byte[] sample : decoder.samples()) {
             decoder.read(sample.clone());
             for (int length = 0; length < sample.length; length++) {
-                refused += tried(decoder, Arrays.copyOf(sample, length), "cut at " + length) ? 0 : 1;
+                rejected += tryDecode(decoder, Arrays.copyOf(sample, length), "cut at " + length) ? 0 : 1;
                 inputs++;
             }
         }
@@ -286,17 +287,17 @@ class DecodersFuzzTest {
         long endNs = System.nanoTime() + NANOS_BY_DEFAULT;
         while (INPUTS > 0 ? inputs < wanted : System.nanoTime() < endNs) {
             for (byte[] sample : decoder.samples()) {
-                refused += tried(decoder, new Damage(seed).of(sample), "seed " + seed) ? 0 : 1;
+                rejected += tryDecode(decoder, new ByteMutator(seed).mutate(sample), "seed " + seed) ? 0 : 1;
                 seed++;
                 inputs++;
             }
         }
-        System.out.printf("%s: %d inputs, %d refused%n", decoder, inputs, refused);
-        assertThat(refused).isPositive();
+        System.out.printf("%s: %d inputs, %d refused%n", decoder, inputs, rejected);
+        assertThat(rejected).isPositive();
     }
 
     /** Returns true if the input was accepted, and false if it was rejected. */
-    private static boolean tried(Decoder decoder, byte[] bytes, String which) {
+    private static boolean tryDecode(Decoder decoder, byte[] bytes, String description) {
         byte[] given = bytes.clone();
         long allocated = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
         long beganNs = System.nanoTime();
@@ -305,14 +306,15 @@ class DecodersFuzzTest {
             decoder.read(bytes);
             read = true;
         } catch (RuntimeException | Error e) {
-            if (!(e instanceof RuntimeException refusal && Decoder.refuses(refusal))) {
-                throw new AssertionError(decoder + ", " + which + ": " + Bytes.hex(given), e);
+            if (!(e instanceof RuntimeException rejection && Decoder.isRejection(rejection))) {
+                throw new AssertionError(decoder + ", " + description + ": " + Bytes.hex(given), e);
             }
             read = false;
         }
         long taken = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) - allocated;
-        if (taken > BYTES_FOR_ALL + BYTES_FOR_EACH * given.length || System.nanoTime() - beganNs > MAX_NANOS) {
-            throw new AssertionError(decoder + ", " + which + " took " + taken + " bytes and "
+        if (taken > MAX_BASE_BYTES + MAX_BYTES_PER_INPUT_BYTE * given.length
+                || System.nanoTime() - beganNs > MAX_NANOS) {
+            throw new AssertionError(decoder + ", " + description + " took " + taken + " bytes and "
                     + (System.nanoTime() - beganNs) + " ns: " + Bytes.hex(given));
         }
         return read;

@@ -4,14 +4,14 @@ package io.clusterjar.fuzz;
  * A difference between the two servers.
  *
  * @param index the step after which it was detected
- * @param what the request, or the state that was compared
+ * @param subject the request, or the state that was compared
  */
-record Difference(int index, String what, String theirs, String ours) {
+record Difference(int index, String subject, String real, String embedded) {
     private static final int KIND_LENGTH = 14;
 
     /** Returns a signature that groups differences with the same likely cause. */
     String kind() {
-        return what.replaceFirst("^client [0-9]: ", "").split(" ")[0] + " " + kind(theirs) + " " + kind(ours);
+        return subject.replaceFirst("^client [0-9]: ", "").split(" ")[0] + " " + kind(real) + " " + kind(embedded);
     }
 
     private static String kind(String reply) {

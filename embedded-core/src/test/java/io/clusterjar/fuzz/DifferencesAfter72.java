@@ -23,97 +23,96 @@ final class DifferencesAfter72 {
      * Skipped for Redis 8 and Valkey: the XREAD ID {@code +}, and negative range offsets, which by mistake count from
      * the end since 7.4 (redis/redis#12450, #14043).
      */
-    private static final Pattern NOT_ASKED = words("XREAD.* \\+( .*)?|ZR.* LIMIT -[0-9].*");
+    private static final Pattern SKIPPED = regex("XREAD.* \\+( .*)?|ZR.* LIMIT -[0-9].*");
 
     /** Since 7.2, LSET truncates its index to 32 bits, which can bring it into range (redis/redis#11303, #15402). */
-    private static final Pattern NOT_ASKED_OF_70 = words("LSET \\S+ -?[0-9]{10,} .*");
+    private static final Pattern SKIPPED_FOR_70 = regex("LSET \\S+ -?[0-9]{10,} .*");
 
     /**
      * Sent only to 7.2: an {@code ENTRIESREAD} above the number of added entries. 7.2.6 corrects some cases
      * (redis/redis#13338), 8.0 more, and the other servers none.
      */
-    private static final Pattern ENTRIES_READ = words(".*\\bENTRIESREAD\\b.*");
+    private static final Pattern ENTRIES_READ = regex(".*\\bENTRIESREAD\\b.*");
 
     /**
      * Redis 8 parses numbers with another library. It rejects hexadecimal, leading spaces, overflow to infinity and an
      * empty SCAN cursor.
      */
-    private static final Pattern NOT_ASKED_OF_REDIS = words(".*(\\b0x|\" [0-9]|1e400).*|SCAN \"\\\\x00\".*");
+    private static final Pattern SKIPPED_FOR_REDIS = regex(".*(\\b0x|\" [0-9]|1e400).*|SCAN \"\\\\x00\".*");
 
     /** Redis 8 blocks the client during a background flush, which delays its next requests. */
-    private static final Pattern NOT_ASKED_OF_OTHER_CLIENTS_OF_REDIS = words("FLUSH(DB|ALL)\\b.*");
+    private static final Pattern SKIPPED_FOR_OTHER_REDIS_CLIENTS = regex("FLUSH(DB|ALL)\\b.*");
 
     /** Valkey immediately expires a key that is set with a past time, and rejects unknown types in SCAN. */
-    private static final Pattern NOT_ASKED_OF_VALKEY = words("(SET|GETEX|RESTORE) .* (EXAT|PXAT|ABSTTL).*"
+    private static final Pattern SKIPPED_FOR_VALKEY = regex("(SET|GETEX|RESTORE) .* (EXAT|PXAT|ABSTTL).*"
             + "|P?EXPIRE(AT)? \\S+ (-\\d+|[0-9]{1,12})\\b.*|SCAN .*\\bTYPE\\b.*");
 
-    private static final double COORDINATES_AGREE = 1e-13;
+    private static final double COORDINATE_TOLERANCE = 1e-13;
 
     private DifferencesAfter72() {}
 
-    private static Pattern words(String pattern) {
+    private static Pattern regex(String pattern) {
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     }
 
     /** Returns the steps that can be compared with {@code server}. */
-    static List<Step> asked(RealServer server, List<Step> steps) {
+    static List<Step> comparableSteps(RealServer server, List<Step> steps) {
         if (server == REDIS_7_2) {
             return steps;
         }
-        List<Step> asked = new ArrayList<>();
-        boolean[] queueing = new boolean[Side.CLIENTS];
+        List<Step> kept = new ArrayList<>();
+        boolean[] queueing = new boolean[ServerUnderTest.CLIENTS];
         for (Step step : steps) {
-            String command =
-                    step.isGathering() ? "" : Bytes.text(step.words()[0]).toUpperCase(Locale.ROOT);
-            boolean spoils = queueing[step.client()] && (command.equals("MULTI") || command.equals("WATCH"));
-            if (avoids(server, step) || (server == VALKEY_8_1 && spoils)) {
+            String command = step.isDrain() ? "" : Bytes.text(step.args()[0]).toUpperCase(Locale.ROOT);
+            boolean abortsTransaction = queueing[step.client()] && (command.equals("MULTI") || command.equals("WATCH"));
+            if (isSkipped(server, step) || (server == VALKEY_8_1 && abortsTransaction)) {
                 continue; // since 8.1, Valkey aborts a transaction on a nested MULTI or WATCH
             }
             queueing[step.client()] = switch (command) {
                 case "MULTI" -> true;
-                case "EXEC", "DISCARD", "RESET" -> queueing[step.client()] && step.words().length > 1;
+                case "EXEC", "DISCARD", "RESET" -> queueing[step.client()] && step.args().length > 1;
                 default -> queueing[step.client()];
             };
-            asked.add(step);
+            kept.add(step);
         }
-        return asked;
+        return kept;
     }
 
-    private static boolean avoids(RealServer server, Step step) {
-        if (step.isGathering()) {
+    private static boolean isSkipped(RealServer server, Step step) {
+        if (step.isDrain()) {
             return false;
         }
-        String line = RespText.line(step.words());
+        String line = RespText.line(step.args());
         if (ENTRIES_READ.matcher(line).matches()) {
             return true;
         }
         if (server == REDIS_7_0) {
-            return NOT_ASKED_OF_70.matcher(line).matches();
+            return SKIPPED_FOR_70.matcher(line).matches();
         }
-        Pattern own = server == REDIS_8_0 ? NOT_ASKED_OF_REDIS : NOT_ASKED_OF_VALKEY;
+        Pattern serverSpecific = server == REDIS_8_0 ? SKIPPED_FOR_REDIS : SKIPPED_FOR_VALKEY;
         if (server == REDIS_8_0
                 && step.client() != 0
-                && NOT_ASKED_OF_OTHER_CLIENTS_OF_REDIS.matcher(line).matches()) {
+                && SKIPPED_FOR_OTHER_REDIS_CLIENTS.matcher(line).matches()) {
             return true;
         }
-        return NOT_ASKED.matcher(line).matches() || own.matcher(line).matches();
+        return SKIPPED.matcher(line).matches() || serverSpecific.matcher(line).matches();
     }
 
     /** Returns true if the two replies differ in a known way. */
-    static boolean excuses(RealServer server, Step step, byte[] theirs, byte[] ours) {
-        if (server == REDIS_7_2 || step.isGathering()) {
+    static boolean tolerates(RealServer server, Step step, byte[] real, byte[] embedded) {
+        if (server == REDIS_7_2 || step.isDrain()) {
             return false;
         }
-        return DifferencesOf70.excuses(step, theirs, ours)
-                || (server == REDIS_8_0 && nearlySameNumbers(theirs, ours))
-                || KnownDifferences.excuse(
-                        server, RespText.line(step.words()), RespText.show(theirs), RespText.show(ours));
+        return DifferencesOf70.tolerates(step, real, embedded)
+                || (server == REDIS_8_0 && nearlySameNumbers(real, embedded))
+                || KnownDifferences.tolerates(
+                        server, RespText.line(step.args()), RespText.show(real), RespText.show(embedded));
     }
 
     /** Redis 8 prints coordinates in their shortest form; earlier versions print 17 decimal places. */
-    static boolean nearlySameNumbers(byte[] theirs, byte[] ours) {
-        List<String> a = Replies.parts(theirs);
-        List<String> b = Replies.parts(ours);
+    static boolean nearlySameNumbers(byte[] real, byte[] embedded) {
+        List<String> a = Replies.parts(real);
+        List<String> b = Replies.parts(embedded);
         boolean same = a.size() == b.size();
         for (int i = 0; same && i < a.size(); i++) {
             same = a.get(i).equals(b.get(i)) || nearlySame(a.get(i), b.get(i));
@@ -121,36 +120,36 @@ final class DifferencesAfter72 {
         return same;
     }
 
-    private static boolean nearlySame(String theirs, String ours) {
-        if (theirs.charAt(0) != ours.charAt(0) || (theirs.charAt(0) != '$' && theirs.charAt(0) != ',')) {
+    private static boolean nearlySame(String real, String embedded) {
+        if (real.charAt(0) != embedded.charAt(0) || (real.charAt(0) != '$' && real.charAt(0) != ',')) {
             return false;
         }
         try {
-            double a = Double.parseDouble(theirs.substring(1));
-            double b = Double.parseDouble(ours.substring(1));
-            return Math.abs(a - b) < COORDINATES_AGREE;
+            double a = Double.parseDouble(real.substring(1));
+            double b = Double.parseDouble(embedded.substring(1));
+            return Math.abs(a - b) < COORDINATE_TOLERANCE;
         } catch (NumberFormatException e) {
             return false;
         }
     }
 
     /** Returns true if the two pushed messages differ in a known way. */
-    static boolean excusesMessage(RealServer server, byte[] theirs, byte[] ours) {
-        return server != REDIS_7_2 && DifferencesOf70.excusesMessage(theirs, ours);
+    static boolean toleratesMessage(RealServer server, byte[] real, byte[] embedded) {
+        return server != REDIS_7_2 && DifferencesOf70.toleratesMessage(real, embedded);
     }
 
     /** Returns true if the two propagated commands differ in a known way. */
-    static boolean excusesPropagation(RealServer server, String theirs, String ours) {
+    static boolean toleratesPropagation(RealServer server, String real, String embedded) {
         return server != REDIS_7_2
-                && (DifferencesOf70.excusesPropagation(theirs, ours)
+                && (DifferencesOf70.toleratesPropagation(real, embedded)
                         || (server == VALKEY_8_1
-                                && theirs.replace(": UNLINK ", ": DEL ").equals(ours)));
+                                && real.replace(": UNLINK ", ": DEL ").equals(embedded)));
     }
 
     /**
      * Removes the XGROUP SETID that, since 7.4, is propagated after each XREADGROUP without NOACK (redis/redis#12898).
      */
-    static List<String> known(RealServer server, List<String> sent) {
+    static List<String> filterPropagated(RealServer server, List<String> sent) {
         return server == REDIS_7_2
                 ? sent
                 : sent.stream()
@@ -159,7 +158,7 @@ final class DifferencesAfter72 {
     }
 
     /** Returns true if the server formats scores differently in sorted set digests. */
-    static boolean digestsScoresOtherwise(RealServer server) {
+    static boolean digestsScoresDifferently(RealServer server) {
         return server == REDIS_7_0;
     }
 }

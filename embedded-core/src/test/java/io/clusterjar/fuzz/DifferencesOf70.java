@@ -25,17 +25,18 @@ final class DifferencesOf70 {
     private DifferencesOf70() {}
 
     /** Returns true if the two replies differ in a known way. */
-    static boolean excuses(Step step, byte[] theirs, byte[] ours) {
-        if (step.isGathering()) {
+    static boolean tolerates(Step step, byte[] real, byte[] embedded) {
+        if (step.isDrain()) {
             return false;
         }
-        String command = Bytes.text(step.words()[0]).toUpperCase(Locale.ROOT);
+        String command = Bytes.text(step.args()[0]).toUpperCase(Locale.ROOT);
         boolean anyOrder = step.check() == Comparison.UNORDERED || step.check() == Comparison.PACKED;
-        return (showsScores(command) && (anyOrder ? sameNumbersInAnyOrder(theirs, ours) : sameNumbers(theirs, ours)))
-                || excuses(command, RespText.show(theirs), RespText.show(ours));
+        return (returnsScores(command)
+                        && (anyOrder ? sameNumbersInAnyOrder(real, embedded) : sameNumbers(real, embedded)))
+                || tolerates(command, RespText.show(real), RespText.show(embedded));
     }
 
-    private static boolean showsScores(String command) {
+    private static boolean returnsScores(String command) {
         return command.startsWith("Z")
                 || command.startsWith("BZ")
                 || command.startsWith("GEO")
@@ -43,80 +44,81 @@ final class DifferencesOf70 {
     }
 
     /** Returns true if the two pushed messages differ in a known way. */
-    static boolean excusesMessage(byte[] theirs, byte[] ours) {
-        return sameNumbers(theirs, ours) || groupHasGone(RespText.show(theirs), RespText.show(ours));
+    static boolean toleratesMessage(byte[] real, byte[] embedded) {
+        return sameNumbers(real, embedded) || groupRemoved(RespText.show(real), RespText.show(embedded));
     }
 
     /** Returns true if the two propagated commands differ in a known way. */
-    static boolean excusesPropagation(String theirs, String ours) {
-        return servedMove(theirs, ours) || setAtMillisecond(theirs, ours);
+    static boolean toleratesPropagation(String real, String embedded) {
+        return unblockedMove(real, embedded) || setWithPxat(real, embedded);
     }
 
     /** Since 7.2, a SET with PXAT is propagated verbatim. Before, its other options were dropped. */
-    private static boolean setAtMillisecond(String theirs, String ours) {
-        return theirs.matches("[0-9]+: SET .* PXAT [0-9]+")
-                && ours.matches("(?i)[0-9]+: SET .* PXAT [0-9]+.*")
-                && ours.split(" ")[2].equals(theirs.split(" ")[2])
-                && ours.contains(theirs.substring(theirs.lastIndexOf(' ') + 1));
+    private static boolean setWithPxat(String real, String embedded) {
+        return real.matches("[0-9]+: SET .* PXAT [0-9]+")
+                && embedded.matches("(?i)[0-9]+: SET .* PXAT [0-9]+.*")
+                && embedded.split(" ")[2].equals(real.split(" ")[2])
+                && embedded.contains(real.substring(real.lastIndexOf(' ') + 1));
     }
 
     /** 7.0 propagates an unblocked BLMOVE with lower-case directions. 7.2 uses the client's arguments. */
-    private static boolean servedMove(String theirs, String ours) {
-        return theirs.matches("[0-9]+: LMOVE .* (left|right) (left|right)") && theirs.equalsIgnoreCase(ours);
+    private static boolean unblockedMove(String real, String embedded) {
+        return real.matches("[0-9]+: LMOVE .* (left|right) (left|right)") && real.equalsIgnoreCase(embedded);
     }
 
     /** Since 7.2, a blocked XREADGROUP is re-executed when its group is removed, and returns the ordinary error. */
-    private static boolean groupHasGone(String theirs, String ours) {
-        return (theirs.startsWith("-UNBLOCKED the stream key no longer exists")
-                        || theirs.startsWith("-NOGROUP the consumer group this client was blocked on no longer exists"))
-                && (ours.startsWith("-NOGROUP No such key") || ours.startsWith("-WRONGTYPE"));
+    private static boolean groupRemoved(String real, String embedded) {
+        return (real.startsWith("-UNBLOCKED the stream key no longer exists")
+                        || real.startsWith("-NOGROUP the consumer group this client was blocked on no longer exists"))
+                && (embedded.startsWith("-NOGROUP No such key") || embedded.startsWith("-WRONGTYPE"));
     }
 
-    private static boolean excuses(String command, String theirs, String ours) {
-        return encoding(command, theirs, ours)
-                || timeout(theirs, ours)
-                || unbalanced(theirs, ours)
-                || rank(command, theirs, ours)
-                || leastRank(command, ours);
+    private static boolean tolerates(String command, String real, String embedded) {
+        return encoding(command, real, embedded)
+                || timeout(real, embedded)
+                || unbalanced(real, embedded)
+                || rank(command, real, embedded)
+                || minimumRank(command, embedded);
     }
 
     /** Since 7.2, LPOS rejects a rank of {@code Long.MIN_VALUE}, which cannot be negated. */
-    private static boolean leastRank(String command, String ours) {
-        return command.equals("LPOS") && ours.startsWith("-ERR value is out of range, value must between");
+    private static boolean minimumRank(String command, String embedded) {
+        return command.equals("LPOS") && embedded.startsWith("-ERR value is out of range, value must between");
     }
 
     /** In 7.0, a timeout that is too large overflows to a negative value. */
-    private static boolean timeout(String theirs, String ours) {
-        return theirs.startsWith("-ERR timeout is negative") && ours.startsWith("-ERR timeout is out of range");
+    private static boolean timeout(String real, String embedded) {
+        return real.startsWith("-ERR timeout is negative") && embedded.startsWith("-ERR timeout is out of range");
     }
 
     /** In 7.0, the XREADGROUP error names XREAD and its ID symbol. */
-    private static boolean unbalanced(String theirs, String ours) {
-        return theirs.startsWith("-ERR Unbalanced XREAD list") && ours.startsWith("-ERR Unbalanced 'xread");
+    private static boolean unbalanced(String real, String embedded) {
+        return real.startsWith("-ERR Unbalanced XREAD list") && embedded.startsWith("-ERR Unbalanced 'xread");
     }
 
     /** ZRANK and ZREVRANK accept WITHSCORE since 7.2. */
-    private static boolean rank(String command, String theirs, String ours) {
+    private static boolean rank(String command, String real, String embedded) {
         return (command.equals("ZRANK") || command.equals("ZREVRANK"))
-                && theirs.startsWith("-ERR wrong number of arguments")
-                && (ours.startsWith("-ERR syntax error") || ours.startsWith("-WRONGTYPE"));
+                && real.startsWith("-ERR wrong number of arguments")
+                && (embedded.startsWith("-ERR syntax error") || embedded.startsWith("-WRONGTYPE"));
     }
 
     /**
      * Since 7.2, small lists and small sets of strings are listpacks. The initial encoding of a set, sorted set or hash
      * also depends on the number of elements to add.
      */
-    private static boolean encoding(String command, String theirs, String ours) {
+    private static boolean encoding(String command, String real, String embedded) {
         return command.equals("OBJECT")
-                && ((theirs.contains("quicklist") || theirs.contains("hashtable") || theirs.contains("intset"))
-                                && (ours.contains("listpack") || ours.contains("hashtable"))
-                        || (theirs.contains("listpack") && (ours.contains("skiplist") || ours.contains("hashtable"))));
+                && ((real.contains("quicklist") || real.contains("hashtable") || real.contains("intset"))
+                                && (embedded.contains("listpack") || embedded.contains("hashtable"))
+                        || (real.contains("listpack")
+                                && (embedded.contains("skiplist") || embedded.contains("hashtable"))));
     }
 
     /** 7.0 prints scores and coordinates with 17 digits, and 7.2 in their shortest form. */
-    static boolean sameNumbers(byte[] theirs, byte[] ours) {
-        List<String> a = Replies.parts(theirs);
-        List<String> b = Replies.parts(ours);
+    static boolean sameNumbers(byte[] real, byte[] embedded) {
+        List<String> a = Replies.parts(real);
+        List<String> b = Replies.parts(embedded);
         boolean same = a.size() == b.size();
         for (int i = 0; same && i < a.size(); i++) {
             same = a.get(i).equals(b.get(i)) || sameNumber(a.get(i), b.get(i));
@@ -124,8 +126,8 @@ final class DifferencesOf70 {
         return same;
     }
 
-    private static boolean sameNumbersInAnyOrder(byte[] theirs, byte[] ours) {
-        return numbersInOrder(theirs).equals(numbersInOrder(ours));
+    private static boolean sameNumbersInAnyOrder(byte[] real, byte[] embedded) {
+        return numbersInOrder(real).equals(numbersInOrder(embedded));
     }
 
     private static List<String> numbersInOrder(byte[] reply) {
@@ -143,13 +145,15 @@ final class DifferencesOf70 {
         }
     }
 
-    private static boolean sameNumber(String theirs, String ours) {
-        char type = theirs.charAt(0);
-        if (type != ours.charAt(0) || (type != '$' && type != ',') || Math.max(theirs.length(), ours.length()) < 5) {
+    private static boolean sameNumber(String real, String embedded) {
+        char type = real.charAt(0);
+        if (type != embedded.charAt(0)
+                || (type != '$' && type != ',')
+                || Math.max(real.length(), embedded.length()) < 5) {
             return false;
         }
         try {
-            return Double.parseDouble(theirs.substring(1)) == Double.parseDouble(ours.substring(1));
+            return Double.parseDouble(real.substring(1)) == Double.parseDouble(embedded.substring(1));
         } catch (NumberFormatException e) {
             return false;
         }

@@ -23,32 +23,32 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dclusterjar.test.fuzz.seed} the first seed, and {@code -Dclusterjar.test.fuzz.groups} the groups.
  */
 @BesideRedis(
-        value = Duel.OPTIONS,
+        value = DifferentialRunner.OPTIONS,
         servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.REDIS_8_0, RealServer.VALKEY_8_1})
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("once")
 class DifferentialFuzzTest {
     private static final long REQUESTS = Long.getLong("clusterjar.test.fuzz", 0);
-    private static final long REQUESTS_BY_DEFAULT = 40_000;
+    private static final long DEFAULT_REQUESTS = 40_000;
     /** Lower, because a request of another client costs as much as 50 pipelined requests. */
-    private static final long OF_SEVERAL_CLIENTS_BY_DEFAULT = 5_000;
+    private static final long DEFAULT_MULTI_CLIENT_REQUESTS = 5_000;
 
     /** The time limit if no request count is set. A busy machine compares fewer requests. */
-    private static final long NANOS_BY_DEFAULT = TimeUnit.SECONDS.toNanos(1);
+    private static final long DEFAULT_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** The time limit for servers other than Redis 7.2. */
-    private static final long NANOS_OF_OTHERS_BY_DEFAULT = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long OTHER_SERVERS_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private static final long SEED = Long.getLong("clusterjar.test.fuzz.seed", 20_260_101);
     private static final String GROUPS = System.getProperty("clusterjar.test.fuzz.groups", "");
     private static final int MAX_DIFFERENCES = Integer.getInteger("clusterjar.test.fuzz.differences", 3);
 
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
     DifferentialFuzzTest(RealRedis redis) {
         this.redis = redis;
-        ours = EmbeddedRedis.builder()
+        embedded = EmbeddedRedis.builder()
                 .replicas(1)
                 .seed(1)
                 .config("notify-keyspace-events", "AE")
@@ -57,7 +57,7 @@ class DifferentialFuzzTest {
 
     @AfterEach
     void stop() {
-        ours.close();
+        embedded.close();
     }
 
     static Stream<String> groups() {
@@ -67,35 +67,34 @@ class DifferentialFuzzTest {
 
     @ParameterizedTest
     @MethodSource("groups")
-    void shouldAnswerAsRedisWhenRequestsAreRandom(String name) {
-        try (Duel duel = new Duel(redis, ours.node(0).port(), ours.node(1).port())) {
-            play(duel, RequestGroups.of(name));
+    void shouldReplyAsRedisWhenRequestsAreRandom(String name) {
+        try (DifferentialRunner runner = new DifferentialRunner(
+                redis, embedded.node(0).port(), embedded.node(1).port())) {
+            fuzz(runner, RequestGroups.of(name));
         }
     }
 
     private static long requests(RequestGroup group) {
-        return REQUESTS > 0
-                ? REQUESTS
-                : group.hasSeveralClients() ? OF_SEVERAL_CLIENTS_BY_DEFAULT : REQUESTS_BY_DEFAULT;
+        return REQUESTS > 0 ? REQUESTS : group.hasSeveralClients() ? DEFAULT_MULTI_CLIENT_REQUESTS : DEFAULT_REQUESTS;
     }
 
     private static long nanos(RealServer server) {
         return REQUESTS > 0
                 ? Long.MAX_VALUE / 2
-                : server == RealServer.REDIS_7_2 ? NANOS_BY_DEFAULT : NANOS_OF_OTHERS_BY_DEFAULT;
+                : server == RealServer.REDIS_7_2 ? DEFAULT_LIMIT_NS : OTHER_SERVERS_LIMIT_NS;
     }
 
-    private static void play(Duel duel, RequestGroup group) {
+    private static void fuzz(DifferentialRunner runner, RequestGroup group) {
         List<String> missing = group.commands().stream()
-                .filter(command -> duel.knows(command, true) && !duel.knows(command, false))
+                .filter(command -> runner.hasCommand(command, true) && !runner.hasCommand(command, false))
                 .toList();
         assertThat(missing).as("commands that a real server knows").isEmpty();
-        group.keepOnly(command -> duel.knows(command, true));
-        long before = duel.played();
+        group.keepOnly(command -> runner.hasCommand(command, true));
+        long before = runner.requestCount();
         long startNs = System.nanoTime();
         List<String> differences =
-                new Fuzzer(duel, group, SEED, MAX_DIFFERENCES).run(requests(group), startNs + nanos(duel.server()));
-        long count = duel.played() - before;
+                new Fuzzer(runner, group, SEED, MAX_DIFFERENCES).run(requests(group), startNs + nanos(runner.server()));
+        long count = runner.requestCount() - before;
         System.out.printf(
                 "%s: %d requests, %d a second%n",
                 group.name(), count, count * 1_000_000_000L / Math.max(1, System.nanoTime() - startNs));

@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 final class Fuzzer {
     private static final int EPISODE = 400;
     private static final int BLOCK = 8;
-    private static final int ALWAYS = 2 * BLOCK;
+    private static final int MIN_EPISODES = 2 * BLOCK;
     private static final int REPLICA_EVERY = 4;
     private static final int DUMPS_EVERY = 16;
     private static final Map<String, String[]> LIMITS = new LinkedHashMap<>();
@@ -35,15 +35,15 @@ final class Fuzzer {
         LIMITS.put("stream-node-max-bytes", new String[] {"4096", "150"});
     }
 
-    private final Duel duel;
+    private final DifferentialRunner runner;
     private final RequestGroup group;
     private final long firstSeed;
     private final int maxDifferences;
     private final List<String> found = new ArrayList<>();
     private final List<String> kinds = new ArrayList<>();
 
-    Fuzzer(Duel duel, RequestGroup group, long firstSeed, int maxDifferences) {
-        this.duel = duel;
+    Fuzzer(DifferentialRunner runner, RequestGroup group, long firstSeed, int maxDifferences) {
+        this.runner = runner;
         this.group = group;
         this.firstSeed = firstSeed;
         this.maxDifferences = maxDifferences;
@@ -54,26 +54,27 @@ final class Fuzzer {
      * differences, or at {@code deadlineNs} ({@link System#nanoTime()}) once the minimum number of episodes has run.
      */
     List<String> run(long count, long deadlineNs) {
-        long start = duel.played();
-        for (int number = 0; duel.played() - start < count && found.size() < maxDifferences; number++) {
-            if (number >= ALWAYS && System.nanoTime() - deadlineNs > 0) {
+        long start = runner.requestCount();
+        for (int number = 0; runner.requestCount() - start < count && found.size() < maxDifferences; number++) {
+            if (number >= MIN_EPISODES && System.nanoTime() - deadlineNs > 0) {
                 break;
             }
             boolean small = number / BLOCK % 2 == 1;
             if (number % BLOCK == 0) {
                 LIMITS.forEach((name, values) -> {
-                    if (duel.server() != RealServer.REDIS_7_0 || !name.equals("set-max-listpack-entries")) {
-                        duel.config(name, values[small ? 1 : 0]);
+                    if (runner.server() != RealServer.REDIS_7_0 || !name.equals("set-max-listpack-entries")) {
+                        runner.config(name, values[small ? 1 : 0]);
                     }
                 });
             }
-            Duel.Episode episode = new Duel.Episode(firstSeed + number, 2 + number % 2, !small);
+            DifferentialRunner.Episode episode =
+                    new DifferentialRunner.Episode(firstSeed + number, 2 + number % 2, !small);
             int depth = number % DUMPS_EVERY == 0 || number % DUMPS_EVERY == BLOCK
                     ? 2
                     : number % REPLICA_EVERY == 0 ? 1 : 0;
             SplittableRandom random = episode.random();
-            List<Step> steps = DifferencesAfter72.asked(duel.server(), group.episode(random, EPISODE));
-            Difference difference = duel.play(steps, episode, depth);
+            List<Step> steps = DifferencesAfter72.comparableSteps(runner.server(), group.episode(random, EPISODE));
+            Difference difference = runner.run(steps, episode, depth);
             if (difference != null) {
                 report(episode, depth, steps.subList(0, difference.index() + 1), difference);
             }
@@ -81,17 +82,17 @@ final class Fuzzer {
         return found;
     }
 
-    private void report(Duel.Episode episode, int depth, List<Step> steps, Difference first) {
-        List<Step> least;
+    private void report(DifferentialRunner.Episode episode, int depth, List<Step> steps, Difference first) {
+        List<Step> shortest;
         try {
-            least = new EpisodeShrinker(duel, episode, depth, first.kind()).shrink(steps);
+            shortest = new EpisodeShrinker(runner, episode, depth, first.kind()).shrink(steps);
         } catch (UncheckedIOException e) { // removing steps left a client blocked for ever
             throw new AssertionError(
-                    "seed " + episode.seed() + ", beside " + duel.server() + ", not made smaller: " + first, e);
+                    "seed " + episode.seed() + ", beside " + runner.server() + ", not made smaller: " + first, e);
         }
-        Difference last = duel.play(least, episode, depth);
-        Difference shown = last == null ? first : last;
-        String kind = shown.kind();
+        Difference last = runner.run(shortest, episode, depth);
+        Difference reported = last == null ? first : last;
+        String kind = reported.kind();
         if (kinds.contains(kind) && kinds.size() > maxDifferences / 2) {
             return;
         }
@@ -100,12 +101,12 @@ final class Fuzzer {
         text.append("group ").append(group.name()).append(", seed ").append(episode.seed());
         text.append(", RESP").append(episode.version()).append(episode.packed() ? "" : ", small limits");
         text.append(last == null ? ", does not come again\n" : "\n");
-        least.forEach(step -> text.append("    ").append(step).append('\n'));
-        text.append("  after ").append(shown.what()).append("\n");
+        shortest.forEach(step -> text.append("    ").append(step).append('\n'));
+        text.append("  after ").append(reported.subject()).append("\n");
         text.append("    Redis: ")
-                .append(shown.theirs())
+                .append(reported.real())
                 .append("\n    ours:  ")
-                .append(shown.ours());
+                .append(reported.embedded());
         found.add(text.toString());
     }
 }

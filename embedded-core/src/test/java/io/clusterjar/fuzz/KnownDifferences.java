@@ -101,27 +101,27 @@ final class KnownDifferences {
     /**
      * Returns true if the two replies to {@code request} differ in a known way. All arguments are in escaped text form.
      */
-    static boolean excuse(RealServer server, String request, String theirs, String ours) {
-        return ENTRIES.stream().anyMatch(entry -> entry.excuses(server, request, theirs, ours));
+    static boolean tolerates(RealServer server, String request, String real, String embedded) {
+        return ENTRIES.stream().anyMatch(entry -> entry.matches(server, request, real, embedded));
     }
 
     /** One known difference of the given servers. */
-    private record Entry(Set<RealServer> servers, Pattern request, Pattern theirs, Pattern ours, String reason) {
-        boolean excuses(RealServer server, String request, String theirs, String ours) {
+    private record Entry(Set<RealServer> servers, Pattern request, Pattern real, Pattern embedded, String reason) {
+        boolean matches(RealServer server, String request, String real, String embedded) {
             return servers.contains(server)
                     && this.request.matcher(request).matches()
-                    && this.theirs.matcher(theirs).matches()
-                    && this.ours.matcher(ours).matches();
+                    && this.real.matcher(real).matches()
+                    && this.embedded.matcher(embedded).matches();
         }
     }
 
-    private static Entry entry(Set<RealServer> servers, String request, String theirs, String ours, String reason) {
+    private static Entry entry(Set<RealServer> servers, String request, String real, String embedded, String reason) {
         int flags = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
         return new Entry(
                 servers,
                 Pattern.compile(request, flags),
-                Pattern.compile(theirs, flags),
-                Pattern.compile(ours, flags),
+                Pattern.compile(real, flags),
+                Pattern.compile(embedded, flags),
                 reason);
     }
 }

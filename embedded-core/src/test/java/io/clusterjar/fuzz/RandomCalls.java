@@ -11,17 +11,17 @@ import java.util.SplittableRandom;
  * or taken from the request groups.
  */
 final class RandomCalls {
-    private static final String[] WORDS = {
+    private static final String[] ARGS = {
         "a", "a1", "b", "b1", "c", "{e}1", "d", "0", "1", "2", "x", "", "store", "streams", "keys", "by", "get", "*",
         "0-1"
     };
-    private static final int MOST_WORDS = 5;
-    private static final int AHEAD = 64;
+    private static final int MAX_ARGS = 5;
+    private static final int BATCH_SIZE = 64;
 
     private final SplittableRandom random;
     private final List<String> commands;
     private final List<RequestGroup> groups;
-    private final List<byte[][]> ahead = new ArrayList<>();
+    private final List<byte[][]> buffered = new ArrayList<>();
 
     RandomCalls(SplittableRandom random, List<String> commands) {
         this.random = random;
@@ -30,36 +30,36 @@ final class RandomCalls {
     }
 
     byte[][] next() {
-        return random.nextInt(3) == 0 ? sensible() : of(commands.get(random.nextInt(commands.size())));
+        return random.nextInt(3) == 0 ? fromTemplate() : of(commands.get(random.nextInt(commands.size())));
     }
 
     /** Returns a random call of {@code command}. Subcommands have the form {@code config|get}. */
     byte[][] of(String command) {
-        List<byte[]> words = new ArrayList<>();
-        for (String word : command.split("\\|")) {
-            words.add(Bytes.latin1(word));
+        List<byte[]> args = new ArrayList<>();
+        for (String arg : command.split("\\|")) {
+            args.add(Bytes.latin1(arg));
         }
         String last = "";
-        for (int i = random.nextInt(MOST_WORDS + 1); i > 0; i--) {
-            String word = WORDS[random.nextInt(WORDS.length)];
+        for (int i = random.nextInt(MAX_ARGS + 1); i > 0; i--) {
+            String arg = ARGS[random.nextInt(ARGS.length)];
             // SORT k STORE store ASC writes to the key "store", but Redis checks the permission for the key "ASC".
-            if (!word.equals("store") || !word.equals(last)) {
-                words.add(Bytes.latin1(word));
-                last = word;
+            if (!arg.equals("store") || !arg.equals(last)) {
+                args.add(Bytes.latin1(arg));
+                last = arg;
             }
         }
-        return words.toArray(byte[][]::new);
+        return args.toArray(byte[][]::new);
     }
 
-    private byte[][] sensible() {
-        while (ahead.isEmpty()) {
-            for (Step step : groups.get(random.nextInt(groups.size())).episode(random, AHEAD)) {
-                if (!step.isGathering()
-                        && commands.contains(Bytes.text(step.words()[0]).toLowerCase(Locale.ROOT))) {
-                    ahead.add(step.words());
+    private byte[][] fromTemplate() {
+        while (buffered.isEmpty()) {
+            for (Step step : groups.get(random.nextInt(groups.size())).episode(random, BATCH_SIZE)) {
+                if (!step.isDrain()
+                        && commands.contains(Bytes.text(step.args()[0]).toLowerCase(Locale.ROOT))) {
+                    buffered.add(step.args());
                 }
             }
         }
-        return ahead.remove(ahead.size() - 1);
+        return buffered.remove(buffered.size() - 1);
     }
 }

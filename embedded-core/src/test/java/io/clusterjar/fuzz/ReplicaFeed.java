@@ -15,15 +15,15 @@ final class ReplicaFeed implements AutoCloseable {
     private static final int TIME_DIGITS = 13;
     private static final int MAX_DIGITS = 18;
 
-    private final Wire control;
-    private final Wire stream;
+    private final PipelinedClient control;
+    private final PipelinedClient stream;
     private String database = "0";
     private int marks;
 
-    ReplicaFeed(int port, Wire control) {
+    ReplicaFeed(int port, PipelinedClient control) {
         this.control = control;
         control.call("CONFIG SET repl-timeout 1000000"); // this replica sends no acknowledgements
-        stream = new Wire(port);
+        stream = new PipelinedClient(port);
         stream.becomeReplica();
     }
 
@@ -37,14 +37,14 @@ final class ReplicaFeed implements AutoCloseable {
         control.read();
         List<String> lines = new ArrayList<>();
         while (true) {
-            byte[][] words = RespText.wordsOf(stream.read());
-            String command = Bytes.text(words[0]).toUpperCase(Locale.ROOT);
+            byte[][] args = RespText.bulkStrings(stream.read());
+            String command = Bytes.text(args[0]).toUpperCase(Locale.ROOT);
             if (command.equals("SELECT")) {
-                database = Bytes.text(words[1]);
-            } else if (command.equals("PUBLISH") && Bytes.text(words[1]).equals(MARK)) {
+                database = Bytes.text(args[1]);
+            } else if (command.equals("PUBLISH") && Bytes.text(args[1]).equals(MARK)) {
                 return lines;
             } else if (!FRAMES.contains(command)) {
-                add(lines, command, words);
+                add(lines, command, args);
             }
         }
     }
@@ -53,24 +53,24 @@ final class ReplicaFeed implements AutoCloseable {
      * Adds a line. Omits the members of SREM, which are random after SPOP, and merges the one SREM per member that
      * Redis sent before 7.2.
      */
-    private void add(List<String> lines, String command, byte[][] words) {
+    private void add(List<String> lines, String command, byte[][] args) {
         if (!command.equals("SREM")) {
-            lines.add(database + ": " + RespText.line(words));
+            lines.add(database + ": " + RespText.line(args));
             return;
         }
-        String line = database + ": SREM " + RespText.show(words[1]) + " ...";
+        String line = database + ": SREM " + RespText.show(args[1]) + " ...";
         if (lines.isEmpty() || !lines.get(lines.size() - 1).equals(line)) {
             lines.add(line);
         }
     }
 
     /** Returns true if two lines are equal, apart from clock skew in timestamps. */
-    static boolean same(String theirs, String ours) {
-        if (theirs.equals(ours)) {
+    static boolean same(String real, String embedded) {
+        if (real.equals(embedded)) {
             return true;
         }
-        String[] a = theirs.split(" ");
-        String[] b = ours.split(" ");
+        String[] a = real.split(" ");
+        String[] b = embedded.split(" ");
         boolean same = a.length == b.length;
         for (int i = 0; same && i < a.length; i++) {
             same = a[i].equals(b[i])
@@ -81,10 +81,10 @@ final class ReplicaFeed implements AutoCloseable {
         return same;
     }
 
-    private static boolean isTime(String word) {
-        return word.length() >= TIME_DIGITS
-                && word.length() <= MAX_DIGITS
-                && word.chars().allMatch(Character::isDigit);
+    private static boolean isTime(String arg) {
+        return arg.length() >= TIME_DIGITS
+                && arg.length() <= MAX_DIGITS
+                && arg.chars().allMatch(Character::isDigit);
     }
 
     @Override

@@ -18,7 +18,7 @@ final class Replies {
 
     /** The request that precedes a random one, and the embedded node's reply. */
     static final class Source {
-        private Step step = Step.gather(0);
+        private Step step = Step.drain(0);
         private byte[] reply = {};
 
         void set(Step step, byte[] reply) {
@@ -28,10 +28,10 @@ final class Replies {
 
         /** Returns true if this request lists the same key. After shrinking it may not. */
         private boolean isOf(Step random) {
-            byte[][] words = step.words();
-            return words.length > 1
-                    && LISTINGS.contains(Bytes.text(words[0]))
-                    && (random.words().length == 1 || Arrays.equals(words[1], random.words()[1]));
+            byte[][] args = step.args();
+            return args.length > 1
+                    && LISTINGS.contains(Bytes.text(args[0]))
+                    && (random.args().length == 1 || Arrays.equals(args[1], random.args()[1]));
         }
     }
 
@@ -39,26 +39,26 @@ final class Replies {
      * Returns true if the replies match under the step's comparison. {@code source} lists the candidates for a random
      * reply.
      */
-    static boolean same(Step step, byte[] theirs, byte[] ours, Source source, Duel.Episode episode) {
-        if (Arrays.equals(theirs, ours) && step.check() != Comparison.RANDOM) {
+    static boolean same(Step step, byte[] real, byte[] embedded, Source source, DifferentialRunner.Episode episode) {
+        if (Arrays.equals(real, embedded) && step.check() != Comparison.RANDOM) {
             return true;
         }
         return switch (step.check()) {
             case EXACT -> false;
-            case PACKED -> !episode.packed() && RespText.showSorted(theirs).equals(RespText.showSorted(ours));
-            case UNORDERED -> RespText.showSorted(theirs).equals(RespText.showSorted(ours));
-            case TIME -> near(theirs, ours);
-            case RANDOM -> sameShape(theirs, ours) && (!source.isOf(step) || comesFrom(source.reply, ours));
+            case PACKED -> !episode.packed() && RespText.showSorted(real).equals(RespText.showSorted(embedded));
+            case UNORDERED -> RespText.showSorted(real).equals(RespText.showSorted(embedded));
+            case TIME -> near(real, embedded);
+            case RANDOM -> sameShape(real, embedded) && (!source.isOf(step) || comesFrom(source.reply, embedded));
             case NONE -> true;
         };
     }
 
-    private static boolean near(byte[] theirs, byte[] ours) {
-        if (theirs[0] != ':' || ours[0] != ':') {
+    private static boolean near(byte[] real, byte[] embedded) {
+        if (real[0] != ':' || embedded[0] != ':') {
             return false;
         }
-        long a = Long.parseLong(Bytes.text(theirs, 1, theirs.length - 3));
-        long b = Long.parseLong(Bytes.text(ours, 1, ours.length - 3));
+        long a = Long.parseLong(Bytes.text(real, 1, real.length - 3));
+        long b = Long.parseLong(Bytes.text(embedded, 1, embedded.length - 3));
         return a > 0
                 && b > 0
                 && Math.abs(a - b) <= (a > 10_000_000 ? TOLERANCE_MS : Math.max(TOLERANCE_SECONDS, a / 10));
@@ -88,9 +88,9 @@ final class Replies {
         return parts;
     }
 
-    private static boolean sameShape(byte[] theirs, byte[] ours) {
-        List<String> a = parts(theirs);
-        List<String> b = parts(ours);
+    private static boolean sameShape(byte[] real, byte[] embedded) {
+        List<String> a = parts(real);
+        List<String> b = parts(embedded);
         boolean same = a.size() == b.size();
         for (int i = 0; same && i < a.size(); i++) {
             char type = a.get(i).charAt(0);
@@ -102,7 +102,7 @@ final class Replies {
 
     /** Returns true if every bulk string of {@code reply} occurs in {@code source}. */
     private static boolean comesFrom(byte[] source, byte[] reply) {
-        Set<String> words = new HashSet<>(parts(source));
-        return parts(reply).stream().filter(part -> part.startsWith("$")).allMatch(words::contains);
+        Set<String> candidates = new HashSet<>(parts(source));
+        return parts(reply).stream().filter(part -> part.startsWith("$")).allMatch(candidates::contains);
     }
 }

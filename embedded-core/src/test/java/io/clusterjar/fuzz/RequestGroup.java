@@ -13,11 +13,11 @@ import java.util.function.Predicate;
 
 /** Generates random requests for one command group from templates and argument pools, with occasional mutations. */
 final class RequestGroup {
-    private static final int SPOILED_ONE_IN = 25;
+    private static final int MUTATE_ONE_IN = 25;
     private static final int FEW = 8;
-    private static final int CONSUMER_WORD = 4;
+    private static final int CONSUMER_INDEX = 4;
     /** With a mutated argument, these commands may reply randomly or block for ever. */
-    private static final Set<String> NEVER_SPOILED = Set.of(
+    private static final Set<String> NEVER_MUTATED = Set.of(
             "HRANDFIELD",
             "SRANDMEMBER",
             "ZRANDMEMBER",
@@ -32,13 +32,13 @@ final class RequestGroup {
             "BLMOVE",
             "BZPOPMIN");
     /** Mutating a name in these commands could create a consumer, which 7.0 and 7.2 handle differently. */
-    private static final Set<String> OF_CONSUMERS = Set.of("XREADGROUP", "XCLAIM", "XAUTOCLAIM", "XGROUP");
+    private static final Set<String> CONSUMER_COMMANDS = Set.of("XREADGROUP", "XCLAIM", "XAUTOCLAIM", "XGROUP");
 
     private final String name;
     private final Map<String, byte[][]> pools = new HashMap<>();
-    private final List<Template> templates = new ArrayList<>();
-    private final List<Template> byWeight = new ArrayList<>();
-    private final byte[][] wrongWords;
+    private final List<RequestTemplate> templates = new ArrayList<>();
+    private final List<RequestTemplate> byWeight = new ArrayList<>();
+    private final byte[][] invalidArgs;
 
     /**
      * Parses a group.
@@ -49,19 +49,19 @@ final class RequestGroup {
      */
     RequestGroup(String name, String pools, String templates) {
         this.name = name;
-        (CommonWords.POOLS + pools).lines().filter(line -> !line.isBlank()).forEach(line -> {
+        (CommonArguments.POOLS + pools).lines().filter(line -> !line.isBlank()).forEach(line -> {
             int colon = line.indexOf(':');
             this.pools.put(
                     line.substring(0, colon).strip(),
-                    words(line.substring(colon + 1).strip()));
+                    parsePool(line.substring(colon + 1).strip()));
         });
-        wrongWords = this.pools.get("wrong");
+        invalidArgs = this.pools.get("wrong");
         templates
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .forEach(line -> {
-                    Template template = new Template(line, this.pools);
+                    RequestTemplate template = new RequestTemplate(line, this.pools);
                     this.templates.add(template);
                     for (int i = 0; i < template.weight; i++) {
                         byWeight.add(template);
@@ -69,18 +69,18 @@ final class RequestGroup {
                 });
     }
 
-    private RequestGroup(String name, List<RequestGroup> groups, Predicate<String> wanted) {
+    private RequestGroup(String name, List<RequestGroup> groups, Predicate<String> filter) {
         this.name = name;
-        wrongWords = groups.get(0).wrongWords;
+        invalidArgs = groups.get(0).invalidArgs;
         for (RequestGroup group : groups) {
-            group.templates.stream().filter(one -> wanted.test(one.line)).forEach(templates::add);
-            group.byWeight.stream().filter(one -> wanted.test(one.line)).forEach(byWeight::add);
+            group.templates.stream().filter(one -> filter.test(one.line)).forEach(templates::add);
+            group.byWeight.stream().filter(one -> filter.test(one.line)).forEach(byWeight::add);
         }
     }
 
     /** Combines the templates of several groups that match {@code filter}. */
-    static RequestGroup mixed(String name, List<RequestGroup> groups, Predicate<String> wanted) {
-        return new RequestGroup(name, groups, wanted);
+    static RequestGroup mixed(String name, List<RequestGroup> groups, Predicate<String> filter) {
+        return new RequestGroup(name, groups, filter);
     }
 
     private static List<byte[]> decimals(String[] range) {
@@ -94,30 +94,30 @@ final class RequestGroup {
         return numbers;
     }
 
-    private static byte[][] words(String line) {
-        List<byte[]> words = new ArrayList<>();
-        for (byte[] word : RespText.words(line)) {
-            String text = Bytes.text(word);
+    private static byte[][] parsePool(String line) {
+        List<byte[]> args = new ArrayList<>();
+        for (byte[] arg : RespText.splitArgs(line)) {
+            String text = Bytes.text(arg);
             if (!text.matches("<.+[*:][0-9]+>")) {
-                words.add(word);
+                args.add(arg);
                 continue;
             }
             if (text.indexOf('~') > 0) {
-                words.addAll(decimals(text.substring(1, text.length() - 1).split("[~:]")));
+                args.addAll(decimals(text.substring(1, text.length() - 1).split("[~:]")));
                 continue;
             }
             int mark = Math.max(text.lastIndexOf('*'), text.lastIndexOf(':'));
             String base = text.substring(1, mark);
             int count = Integer.parseInt(text.substring(mark + 1, text.length() - 1));
             if (text.charAt(mark) == '*') {
-                words.add(Bytes.latin1(base.repeat(count)));
+                args.add(Bytes.latin1(base.repeat(count)));
             } else {
                 for (int i = 0; i < count; i++) {
-                    words.add(Bytes.latin1(base + i));
+                    args.add(Bytes.latin1(base + i));
                 }
             }
         }
-        return words.toArray(byte[][]::new);
+        return args.toArray(byte[][]::new);
     }
 
     String name() {
@@ -126,7 +126,7 @@ final class RequestGroup {
 
     /** Returns true if any template uses a client other than 0. */
     boolean hasSeveralClients() {
-        return templates.stream().anyMatch(Template::hasSeveralClients);
+        return templates.stream().anyMatch(RequestTemplate::hasSeveralClients);
     }
 
     Set<String> commands() {
@@ -136,8 +136,8 @@ final class RequestGroup {
     }
 
     /** Removes the templates that use an unsupported command. */
-    void keepOnly(Predicate<String> known) {
-        byWeight.removeIf(template -> !template.commands().stream().allMatch(known));
+    void keepOnly(Predicate<String> supported) {
+        byWeight.removeIf(template -> !template.commands().stream().allMatch(supported));
     }
 
     /** Generates an episode of at least {@code count} steps. */
@@ -145,12 +145,12 @@ final class RequestGroup {
         List<Step> steps = new ArrayList<>(count + FEW);
         while (steps.size() < count) {
             int from = steps.size();
-            byWeight.get(random.nextInt(byWeight.size())).draw(random, steps);
-            if (steps.size() == from + 1 && random.nextInt(SPOILED_ONE_IN) == 0) {
+            byWeight.get(random.nextInt(byWeight.size())).generate(random, steps);
+            if (steps.size() == from + 1 && random.nextInt(MUTATE_ONE_IN) == 0) {
                 Step step = steps.get(from);
-                if (step.client() == 0 && !step.isGathering() && !NEVER_SPOILED.contains(command(step))) {
-                    int first = OF_CONSUMERS.contains(command(step)) ? CONSUMER_WORD + 1 : 1;
-                    steps.set(from, new Step(0, spoiled(step.words(), first, random), step.check()));
+                if (step.client() == 0 && !step.isDrain() && !NEVER_MUTATED.contains(command(step))) {
+                    int first = CONSUMER_COMMANDS.contains(command(step)) ? CONSUMER_INDEX + 1 : 1;
+                    steps.set(from, new Step(0, mutate(step.args(), first, random), step.check()));
                 }
             }
         }
@@ -158,24 +158,24 @@ final class RequestGroup {
     }
 
     private static String command(Step step) {
-        return Bytes.text(step.words()[0]);
+        return Bytes.text(step.args()[0]);
     }
 
     /** Removes, duplicates or replaces one argument at or after {@code first}, or inserts an invalid one. */
-    private byte[][] spoiled(byte[][] words, int first, SplittableRandom random) {
-        List<byte[]> changed = new ArrayList<>(List.of(words));
-        boolean noneLeft = words.length <= first;
-        int at = noneLeft ? words.length : first + random.nextInt(words.length - first);
-        byte[] wrong = wrongWords[random.nextInt(wrongWords.length)];
+    private byte[][] mutate(byte[][] args, int first, SplittableRandom random) {
+        List<byte[]> changed = new ArrayList<>(List.of(args));
+        boolean noneLeft = args.length <= first;
+        int at = noneLeft ? args.length : first + random.nextInt(args.length - first);
+        byte[] invalid = invalidArgs[random.nextInt(invalidArgs.length)];
         switch (noneLeft ? 3 : random.nextInt(5)) {
             case 0 -> changed.remove(at);
-            case 1 -> changed.add(at, words[at]);
-            case 2 -> changed.set(at, wrong);
-            case 3 -> changed.add(at, wrong);
-            default -> changed.remove(words.length - 1);
+            case 1 -> changed.add(at, args[at]);
+            case 2 -> changed.set(at, invalid);
+            case 3 -> changed.add(at, invalid);
+            default -> changed.remove(args.length - 1);
         }
-        boolean byClock = Bytes.text(words[0]).equals("XADD")
-                && changed.stream().anyMatch(word -> Bytes.text(word).equals("*"));
-        return byClock ? words : changed.toArray(byte[][]::new);
+        boolean autoId = Bytes.text(args[0]).equals("XADD")
+                && changed.stream().anyMatch(arg -> Bytes.text(arg).equals("*"));
+        return autoId ? args : changed.toArray(byte[][]::new);
     }
 }

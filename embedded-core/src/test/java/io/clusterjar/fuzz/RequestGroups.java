@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 final class RequestGroups {
     private static final String MIXED = "mixed";
     /** Groups that share keys. Excludes HyperLogLogs, which string commands would corrupt. */
-    private static final List<String> OF_MIXED =
+    private static final List<String> MIXED_GROUPS =
             List.of("string", "bitmap", "hash", "list", "set", "zset", "geo", "stream", "generic");
 
     private record Source(String pools, String templates) {}
@@ -42,7 +42,8 @@ final class RequestGroups {
 
     static RequestGroup of(String name) {
         if (name.equals(MIXED)) {
-            List<RequestGroup> groups = OF_MIXED.stream().map(RequestGroups::of).toList();
+            List<RequestGroup> groups =
+                    MIXED_GROUPS.stream().map(RequestGroups::of).toList();
             return RequestGroup.mixed(name, groups, line -> !line.contains("RANDOMKEY"));
         }
         Source source = GROUPS.get(name);

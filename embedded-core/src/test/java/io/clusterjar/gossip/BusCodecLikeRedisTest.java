@@ -29,25 +29,25 @@ class BusCodecLikeRedisTest {
     }
 
     private static byte[] call(RespClient client, String line) {
-        String[] words = line.split(" ");
-        byte[][] bytes = new byte[words.length][];
-        for (int i = 0; i < words.length; i++) {
-            bytes[i] = words[i].getBytes(StandardCharsets.ISO_8859_1);
+        String[] args = line.split(" ");
+        byte[][] bytes = new byte[args.length][];
+        for (int i = 0; i < args.length; i++) {
+            bytes[i] = args[i].getBytes(StandardCharsets.ISO_8859_1);
         }
         return client.call(bytes);
     }
 
     @Test
-    void shouldWriteTheBytesThatRedisWritesWhenItMeetsUs() throws IOException {
+    void shouldEncodeHandshakePacketsLikeRedis() throws IOException {
         int bus = freePort();
         try (RealRedis redis = RealRedis.start("--cluster-enabled", "yes", "--cluster-port", Integer.toString(bus));
-                ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 RespClient client = redis.connect()) {
-            door.setSoTimeout(60_000);
+            listener.setSoTimeout(60_000);
             call(client, "CLUSTER ADDSLOTSRANGE 0 100 16383 16383");
             call(client, "CLUSTER SET-CONFIG-EPOCH 7");
-            call(client, "CLUSTER MEET 127.0.0.1 7000 " + door.getLocalPort());
-            try (Socket link = door.accept()) {
+            call(client, "CLUSTER MEET 127.0.0.1 7000 " + listener.getLocalPort());
+            try (Socket link = listener.accept()) {
                 link.setSoTimeout(60_000);
                 byte[] bytes = readPacket(new DataInputStream(link.getInputStream()));
                 BusPacket packet = BusCodec.decode(bytes, 0, bytes.length);
@@ -63,18 +63,18 @@ class BusCodecLikeRedisTest {
                 assertThat(packet.flags & NodeFlag.MASTER).isNotZero();
                 assertThat(BusCodec.encode(packet)).isEqualTo(bytes);
 
-                meetAndTalk(client, bus, packet.sender);
+                meetAndGossip(client, bus, packet.sender);
             }
         }
     }
 
     /** Verifies that Redis accepts a MEET from the codec and applies the slots, epoch and hostname of later packets. */
-    private void meetAndTalk(RespClient client, int bus, String redisId) throws IOException {
+    private void meetAndGossip(RespClient client, int bus, String redisId) throws IOException {
         try (Socket link = new Socket(InetAddress.getLoopbackAddress(), bus);
-                ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+                ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             link.setSoTimeout(60_000);
-            door.setSoTimeout(60_000);
-            BusPacket meet = mine(BusType.MEET, door.getLocalPort());
+            listener.setSoTimeout(60_000);
+            BusPacket meet = newPacket(BusType.MEET, listener.getLocalPort());
             link.getOutputStream().write(BusCodec.encode(meet));
             DataInputStream in = new DataInputStream(link.getInputStream());
             byte[] bytes = readPacket(in);
@@ -84,30 +84,30 @@ class BusCodecLikeRedisTest {
             assertThat(pong.sender).isEqualTo(redisId);
             assertThat(BusCodec.encode(pong)).isEqualTo(bytes);
 
-            try (Socket back = door.accept()) { // Redis' outbound link, which starts with a PING
+            try (Socket back = listener.accept()) { // Redis' outbound link, which starts with a PING
                 back.setSoTimeout(60_000);
                 byte[] ping = readPacket(new DataInputStream(back.getInputStream()));
                 assertThat(BusCodec.typeOf(ping, 0)).isEqualTo(BusType.PING.ordinal());
-                BusPacket answer = mine(BusType.PONG, door.getLocalPort());
+                BusPacket answer = newPacket(BusType.PONG, listener.getLocalPort());
                 answer.slots.set(200, 300);
                 answer.configEpoch = 9;
                 answer.currentEpoch = 9;
                 back.getOutputStream().write(BusCodec.encode(answer));
-                BusPacket ours = mine(BusType.PING, door.getLocalPort());
-                ours.slots.set(200, 300);
-                ours.configEpoch = 9;
-                ours.currentEpoch = 9;
-                ours.hostname = "here.example";
-                link.getOutputStream().write(BusCodec.encode(ours));
+                BusPacket update = newPacket(BusType.PING, listener.getLocalPort());
+                update.slots.set(200, 300);
+                update.configEpoch = 9;
+                update.currentEpoch = 9;
+                update.hostname = "here.example";
+                link.getOutputStream().write(BusCodec.encode(update));
                 readPacket(in); // the PONG confirms that the PING was processed
                 assertThat(text(call(client, "CLUSTER NODES")))
-                        .contains(ID + " 127.0.0.1:7000@" + door.getLocalPort() + ",here.example master - ")
+                        .contains(ID + " 127.0.0.1:7000@" + listener.getLocalPort() + ",here.example master - ")
                         .contains(" 9 connected 200-300\n");
             }
         }
     }
 
-    private static BusPacket mine(BusType type, int busPort) {
+    private static BusPacket newPacket(BusType type, int busPort) {
         BusPacket packet = new BusPacket(type);
         packet.sender = ID;
         packet.port = 7000;

@@ -22,8 +22,8 @@ class BusCodecTest {
         packet.busPort = 40000;
         packet.flags = NodeFlag.REPLICA;
         packet.slots.set(0);
-        packet.about = "d".repeat(40);
-        packet.aboutEpoch = 77;
+        packet.subject = "d".repeat(40);
+        packet.subjectEpoch = 77;
         packet.channel = new byte[] {1, 0, 2};
         packet.message = type == BusType.MODULE ? new byte[13] : new byte[] {9};
         if (type.isPing()) {
@@ -89,7 +89,7 @@ class BusCodecTest {
     }
 
     @Test
-    void shouldCutPacketsWhereverTheBytesAreSplit() {
+    void shouldFramePacketsWhereverTheBytesAreSplit() {
         byte[] one = BusCodec.encode(packet(BusType.PING));
         byte[] two = BusCodec.encode(packet(BusType.FAIL));
         byte[] both = Arrays.copyOf(one, one.length + two.length);
@@ -110,7 +110,7 @@ class BusCodecTest {
     }
 
     @Test
-    void shouldKeepNoLargeBufferWhenALongPacketIsDoneWith() {
+    void shouldReleaseTheBufferAfterALargePacket() {
         BusPacket message = packet(BusType.PUBLISH);
         message.message = new byte[1 << 20];
         byte[] two = BusCodec.encode(packet(BusType.FAIL));
@@ -127,7 +127,7 @@ class BusCodecTest {
     }
 
     @Test
-    void shouldNamePortsForTlsFirstWhenNodesTalkByIt() {
+    void shouldPutTheTlsPortFirstWhenTheBusUsesTls() {
         BusPacket packet = packet(BusType.PING);
         packet.tls = true;
         packet.port = 7000;
@@ -140,8 +140,8 @@ class BusCodecTest {
         assertThat(back).isNotNull();
         assertThat(back.port).isEqualTo(7000);
         assertThat(back.tlsPort).isEqualTo(7001);
-        assertThat(BusCodec.gossipAt(bytes, back.gossipAt, true)).isEqualTo(packet.gossip.get(0));
-        GossipEntry exchanged = BusCodec.gossipAt(bytes, back.gossipAt, false);
+        assertThat(BusCodec.gossipAt(bytes, back.gossipOffset, true)).isEqualTo(packet.gossip.get(0));
+        GossipEntry exchanged = BusCodec.gossipAt(bytes, back.gossipOffset, false);
         assertThat(exchanged.port()).isEqualTo(packet.gossip.get(0).tlsPort());
         assertThat(exchanged.tlsPort()).isEqualTo(packet.gossip.get(0).port());
     }

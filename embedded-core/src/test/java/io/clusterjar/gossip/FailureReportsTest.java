@@ -7,14 +7,14 @@ import org.junit.jupiter.api.Test;
 class FailureReportsTest {
     private static final long TTL_MS = 30_000;
 
-    private final Attention attention = new Attention();
+    private final NodeCheckSchedule schedule = new NodeCheckSchedule();
     private final FailureReports reports = new FailureReports();
     private final KnownNode a = node("a");
     private final KnownNode b = node("b");
     private final KnownNode c = node("c");
 
     private KnownNode node(String id) {
-        return new KnownNode(id.repeat(Ids.LENGTH), "", NodeFlag.MASTER, 0, attention);
+        return new KnownNode(id.repeat(NodeIds.LENGTH), "", NodeFlag.MASTER, 0, schedule);
     }
 
     @Test
@@ -27,7 +27,7 @@ class FailureReportsTest {
     }
 
     @Test
-    void shouldForgetReportsWhenTheyAreOlderThanTheirTime() {
+    void shouldExpireReportsAfterTheirTtl() {
         reports.add(a, 1_000);
         reports.add(b, 2_000);
         reports.add(c, 2_000);

@@ -8,15 +8,15 @@ import org.junit.jupiter.api.Test;
 
 /** Compares library calls in complete programs with the reference Lua, including names and positions in errors. */
 class LibrariesInScriptsLikeLuaTest {
-    private static void assertPrintsTheSame(String program) {
+    private static void assertSameOutput(String program) {
         byte[] source = Bytes.utf8(program);
         String real = Bytes.text(RealLua.run(source, Bytes.EMPTY));
         assertEquals(real, Bytes.text(LuaProgram.run("program.lua", source)));
     }
 
     @Test
-    void shouldSayWhereCallsWereWrong() {
-        assertPrintsTheSame("""
+    void shouldReportPositionOfInvalidCalls() {
+        assertSameOutput("""
                 print(pcall(string.rep))
                 print(pcall(function() return ('x'):rep({}) end))
                 print(pcall(function() return string.rep('x') end))
@@ -38,8 +38,8 @@ class LibrariesInScriptsLikeLuaTest {
     }
 
     @Test
-    void shouldAskMetatables() {
-        assertPrintsTheSame("""
+    void shouldUseMetamethods() {
+        assertSameOutput("""
                 local names = setmetatable({}, {__index = function(t, k) return '<' .. k .. '>' end})
                 print(('a b'):gsub('%w', names))
                 print(('a b'):gsub('%w', setmetatable({}, {__index = setmetatable({a = 1}, {__index = names})})))
@@ -55,8 +55,8 @@ class LibrariesInScriptsLikeLuaTest {
     }
 
     @Test
-    void shouldKeepBytesOfTextsInMessages() {
-        assertPrintsTheSame("""
+    void shouldPreserveNonAsciiBytesInMessages() {
+        assertSameOutput("""
                 print(loadstring("return 1 'é'"))
                 print(loadstring("x = é"))
                 print(pcall(loadstring("error('ö')", "=é")))
@@ -67,8 +67,8 @@ class LibrariesInScriptsLikeLuaTest {
 
     /** The iteration index is cached in a register, which may still hold the value of an earlier variable. */
     @Test
-    void shouldLookForTheKeyThatALoopBeginsWith() {
-        assertPrintsTheSame("""
+    void shouldLookUpInitialKeyOfGenericFor() {
+        assertSameOutput("""
                 print(pcall(function() do local x = -5 end local t = {} for k, v in next, t, -4 do return v end end))
                 print(pcall(function() do local x = -1 end local t = {7} for k, v in next, t, 0 do return v end end))
                 print(pcall(function() do local x = 1e300 end local t = {7, 8} for k, v in next, t, 1 do return v end end))
@@ -78,8 +78,8 @@ class LibrariesInScriptsLikeLuaTest {
     }
 
     @Test
-    void shouldReckonWithTexts() {
-        assertPrintsTheSame("""
+    void shouldConvertBetweenStringsAndNumbers() {
+        assertSameOutput("""
                 print('10' + 5, '0x10' * 2, ' 3 ' ^ 2, 10 .. '', -0.0, 2 ^ 53, 1e15, 123456789012345, 0.1 + 0.2)
                 print(math.max(1, '3'), 7 % -3, -7 % 3, 5.5 % 2, 0/0, -(0/0), 1/0)
                 for i = -20, 20 do print(10 ^ i, 3 * 10 ^ i, 10 ^ i / 3, 2 ^ (i * 9)) end

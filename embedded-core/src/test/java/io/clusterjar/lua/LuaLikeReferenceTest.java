@@ -11,9 +11,10 @@ import org.junit.jupiter.api.Timeout;
 @Tag("once")
 class LuaLikeReferenceTest {
     @Test
-    void shouldPrintWhatTheReferencePrintsWhenProgramsAreRandom() {
+    void shouldMatchReferenceOutputForRandomPrograms() {
         OptionalProgram.LUA.require(); // the reference runs on another thread, which cannot skip the test
-        ProgramDuel duel = new ProgramDuel(new ReferenceLua(), LuaProgram.runner(ReferenceLua.CALLERS));
-        new ProgramFuzz(duel, false).run(2_000);
+        ProgramComparison comparison =
+                new ProgramComparison(new ReferenceLua(), LuaProgram.runner(ReferenceLua.CALLERS));
+        new ProgramFuzzer(comparison, false).run(2_000);
     }
 }

@@ -44,7 +44,7 @@ public final class LuaProgram {
             LuaProgram runner = new LuaProgram(maxSteps, MAX_PRINTED);
             runner.lua.globals().set("print", null);
             if (inSandbox) {
-                runner.close();
+                runner.protectGlobals();
             }
             printed.add(runner.print("user_script", Bytes.latin1(program), callers));
         }
@@ -52,7 +52,7 @@ public final class LuaProgram {
     }
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    private final Lua lua = new Lua();
+    private final LuaVm lua = new LuaVm();
     private final int maxPrinted;
 
     private LuaProgram(long maxSteps, int maxPrinted) {
@@ -82,26 +82,26 @@ public final class LuaProgram {
             }
             printed.write('\n');
         });
-        lua.watch(new Watch() {
+        lua.setSupervisor(new ScriptSupervisor() {
             private long left = maxSteps;
 
             @Override
-            public boolean pauses(boolean possible) {
+            public boolean shouldPause(boolean possible) {
                 left -= 10_000;
                 if (left < 0 || printed.size() > maxPrinted) {
-                    throw new ScriptStopped(LuaRunner.TOO_LONG);
+                    throw new ScriptAbortedException(LuaRunner.TOO_LONG);
                 }
                 return false;
             }
 
             @Override
-            public boolean lends(long bytes) {
+            public boolean canAllocate(long bytes) {
                 return true;
             }
         });
     }
 
-    private void close() {
+    private void protectGlobals() {
         LuaTable metatable = new LuaTable();
         metatable.set("__index", (JavaFunction) call -> {
             throw call.error("no global variable '" + call.string(2) + "'");
@@ -114,7 +114,7 @@ public final class LuaProgram {
         JavaFunction out = call -> {
             printed.writeBytes(call.string(1).bytes());
             if (printed.size() > maxPrinted) {
-                throw new ScriptStopped(LuaRunner.TOO_LONG);
+                throw new ScriptAbortedException(LuaRunner.TOO_LONG);
             }
         };
         try {
@@ -130,7 +130,7 @@ public final class LuaProgram {
                     ? Bytes.text(message.bytes())
                     : "(error object is not a string)";
             printed.writeBytes(Bytes.latin1("error: " + text + "\n"));
-        } catch (ScriptStopped stopped) {
+        } catch (ScriptAbortedException stopped) {
             return LuaRunner.TOO_LONG;
         }
         return Bytes.text(printed.toByteArray());

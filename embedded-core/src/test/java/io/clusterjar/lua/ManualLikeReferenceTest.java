@@ -28,11 +28,11 @@ class ManualLikeReferenceTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("rules")
-    void shouldDoWhatTheManualSays(String rule, String program) {
+    void shouldFollowLuaManual(String rule, String program) {
         List<String> source = List.of(RandomProgram.PRELUDE + program);
-        String expected =
-                ProgramDuel.plain(new ReferenceLua(INSTRUCTIONS).run(source).get(0));
-        String actual = ProgramDuel.plain(LuaProgram.runner(ReferenceLua.CALLERS, INSTRUCTIONS)
+        String expected = ProgramComparison.normalise(
+                new ReferenceLua(INSTRUCTIONS).run(source).get(0));
+        String actual = ProgramComparison.normalise(LuaProgram.runner(ReferenceLua.CALLERS, INSTRUCTIONS)
                 .run(source)
                 .get(0));
         assertThat(expected).as(rule).doesNotContain("error: ").isNotEqualTo(LuaRunner.TOO_LONG);

@@ -27,7 +27,7 @@ final class ProgramGrammar {
     static final class Alternative {
         final int weight;
         /** The contexts that this production requires. */
-        final List<String> places;
+        final List<String> contexts;
 
         final List<Part> parts;
         /** The kinds of variable that must be in scope. */
@@ -35,9 +35,9 @@ final class ProgramGrammar {
         /** The minimum depth of its derivation. */
         int height = UNKNOWN;
 
-        Alternative(int weight, List<String> places, List<Part> parts) {
+        Alternative(int weight, List<String> contexts, List<Part> parts) {
             this.weight = weight;
-            this.places = places;
+            this.contexts = contexts;
             this.parts = parts;
             variables = parts.stream()
                     .filter(part -> part.mark().equals("var"))
@@ -67,7 +67,7 @@ final class ProgramGrammar {
                 }
             }
         }
-        measure();
+        computeHeights();
     }
 
     private static List<String> lines() {
@@ -80,7 +80,7 @@ final class ProgramGrammar {
 
     private static Alternative alternative(String line) {
         int weight = 1;
-        List<String> places = new ArrayList<>();
+        List<String> contexts = new ArrayList<>();
         String text = line;
         if (line.startsWith("[") && line.contains("] ") && Character.isLetterOrDigit(line.charAt(1))) {
             int end = line.indexOf(']');
@@ -88,7 +88,7 @@ final class ProgramGrammar {
                 if (Character.isDigit(word.charAt(0))) {
                     weight = Integer.parseInt(word);
                 } else {
-                    places.add(word);
+                    contexts.add(word);
                 }
             }
             text = line.substring(end + 2);
@@ -106,10 +106,10 @@ final class ProgramGrammar {
         if (at < text.length()) {
             parts.add(new Part(text.substring(at), "", ""));
         }
-        return new Alternative(weight, places, parts);
+        return new Alternative(weight, contexts, parts);
     }
 
-    private void measure() {
+    private void computeHeights() {
         boolean changes = true;
         while (changes) {
             changes = false;
@@ -133,7 +133,7 @@ final class ProgramGrammar {
         return alternatives == null
                 ? part.isText() || part.mark().equals("var") ? 0 : 2
                 : alternatives.stream()
-                        .filter(one -> one.variables.isEmpty() && one.places.isEmpty()) // always applicable
+                        .filter(one -> one.variables.isEmpty() && one.contexts.isEmpty()) // always applicable
                         .mapToInt(one -> one.height)
                         .min()
                         .orElse(UNKNOWN);

@@ -18,19 +18,20 @@ import org.junit.jupiter.api.Timeout;
 @Tag("once")
 class ProgramsInScriptsLikeRedisTest {
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    ProgramsInScriptsLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    ProgramsInScriptsLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     @Test
-    void shouldPrintWhatRedisPrintsWhenProgramsAreRandom() throws IOException {
+    void shouldMatchRedisOutputForRandomPrograms() throws IOException {
         try (RespClient real = redis.connect();
-                RespClient own = new RespClient(new Socket(InetAddress.getLoopbackAddress(), ours.port()))) {
-            ProgramDuel duel = new ProgramDuel(new ScriptRunner(real), new ScriptRunner(own), ScriptRunner::end);
-            new ProgramFuzz(duel, true).run(1_000);
+                RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), embedded.port()))) {
+            ProgramComparison comparison =
+                    new ProgramComparison(new EvalRunner(real), new EvalRunner(client), EvalRunner::replaceUnsafe);
+            new ProgramFuzzer(comparison, true).run(1_000);
         }
     }
 }

@@ -107,14 +107,14 @@ final class RandomProgram {
     private int names;
     private int depth;
     private int indent;
-    private boolean risk;
+    private boolean inPcall;
     private boolean inFunction;
-    private boolean hasDots;
+    private boolean hasVarargs;
     private boolean inLoop;
     /** Cost from the start of the current function to this point. {@code maxCost} is its maximum in the function. */
     private int cost;
 
-    private int spent;
+    private int maxCost;
     /** Cost of calling the most recently generated function. */
     private int costOfFunction;
 
@@ -164,13 +164,13 @@ final class RandomProgram {
     private void expand(String kind) {
         Alternative alternative = choose(grammar.alternatives(kind), kind.equals("statement") ? 3 : 0);
         int visible = scope.size();
-        boolean dots = hasDots;
+        boolean varargs = hasVarargs;
         List<Variable> inner = new ArrayList<>();
         depth++;
         for (Part part : alternative.parts) {
             if (part.isText()) {
                 out.append(part.text().replace("\\n", "\n" + " ".repeat(indent)));
-                hasDots = hasDotsAfter(part.text(), dots);
+                hasVarargs = hasVarargsAfter(part.text(), varargs);
                 continue;
             }
             switch (part.mark()) {
@@ -190,22 +190,22 @@ final class RandomProgram {
                     block(part.mark());
                     scope.subList(before, scope.size()).clear();
                 }
-                case "source" -> quote(damaged(apart()));
-                case "program" -> quote(apart());
+                case "source" -> quote(mutate(detachedStatement()));
+                case "program" -> quote(detachedStatement());
                 default -> expand(part.mark());
             }
         }
         depth--;
-        hasDots = dots;
+        hasVarargs = varargs;
         scope.subList(visible, scope.size()).clear();
     }
 
     /** Returns true if {@code ...} is available after the text, which may open or close a function. */
-    private boolean hasDotsAfter(String text, boolean outside) {
+    private boolean hasVarargsAfter(String text, boolean outside) {
         int function = text.lastIndexOf("function(");
         int end = text.lastIndexOf("end");
         if (function <= end) {
-            return end >= 0 ? outside : hasDots;
+            return end >= 0 ? outside : hasVarargs;
         }
         return text.startsWith("...)", text.indexOf(')', function) - 3);
     }
@@ -214,25 +214,24 @@ final class RandomProgram {
         return new Variable(kind, kind.charAt(0) + Integer.toString(++names), 0);
     }
 
-
     private Alternative choose(List<Alternative> alternatives, int more) {
         int limit = Integer.MAX_VALUE;
         if (depth >= MAX_DEPTH || out.length() > 2 * MAX_LENGTH) {
             for (Alternative alternative : alternatives) {
-                if (fits(alternative)) {
+                if (isApplicable(alternative)) {
                     limit = Math.min(limit, alternative.height + more);
                 }
             }
         }
         int sum = 0;
         for (Alternative alternative : alternatives) {
-            if (alternative.height <= limit && fits(alternative)) {
+            if (alternative.height <= limit && isApplicable(alternative)) {
                 sum += alternative.weight;
             }
         }
         int left = random.nextInt(sum);
         for (Alternative alternative : alternatives) {
-            if (alternative.height <= limit && fits(alternative)) {
+            if (alternative.height <= limit && isApplicable(alternative)) {
                 left -= alternative.weight;
                 if (left < 0) {
                     return alternative;
@@ -242,18 +241,18 @@ final class RandomProgram {
         throw new AssertionError("nothing to choose");
     }
 
-    private boolean fits(Alternative alternative) {
-        for (String place : alternative.places) {
-            boolean there =
-                    switch (place) {
-                        case "risk" -> risk;
+    private boolean isApplicable(Alternative alternative) {
+        for (String context : alternative.contexts) {
+            boolean satisfied =
+                    switch (context) {
+                        case "risk" -> inPcall;
                         case "function" -> inFunction;
-                        case "dots" -> hasDots;
+                        case "dots" -> hasVarargs;
                         case "loop" -> inLoop;
                         case "globals" -> !sandboxed;
-                        default -> throw new IllegalStateException("place=" + place);
+                        default -> throw new IllegalStateException("place=" + context);
                     };
-            if (!there) {
+            if (!satisfied) {
                 return false;
             }
         }
@@ -280,31 +279,30 @@ final class RandomProgram {
         for (Variable variable : scope) {
             if (variable.kind.equals(kind) && cost + variable.cost <= MAX_COST && left-- == 0) {
                 out.append(variable.name);
-                spent = Math.max(spent, cost + variable.cost);
+                maxCost = Math.max(maxCost, cost + variable.cost);
                 return;
             }
         }
     }
 
-
     private void block(String mark) {
         boolean isFunction = mark.equals("body") || mark.equals("dotted") || mark.equals("risk");
-        boolean[] places = {risk, inFunction, hasDots, inLoop};
+        boolean[] contexts = {inPcall, inFunction, hasVarargs, inLoop};
         int outerCost = cost;
-        int outerSpent = spent;
-        risk |= mark.equals("risk");
+        int outerMaxCost = maxCost;
+        inPcall |= mark.equals("risk");
         if (isFunction) {
             inFunction = true;
-            hasDots = mark.equals("dotted");
+            hasVarargs = mark.equals("dotted");
             inLoop = false;
             if (!mark.equals("risk")) { // a protected block is called immediately
                 cost = 0;
-                spent = 0;
+                maxCost = 0;
             }
         } else if (mark.equals("loop")) {
             inLoop = true;
             cost += COST_OF_LOOP;
-            spent = Math.max(spent, cost);
+            maxCost = Math.max(maxCost, cost);
         }
         indent++;
         int statements = 1 + random.nextInt(out.length() > MAX_LENGTH || depth > MAX_DEPTH ? 1 : 4);
@@ -320,29 +318,28 @@ final class RandomProgram {
         out.append('\n').append(" ".repeat(indent));
         cost = outerCost;
         if (mark.equals("body") || mark.equals("dotted")) {
-            costOfFunction = spent;
-            spent = outerSpent;
+            costOfFunction = maxCost;
+            maxCost = outerMaxCost;
         }
-        risk = places[0];
-        inFunction = places[1];
-        hasDots = places[2];
-        inLoop = places[3];
+        inPcall = contexts[0];
+        inFunction = contexts[1];
+        hasVarargs = contexts[2];
+        inLoop = contexts[3];
     }
 
-
     /** Generates a statement without adding it to this program. */
-    private String apart() {
+    private String detachedStatement() {
         int start = out.length();
-        boolean[] places = {inFunction, hasDots, inLoop};
+        boolean[] contexts = {inFunction, hasVarargs, inLoop};
         inFunction = true;
-        hasDots = true;
+        hasVarargs = true;
         inLoop = false;
         int visible = scope.size();
         statement();
         scope.subList(visible, scope.size()).clear();
-        inFunction = places[0];
-        hasDots = places[1];
-        inLoop = places[2];
+        inFunction = contexts[0];
+        hasVarargs = contexts[1];
+        inLoop = contexts[2];
         String text = out.substring(start);
         out.setLength(start);
         return text;
@@ -358,7 +355,7 @@ final class RandomProgram {
         return tokens;
     }
 
-    private String damaged(String text) {
+    private String mutate(String text) {
         List<String> tokens = tokens(text);
         for (int i = random.nextInt(3); i >= 0; i--) {
             int at = random.nextInt(tokens.size());

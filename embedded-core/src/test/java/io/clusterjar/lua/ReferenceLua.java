@@ -90,10 +90,10 @@ final class ReferenceLua implements LuaRunner {
         for (String program : programs) {
             sources.writeBytes(Bytes.latin1(program.length() + "\n" + program + "\n"));
         }
-        return texts(Bytes.text(RealLua.run(Bytes.latin1(driver), sources.toByteArray())));
+        return parseOutputs(Bytes.text(RealLua.run(Bytes.latin1(driver), sources.toByteArray())));
     }
 
-    private static List<String> texts(String output) {
+    private static List<String> parseOutputs(String output) {
         List<String> texts = new ArrayList<>();
         int at = 0;
         while (at < output.length()) {

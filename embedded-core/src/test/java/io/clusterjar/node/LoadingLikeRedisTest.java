@@ -10,8 +10,8 @@ import io.clusterjar.cluster.ClusterTrace;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 import io.clusterjar.persistence.MemoryDisk;
-import io.clusterjar.runtime.LiveWorld;
 import io.clusterjar.runtime.NodeHost;
+import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.time.Clock;
@@ -87,17 +87,17 @@ class LoadingLikeRedisTest {
     Path directory;
 
     private final List<String> log = new ArrayList<>();
-    private LiveWorld world;
+    private RealTimeRuntime runtime;
     private MemoryDisk disk;
 
     @BeforeEach
-    void begin() {
-        world = new LiveWorld("loading", 1);
+    void setUp() {
+        runtime = new RealTimeRuntime("loading", 1);
     }
 
     @AfterEach
-    void end() {
-        world.close();
+    void tearDown() {
+        runtime.close();
     }
 
     private Path save(RedisDeployment deployment) {
@@ -118,14 +118,14 @@ class LoadingLikeRedisTest {
                 disk.replace(home.relativize(file).toString(), Files.readAllBytes(file));
             }
         }
-        NodeHost host = world.host("node");
+        NodeHost host = runtime.createHost("node");
         ServerConfig config = new ServerConfig();
         for (int i = 0; i < settings.length; i += 2) {
             config.set(settings[i], settings[i + 1]);
         }
-        NodePorts ports =
-                new NodePorts(new Jumping(host.clock()), host.timers(), host.random(), host.net(), disk, host.memory());
-        NodeLife life = new NodeLife() {
+        NodePorts ports = new NodePorts(
+                new JumpingClock(host.clock()), host.timers(), host.random(), host.net(), disk, host.memory());
+        ProcessControl control = new ProcessControl() {
             @Override
             public void crash() {
                 host.kill();
@@ -147,19 +147,20 @@ class LoadingLikeRedisTest {
                 log.add(text);
             }
         };
-        RedisNode node = world.call(host, () -> new RedisNode(ports, config, new Address("127.0.0.1", 0), trace, life));
-        host.attach(node::endTurn, failure -> {
+        RedisNode node =
+                runtime.call(host, () -> new RedisNode(ports, config, new Address("127.0.0.1", 0), trace, control));
+        host.attach(node::endIteration, failure -> {
             throw new AssertionError(failure);
         });
         return node;
     }
 
     /** A clock whose monotonic time advances by one second on every read. */
-    private static final class Jumping implements Clock {
+    private static final class JumpingClock implements Clock {
         private final Clock clock;
         private long ns;
 
-        Jumping(Clock clock) {
+        JumpingClock(Clock clock) {
             this.clock = clock;
         }
 
@@ -180,7 +181,7 @@ class LoadingLikeRedisTest {
         }
     }
 
-    private static RealRedis real(Path home, String cluster) {
+    private static RealRedis startRedis(Path home, String cluster) {
         return RealRedis.start(
                 "--dir",
                 home.toString(),
@@ -192,37 +193,37 @@ class LoadingLikeRedisTest {
                 "1024");
     }
 
-    private static Map<String, String> answers(RespClient client) {
-        Map<String, String> answers = new LinkedHashMap<>();
+    private static Map<String, String> collectReplies(RespClient client) {
+        Map<String, String> replies = new LinkedHashMap<>();
         String info = client.call("INFO", "persistence");
         assertThat(info).contains("\r\nloading:1\r\n", "\r\nrdb_last_load_keys_expired:0\r\n");
-        answers.put("fields", info.replaceAll("^\\$\\d+\r\n|:[^\r]*", ""));
+        replies.put("fields", info.replaceAll("^\\$\\d+\r\n|:[^\r]*", ""));
         for (String request : REQUESTS) {
-            answers.put(answers.size() + " " + request, client.call(request.split(" ")));
+            replies.put(replies.size() + " " + request, client.call(request.split(" ")));
         }
         assertThat(client.call("INFO", "persistence")).contains("\r\nloading:1\r\n");
-        return answers;
+        return replies;
     }
 
-    private void answersAlike(Path home, String cluster) throws IOException {
+    private void assertSameReplies(Path home, String cluster) throws IOException {
         Map<String, String> expected;
-        try (RealRedis redis = real(home, cluster);
+        try (RealRedis redis = startRedis(home, cluster);
                 RespClient client = redis.connect()) {
-            expected = answers(client);
+            expected = collectReplies(client);
         }
         RedisNode node = node(home, "cluster-enabled", cluster);
         boolean[] loaded = new boolean[1];
-        world.atSafepoint(() -> loaded[0] = node.load());
+        runtime.atSafepoint(() -> loaded[0] = node.load());
         assertThat(loaded[0]).isFalse();
         try (RespClient client = connect(node.address().host(), node.address().port())) {
-            Map<String, String> answers = answers(client);
-            SoftAssertions.assertSoftly(soft -> expected.forEach((asked, answer) ->
-                    soft.assertThat(answers.get(asked)).as(asked).isEqualTo(answer)));
+            Map<String, String> replies = collectReplies(client);
+            SoftAssertions.assertSoftly(soft -> expected.forEach((request, reply) ->
+                    soft.assertThat(replies.get(request)).as(request).isEqualTo(reply)));
             String before = client.call("INFO", "persistence");
-            world.atSafepoint(() -> loaded[0] = node.load());
+            runtime.atSafepoint(() -> loaded[0] = node.load());
             assertThat(client.call("INFO", "persistence")).isNotEqualTo(before); // loading has progressed
 
-            world.atSafepoint(node::start);
+            runtime.atSafepoint(node::start);
 
             assertThat(client.call("DBSIZE")).isEqualTo(":" + KEYS + "\r\n");
             assertThat(client.call("INFO", "persistence")).contains("\r\nloading:0\r\n");
@@ -235,7 +236,7 @@ class LoadingLikeRedisTest {
 
     @Test
     void shouldAnswerWhileItLoads() throws IOException {
-        answersAlike(
+        assertSameReplies(
                 save(EmbeddedRedis.builder()
                         .directory(directory)
                         .config("rdbcompression", "no")
@@ -245,7 +246,7 @@ class LoadingLikeRedisTest {
 
     @Test
     void shouldAnswerWhileItLoadsInACluster() throws IOException {
-        answersAlike(
+        assertSameReplies(
                 save(EmbeddedCluster.builder()
                         .masters(1)
                         .directory(directory)
@@ -255,37 +256,37 @@ class LoadingLikeRedisTest {
     }
 
     @Test
-    void shouldLeaveTheFileAloneWhenItIsEndedWhileItLoads() throws IOException {
+    void shouldNotSaveWhenShutDownDuringLoading() throws IOException {
         Path home = save(EmbeddedRedis.builder()
                 .directory(directory)
                 .config("rdbcompression", "no")
                 .start());
         RedisNode node = node(home, "save", "3600 1");
-        world.atSafepoint(node::load);
+        runtime.atSafepoint(node::load);
         try (RespClient client = connect(node.address().host(), node.address().port())) {
-            world.atSafepoint(node::prepareToEnd); // as on SIGTERM
+            runtime.atSafepoint(node::prepareShutdown); // as on SIGTERM
             assertThatThrownBy(() -> client.call("SHUTDOWN", "SAVE")).hasMessageContaining("closed");
         }
         assertThat(disk.read("dump.rdb")).isEqualTo(Files.readAllBytes(home.resolve("dump.rdb")));
     }
 
     @Test
-    void shouldServeNobodyAndSaveNothingBeforeItBeginsToLoad() throws IOException {
+    void shouldNeitherServeNorSaveBeforeLoadingStarts() throws IOException {
         Path home = save(EmbeddedRedis.builder().directory(directory).start());
         RedisNode node = node(home, "save", "3600 1");
         try (RespClient client = connect(node.address().host(), node.address().port())) {
             assertThat(client.call("GET", "k1")).startsWith("-LOADING ");
             assertThat(client.call("SET", "k1", "another")).startsWith("-LOADING ");
             assertThat(client.call("INFO", "persistence")).contains("\r\nloading:1\r\n");
-            world.atSafepoint(node::prepareToEnd);
-            world.atSafepoint(() -> assertThat(node.onSignal(false)).isTrue());
+            runtime.atSafepoint(node::prepareShutdown);
+            runtime.atSafepoint(() -> assertThat(node.onSignal(false)).isTrue());
             assertThatThrownBy(() -> client.call("PING")).hasMessageContaining("closed");
         }
         assertThat(disk.read("dump.rdb")).isEqualTo(Files.readAllBytes(home.resolve("dump.rdb")));
     }
 
     @Test
-    void shouldLoadALogInPieces() throws IOException {
+    void shouldLoadAnAofIncrementally() throws IOException {
         Object written;
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .directory(directory)
@@ -305,18 +306,18 @@ class LoadingLikeRedisTest {
         }
         RedisNode node = node(directory.resolve("node-1"), "appendonly", "yes");
         boolean[] loaded = new boolean[1];
-        int pieces = 0;
+        int steps = 0;
         try (RespClient client = connect(node.address().host(), node.address().port())) {
-            for (; !loaded[0]; pieces++) {
+            for (; !loaded[0]; steps++) {
                 assertThat(client.call("ECHO", "it hears")).contains("it hears");
-                world.atSafepoint(() -> loaded[0] = node.load());
+                runtime.atSafepoint(() -> loaded[0] = node.load());
             }
             assertThat(client.call("GET", "k1")).startsWith("-LOADING ");
             assertThat(client.call("INFO", "persistence")).contains("\r\naof_enabled:1\r\n", "\r\nloading:1\r\n");
-            world.atSafepoint(node::start);
+            runtime.atSafepoint(node::start);
             assertThat(client.call("DEBUG", "DIGEST")).isEqualTo(written);
         }
-        assertThat(pieces).isGreaterThan(5);
+        assertThat(steps).isGreaterThan(5);
         assertThat(log).anyMatch(line -> line.startsWith("DB loaded from append only file: "));
     }
 

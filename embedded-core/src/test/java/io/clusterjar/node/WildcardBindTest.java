@@ -6,7 +6,7 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.EngineFixture;
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
@@ -34,24 +34,24 @@ class WildcardBindTest {
         config.set(ConfigKey.BIND, bind);
         EngineFixture fixture = new EngineFixture(List.of());
 
-        ClientDoors doors =
-                new ClientDoors(new FakeNet(hasIpv6), config, new Address("127.0.0.1", 7000), fixture.engine());
+        ClientListeners listeners =
+                new ClientListeners(new FakeNet(hasIpv6), config, new Address("127.0.0.1", 7000), fixture.engine());
 
-        assertThat(doors.hosts()).containsExactly(expected.split(" "));
+        assertThat(listeners.hosts()).containsExactly(expected.split(" "));
         config.set(ConfigKey.PORT, 7001);
-        assertThat(doors.hosts()).containsExactly(expected.split(" "));
+        assertThat(listeners.hosts()).containsExactly(expected.split(" "));
     }
 
     private record FakeNet(boolean hasIpv6) implements Net {
         @Override
-        public Listener listen(Door door, StreamAcceptor acceptor) {
-            if (!hasIpv6 && door.at().host().contains(":")) {
+        public Binding listen(Listener listener, StreamAcceptor acceptor) {
+            if (!hasIpv6 && listener.address().host().contains(":")) {
                 throw new UncheckedIOException(new IOException("Address family not supported"));
             }
-            return new Listener() {
+            return new Binding() {
                 @Override
                 public Address address() {
-                    return door.at();
+                    return listener.address();
                 }
 
                 @Override
@@ -60,12 +60,12 @@ class WildcardBindTest {
         }
 
         @Override
-        public Stream connect(Door door, StreamHandler handler) {
+        public Stream connect(Listener listener, StreamHandler handler) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public void secure(TlsSettings settings) {
+        public void configureTls(TlsSettings settings) {
             throw new UnsupportedOperationException();
         }
     }

@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
         value = "--enable-debug-command yes",
         servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.REDIS_8_0, RealServer.VALKEY_8_1})
 class DumpLikeRedisTest {
-    private final boolean isOlder;
+    private final boolean isRedis70;
     private final RespClient client;
 
     DumpLikeRedisTest(RealRedis redis) {
-        isOlder = redis.server() == RealServer.REDIS_7_0;
+        isRedis70 = redis.server() == RealServer.REDIS_7_0;
         client = redis.connect();
     }
 
@@ -35,29 +35,29 @@ class DumpLikeRedisTest {
     }
 
     @BeforeEach
-    void forgetKeys() {
+    void flushKeys() {
         client.call("FLUSHALL");
     }
 
     /** Decodes the server's payload of {@code k}, checks its encoding, and restores the re-encoded payload there. */
-    private Value readBack(String encoding) {
-        byte[] payload = RealDump.dump(client, "k");
+    private Value roundTrip(String encoding) {
+        byte[] payload = RedisDumps.dump(client, "k");
         assertThat(DumpPayload.verify(payload)).isTrue();
         Value value = DumpPayload.decode(payload, EncodingLimits.DEFAULT);
         assertThat(value).isNotNull();
         assertThat(value.encoding()).isEqualTo(encoding);
-        byte[] ours = DumpPayload.encode(value);
-        if (ours[0] == RdbFormat.TYPE_SET_LISTPACK) {
+        byte[] embedded = DumpPayload.encode(value);
+        if (embedded[0] == RdbFormat.TYPE_SET_LISTPACK) {
             return value; // Redis 7.0 does not support this type
         }
-        assertThat(RealDump.restore(client, "copy", ours)).isEqualTo("+OK\r\n");
+        assertThat(RedisDumps.restore(client, "copy", embedded)).isEqualTo("+OK\r\n");
         assertThat(client.call("DEBUG", "DIGEST-VALUE", "copy")).isEqualTo(client.call("DEBUG", "DIGEST-VALUE", "k"));
         return value;
     }
 
-    private void sameBytes(String encoding) {
-        Value value = readBack(encoding);
-        assertThat(Bytes.hex(DumpPayload.encode(value))).isEqualTo(Bytes.hex(RealDump.dump(client, "k")));
+    private void assertSameDump(String encoding) {
+        Value value = roundTrip(encoding);
+        assertThat(Bytes.hex(DumpPayload.encode(value))).isEqualTo(Bytes.hex(RedisDumps.dump(client, "k")));
     }
 
     @ParameterizedTest
@@ -80,14 +80,14 @@ class DumpLikeRedisTest {
             })
     void shouldDumpIntegersAsRedisDoes(String text) {
         client.call("SET", "k", text);
-        sameBytes("int");
+        assertSameDump("int");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "01", "-0", "+5", "9223372036854775808", "short text, but not compressible"})
     void shouldDumpShortStringsAsRedisDoes(String text) {
         client.call("SET", "k", text);
-        sameBytes("embstr");
+        assertSameDump("embstr");
     }
 
     @Test
@@ -106,17 +106,17 @@ class DumpLikeRedisTest {
                 text.append((char) random.nextInt(letters));
             }
             client.call("SET", "k", text.toString());
-            sameBytes("raw");
+            assertSameDump("raw");
         }
     }
 
     @Test
-    void shouldDumpEveryLengthNearTheBordersAsRedisDoes() {
+    void shouldDumpBoundaryLengthsAsRedisDoes() {
         for (int length : new int[] {45, 63, 64, 65, 300, 16383, 16384, 16385, 70_000}) {
             client.call("SET", "k", "x".repeat(length));
-            sameBytes("raw");
+            assertSameDump("raw");
             client.call("CONFIG", "SET", "rdbcompression", "no");
-            readBack("raw");
+            roundTrip("raw");
             client.call("CONFIG", "SET", "rdbcompression", "yes");
         }
     }
@@ -124,31 +124,31 @@ class DumpLikeRedisTest {
     @Test
     void shouldDumpHashesAsRedisDoes() {
         client.call("HSET", "k", "field", "value", "n", "12345", "", "", "x", "y".repeat(64));
-        sameBytes("listpack");
+        assertSameDump("listpack");
         client.call("HSET", "k", "big", "y".repeat(65));
-        readBack("hashtable");
+        roundTrip("hashtable");
         client.call("DEL", "k");
         for (int i = 0; i < 513; i++) {
             client.call("HSET", "k", "f" + i, Integer.toString(i * 1000));
         }
-        readBack("hashtable");
+        roundTrip("hashtable");
     }
 
     @Test
     void shouldDumpListsAsRedisDoes() {
         SplittableRandom random = new SplittableRandom(3);
         client.call("RPUSH", "k", "a", "1", "-5000", "", "x".repeat(100));
-        Value small = readBack("listpack");
-        assertThat(Bytes.hex(DumpPayload.encode(small))).isEqualTo(Bytes.hex(RealDump.dump(client, "k")));
+        Value small = roundTrip("listpack");
+        assertThat(Bytes.hex(DumpPayload.encode(small))).isEqualTo(Bytes.hex(RedisDumps.dump(client, "k")));
         for (int i = 0; i < 2000; i++) {
             client.call(random.nextBoolean() ? "RPUSH" : "LPUSH", "k", "v".repeat(random.nextInt(30)) + i);
         }
-        sameBytes("quicklist");
+        assertSameDump("quicklist");
         client.call("RPUSH", "k", "w".repeat(100_000));
-        if (isOlder) {
-            sameBytes("quicklist");
+        if (isRedis70) {
+            assertSameDump("quicklist");
         } else {
-            readBack("quicklist"); // since 7.4, elements under 1 GB can be plain nodes (redis/redis#12659)
+            roundTrip("quicklist"); // since 7.4, elements under 1 GB can be plain nodes (redis/redis#12659)
         }
     }
 
@@ -156,22 +156,22 @@ class DumpLikeRedisTest {
     void shouldDumpSetsAsRedisDoes() {
         for (String member : new String[] {"1", "-70000", "40000", "9223372036854775807"}) {
             client.call("SADD", "k", member);
-            sameBytes("intset");
+            assertSameDump("intset");
         }
         client.call("DEL", "k");
         client.call("SADD", "k", "a", "1", "");
-        readBack("listpack"); // Redis 7.0 dumps a hash table, which loads as a listpack, as in 7.2
+        roundTrip("listpack"); // Redis 7.0 dumps a hash table, which loads as a listpack, as in 7.2
         for (int i = 0; i < 200; i++) {
             client.call("SADD", "k", "member" + i);
         }
-        readBack("hashtable");
+        roundTrip("hashtable");
         client.call("DEL", "k");
         client.call("SADD", "k", "m".repeat(65));
-        readBack("hashtable");
+        roundTrip("hashtable");
     }
 
     @Test
-    void shouldDumpListpacksOfSetsThatTheReaderTakes() {
+    void shouldRoundTripListpackSets() {
         io.clusterjar.store.SetValue set = new io.clusterjar.store.SetValue();
         for (String member : new String[] {"5", "a", "b"}) {
             set.add(Bytes.latin1(member), 0, member.length(), EncodingLimits.DEFAULT);
@@ -187,15 +187,15 @@ class DumpLikeRedisTest {
     @Test
     void shouldDumpSortedSetsAsRedisDoes() {
         client.call("ZADD", "k", "1", "a", "1", "b", "2", "5", "-inf", "x", "inf", "y", "0.5", "z", "1e300", "w");
-        sameBytes("listpack");
+        assertSameDump("listpack");
         client.call("ZADD", "k", "0.1", "short fractions differ in digits, not in value");
-        sameBytes("listpack");
+        assertSameDump("listpack");
         for (int i = 0; i < 300; i++) {
             client.call("ZADD", "k", Double.toString(i * 0.37 - 40), "member" + (i % 7) + i);
         }
-        sameBytes("skiplist");
+        assertSameDump("skiplist");
         client.call("DEL", "k");
         client.call("ZADD", "k", "1", "m".repeat(65));
-        sameBytes("skiplist");
+        assertSameDump("skiplist");
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class DumpPayloadTest {
     @Test
-    void shouldTakeNoMoreMemoryThanThereIs() {
+    void shouldFailWhenPayloadExceedsAvailableMemory() {
         byte[] noise = new byte[5 * Memory.SMALL_BYTES];
         new SplittableRandom(1).nextBytes(noise);
         Value value = StringValue.of(noise);

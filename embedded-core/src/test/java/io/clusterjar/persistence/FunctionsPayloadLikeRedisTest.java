@@ -28,34 +28,36 @@ class FunctionsPayloadLikeRedisTest {
     private static final String NEW_ONE = "#!lua name=one\nredis.register_function('h', function() return 4 end)";
     private static final String BROKEN = "#!lua name=broken\nx y";
 
-    private final boolean isOlder;
+    private final boolean isRedis70;
     private final RespClient real;
-    private final RespClient own;
+    private final RespClient embedded;
 
-    FunctionsPayloadLikeRedisTest(RealRedis redis, EmbeddedRedis ours) throws IOException {
-        isOlder = redis.server() == RealServer.REDIS_7_0;
+    FunctionsPayloadLikeRedisTest(RealRedis redis, EmbeddedRedis node) throws IOException {
+        isRedis70 = redis.server() == RealServer.REDIS_7_0;
         real = redis.connect();
-        own = new RespClient(new Socket(InetAddress.getLoopbackAddress(), ours.port()));
+        embedded = new RespClient(new Socket(InetAddress.getLoopbackAddress(), node.port()));
     }
 
     @BeforeEach
-    void forgetFunctions() {
+    void flushFunctions() {
         real.call("FUNCTION", "FLUSH");
-        own.call("FUNCTION", "FLUSH");
+        embedded.call("FUNCTION", "FLUSH");
     }
 
     @AfterEach
     void disconnect() {
         real.close();
-        own.close();
+        embedded.close();
     }
 
-    private void same(String... words) {
-        same(Arrays.stream(words).map(Bytes::latin1).toArray(byte[][]::new));
+    private void assertSameReply(String... args) {
+        assertSameReply(Arrays.stream(args).map(Bytes::latin1).toArray(byte[][]::new));
     }
 
-    private void same(byte[]... words) {
-        assertThat(RespText.show(own.call(words))).as(RespText.line(words)).isEqualTo(RespText.show(real.call(words)));
+    private void assertSameReply(byte[]... args) {
+        assertThat(RespText.show(embedded.call(args)))
+                .as(RespText.line(args))
+                .isEqualTo(RespText.show(real.call(args)));
     }
 
     private static byte[] dump(RespClient client) {
@@ -64,7 +66,7 @@ class FunctionsPayloadLikeRedisTest {
         while (reply[start] != '\n') {
             start++;
         }
-        return RealDump.withVersion(Arrays.copyOfRange(reply, start + 1, reply.length - 2), RealDump.OLDER_VERSION);
+        return RedisDumps.withVersion(Arrays.copyOfRange(reply, start + 1, reply.length - 2), RedisDumps.OLDER_VERSION);
     }
 
     private static byte[] payload(String... sources) {
@@ -73,37 +75,37 @@ class FunctionsPayloadLikeRedisTest {
 
     /** Restores the payload on both servers and compares the resulting libraries. */
     private void restore(byte[] payload, String... policy) {
-        byte[][] words = new byte[3 + policy.length][];
-        words[0] = Bytes.latin1("FUNCTION");
-        words[1] = Bytes.latin1("RESTORE");
-        words[2] = RealDump.withVersion(payload, RealDump.OLDER_VERSION);
+        byte[][] args = new byte[3 + policy.length][];
+        args[0] = Bytes.latin1("FUNCTION");
+        args[1] = Bytes.latin1("RESTORE");
+        args[2] = RedisDumps.withVersion(payload, RedisDumps.OLDER_VERSION);
         for (int i = 0; i < policy.length; i++) {
-            words[3 + i] = Bytes.latin1(policy[i]);
+            args[3 + i] = Bytes.latin1(policy[i]);
         }
-        same(words);
+        assertSameReply(args);
         for (String name : List.of("one", "long", "other", "broken")) {
-            same("FUNCTION", "LIST", "LIBRARYNAME", name, "WITHCODE");
+            assertSameReply("FUNCTION", "LIST", "LIBRARYNAME", name, "WITHCODE");
         }
         for (String name : List.of("f", "g", "h")) {
-            same("FCALL", name, "0");
+            assertSameReply("FCALL", name, "0");
         }
     }
 
     @Test
-    void shouldDumpTheBytesOfRedisAndTakeThemBack() {
-        assertThat(dump(own)).isEqualTo(dump(real));
+    void shouldDumpAndRestoreSameBytesAsRedis() {
+        assertThat(dump(embedded)).isEqualTo(dump(real));
         for (String source : List.of(ONE, LONG)) {
-            same("FUNCTION", "LOAD", source);
-            byte[] theirs = dump(real);
-            assertThat(dump(own)).isEqualTo(theirs);
-            same("FUNCTION", "FLUSH");
-            restore(theirs);
-            same("FUNCTION", "FLUSH");
+            assertSameReply("FUNCTION", "LOAD", source);
+            byte[] realDump = dump(real);
+            assertThat(dump(embedded)).isEqualTo(realDump);
+            assertSameReply("FUNCTION", "FLUSH");
+            restore(realDump);
+            assertSameReply("FUNCTION", "FLUSH");
         }
     }
 
     @Test
-    void shouldDoWithWhatIsThereAsThePolicySays() {
+    void shouldApplyRestorePolicyToExistingLibraries() {
         restore(payload(ONE, LONG));
         restore(payload(ONE));
         restore(payload(NEW_ONE), "APPEND");
@@ -119,8 +121,8 @@ class FunctionsPayloadLikeRedisTest {
     }
 
     @Test
-    void shouldTakeNothingOfAPayloadThatIsWrong() {
-        same("FUNCTION", "LOAD", ONE);
+    void shouldRestoreNothingWhenPayloadIsInvalid() {
+        assertSameReply("FUNCTION", "LOAD", ONE);
         restore(payload(LONG, LONG));
         restore(payload(LONG, OTHER_F, ONE.replace("one", "other")), "REPLACE");
         restore(payload(LONG, BROKEN));
@@ -129,19 +131,19 @@ class FunctionsPayloadLikeRedisTest {
         restore(payload(LONG, "#!other name=broken\nreturn 1"));
         restore(DumpPayload.encode(io.clusterjar.store.StringValue.of(5)));
         for (int type : new int[] {0, 246, 250, 255}) {
-            if (type == 246 && isOlder) {
+            if (type == 246 && isRedis70) {
                 continue; // 7.0 still reads the format of its release candidates
             }
             byte[] changed = payload(LONG);
             changed[0] = (byte) type;
             restore(changed);
         }
-        byte[] whole = payload(LONG, OTHER_F);
-        for (int length : new int[] {1, 2, 5, whole.length / 2, whole.length - 11}) {
-            restore(Arrays.copyOf(Arrays.copyOf(whole, length), length + DumpPayload.FOOTER_BYTES));
+        byte[] complete = payload(LONG, OTHER_F);
+        for (int length : new int[] {1, 2, 5, complete.length / 2, complete.length - 11}) {
+            restore(Arrays.copyOf(Arrays.copyOf(complete, length), length + DumpPayload.FOOTER_BYTES));
         }
         byte[] damaged = payload(LONG);
         damaged[20] ^= 0x55;
-        same(Bytes.latin1("FUNCTION"), Bytes.latin1("RESTORE"), damaged);
+        assertSameReply(Bytes.latin1("FUNCTION"), Bytes.latin1("RESTORE"), damaged);
     }
 }

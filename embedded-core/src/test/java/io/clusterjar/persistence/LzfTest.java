@@ -10,7 +10,7 @@ class LzfTest {
     private final Lzf lzf = new Lzf();
 
     @Test
-    void shouldGiveBackWhatWasCompressed() {
+    void shouldRoundTripRandomInput() {
         SplittableRandom random = new SplittableRandom(4);
         int compressed = 0;
         for (int i = 0; i < 3000; i++) {
@@ -33,25 +33,25 @@ class LzfTest {
                 byte[] back = new byte[in.length];
                 assertThat(Lzf.decompress(out, 0, size, back)).isTrue();
                 assertThat(back).isEqualTo(in);
-                assertThat(Lzf.plausible(size, in.length)).isTrue();
+                assertThat(Lzf.isPlausible(size, in.length)).isTrue();
             }
         }
         assertThat(compressed).isGreaterThan(500);
     }
 
     @Test
-    void shouldNeverReachBeyondItsArraysWhenBytesAreDamaged() {
+    void shouldStayInBoundsWhenInputIsCorrupt() {
         SplittableRandom random = new SplittableRandom(8);
         byte[] text = "to be or not to be, to be or not to be, to be or not to be; that is the question; to be"
                 .getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         byte[] out = new byte[text.length];
         int size = lzf.compress(text, 0, text.length, out, text.length - 4);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 10_000; i++) {
             byte[] damaged = Arrays.copyOf(out, size);
             damaged[random.nextInt(size)] = (byte) random.nextInt(256);
-            refused += Lzf.decompress(damaged, 0, random.nextInt(size + 1), new byte[text.length]) ? 0 : 1;
+            rejected += Lzf.decompress(damaged, 0, random.nextInt(size + 1), new byte[text.length]) ? 0 : 1;
         }
-        assertThat(refused).isGreaterThan(5000);
+        assertThat(rejected).isGreaterThan(5000);
     }
 }

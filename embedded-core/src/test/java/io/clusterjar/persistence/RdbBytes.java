@@ -20,27 +20,27 @@ final class RdbBytes {
 
     static byte[] of(Keyspace keyspace, Collection<byte[]> functions, ServerConfig config) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        Snapshot.write(keyspace, functions, INFO, config, Memory.PLENTY, bytes::write);
+        RdbSnapshots.write(keyspace, functions, INFO, config, Memory.UNLIMITED, bytes::write);
         return bytes.toByteArray();
     }
 
     /** Returns a source that delivers at most {@code chunkBytes} per read. */
-    static Source inPieces(byte[] file, IntSupplier pieceBytes) {
-        Source whole = Source.of(file);
-        return new Source() {
+    static ByteSource chunked(byte[] file, IntSupplier chunkBytes) {
+        ByteSource delegate = ByteSource.of(file);
+        return new ByteSource() {
             @Override
             public int read(byte[] into, int offset, int length) {
-                return whole.read(into, offset, Math.min(length, pieceBytes.getAsInt()));
+                return delegate.read(into, offset, Math.min(length, chunkBytes.getAsInt()));
             }
 
             @Override
             public long lengthBytes() {
-                return whole.lengthBytes();
+                return delegate.lengthBytes();
             }
 
             @Override
             public void close() {
-                whole.close();
+                delegate.close();
             }
         };
     }

@@ -6,10 +6,10 @@ import io.clusterjar.base.Memory;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.store.EncodingLimits;
-import io.clusterjar.store.Frequency;
+import io.clusterjar.store.FunctionLibraries;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.Keyspace;
-import io.clusterjar.store.Libraries;
+import io.clusterjar.store.LfuCounter;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
@@ -31,22 +31,22 @@ class RdbLikeRedisTest {
     Path directory;
 
     @Test
-    void shouldGoRoundThroughFilesOfARealRedis() throws IOException {
-        byte[] theirs;
+    void shouldRoundTripRdbFileOfRedis() throws IOException {
+        byte[] real;
         String digest;
         try (RealRedis redis = RealRedis.start("--enable-debug-command", "yes");
                 RespClient client = redis.connect()) {
             fill(client);
             digest = client.call("DEBUG", "DIGEST");
             assertThat(client.call("SAVE")).isEqualTo("+OK\r\n");
-            theirs = Files.readAllBytes(directoryOf(client).resolve("dump.rdb"));
+            real = Files.readAllBytes(directoryOf(client).resolve("dump.rdb"));
         }
-        RdbLoader loader = load(theirs);
+        RdbLoader loader = load(real);
         assertThat(loader.auxiliary()).containsKeys("redis-ver", "redis-bits", "ctime", "used-mem", "aof-base");
         assertThat(libraries.sources()).hasSize(1);
 
-        byte[] ours = RdbBytes.of(keyspace, libraries.sources(), ServerConfig.redisDefaults());
-        Files.write(directory.resolve("ours.rdb"), RealDump.olderFile(ours));
+        byte[] embedded = RdbBytes.of(keyspace, libraries.sources(), ServerConfig.redisDefaults());
+        Files.write(directory.resolve("ours.rdb"), RedisDumps.downgradeFile(embedded));
         try (RealRedis redis = RealRedis.start(
                         "--enable-debug-command", "yes", "--dir", directory.toString(), "--dbfilename", "ours.rdb");
                 RespClient client = redis.connect()) {
@@ -58,30 +58,30 @@ class RdbLikeRedisTest {
 
     @ParameterizedTest
     @CsvSource({"allkeys-lfu, FREQ", "allkeys-lru, IDLETIME"})
-    void shouldKeepTheUseOfKeysWhenThePolicyGoesByIt(String policy, String use) throws IOException {
+    void shouldPreserveLruAndLfuDataWhenPolicyUsesIt(String policy, String use) throws IOException {
         ServerConfig config = ServerConfig.redisDefaults();
         config.set(ConfigKey.MAXMEMORY_POLICY, policy);
-        byte[] theirs;
+        byte[] real;
         try (RealRedis redis = RealRedis.start("--maxmemory-policy", policy, "--lfu-decay-time", "0");
                 RespClient client = redis.connect()) {
             client.call("SET", "k", "v");
-            byte[][] restore = RespText.words("RESTORE k 0 payload REPLACE " + use + " 77");
-            restore[3] = RealDump.withVersion(RealDump.dump(client, "k"), RealDump.OLDER_VERSION);
+            byte[][] restore = RespText.splitArgs("RESTORE k 0 payload REPLACE " + use + " 77");
+            restore[3] = RedisDumps.withVersion(RedisDumps.dump(client, "k"), RedisDumps.OLDER_VERSION);
             client.call(restore);
             client.call("SAVE");
-            theirs = Files.readAllBytes(directoryOf(client).resolve("dump.rdb"));
+            real = Files.readAllBytes(directoryOf(client).resolve("dump.rdb"));
         }
         RdbLoader loader = new RdbLoader(keyspace, libraries, EncodingLimits.DEFAULT, NOW_MS, false);
-        RdbReader.readAll(theirs, loader.by(config), EncodingLimits.DEFAULT);
+        RdbReader.readAll(real, loader.configure(config), EncodingLimits.DEFAULT);
         KeyEntry entry = keyspace.db(0).find(new byte[] {'k'});
         assertThat(entry).isNotNull();
-        long loaded = config.usesFrequency()
-                ? Frequency.counter(entry.access(), NOW_MS, 1)
+        long loaded = config.isLfu()
+                ? LfuCounter.counter(entry.access(), NOW_MS, 1)
                 : NOW_MS / 1000 - Integer.toUnsignedLong(entry.access());
         assertThat(loaded).isBetween(77L, 90L);
 
-        byte[] ours = RdbBytes.of(keyspace, List.of(), config);
-        Files.write(directory.resolve("ours.rdb"), RealDump.olderFile(ours));
+        byte[] embedded = RdbBytes.of(keyspace, List.of(), config);
+        Files.write(directory.resolve("ours.rdb"), RedisDumps.downgradeFile(embedded));
         try (RealRedis redis = RealRedis.start(
                         "--maxmemory-policy",
                         policy,
@@ -98,13 +98,13 @@ class RdbLikeRedisTest {
     }
 
     private Keyspace keyspace = new Keyspace(16, 1, false);
-    private final Libraries libraries = new Libraries();
+    private final FunctionLibraries libraries = new FunctionLibraries();
 
     private RdbLoader load(byte[] file) {
         SplittableRandom random = new SplittableRandom(9);
         keyspace = new Keyspace(16, 1, false);
         RdbLoader loader = new RdbLoader(keyspace, libraries, EncodingLimits.DEFAULT, NOW_MS, false);
-        Source source = RdbBytes.inPieces(file, () -> 1 + random.nextInt(random.nextBoolean() ? 10 : 5000));
+        ByteSource source = RdbBytes.chunked(file, () -> 1 + random.nextInt(random.nextBoolean() ? 10 : 5000));
         assertThat(new RdbReader(source, loader, EncodingLimits.DEFAULT).read()).isEqualTo(file.length);
         return loader;
     }
@@ -143,8 +143,10 @@ class RdbLikeRedisTest {
         disk.losePower();
         Keyspace other = new Keyspace(16, 2, false);
         RdbLoader loader = new RdbLoader(other, libraries, EncodingLimits.DEFAULT, NOW_MS, false);
-        assertThat(Snapshot.load(disk, "none.rdb", loader, Memory.PLENTY)).isFalse();
-        assertThat(Snapshot.load(disk, "dump.rdb", loader, Memory.PLENTY)).isTrue();
+        assertThat(RdbSnapshots.load(disk, "none.rdb", loader, Memory.UNLIMITED))
+                .isFalse();
+        assertThat(RdbSnapshots.load(disk, "dump.rdb", loader, Memory.UNLIMITED))
+                .isTrue();
         assertThat(loader.loaded()).isEqualTo(1);
         assertThat(other.db(3).find(new byte[] {'k'})).isNotNull();
         assertThat(disk.read("dump.rdb")).isEqualTo(file);

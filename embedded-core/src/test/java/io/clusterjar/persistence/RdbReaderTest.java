@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.store.EncodingLimits;
+import io.clusterjar.store.FunctionLibraries;
 import io.clusterjar.store.HashValue;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.Keyspace;
-import io.clusterjar.store.Libraries;
 import io.clusterjar.store.StringValue;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,7 +47,7 @@ class RdbReaderTest {
     }
 
     private static RdbLoader loader(Keyspace keyspace, long nowMs, boolean keepExpired) {
-        return new RdbLoader(keyspace, new Libraries(), EncodingLimits.DEFAULT, nowMs, keepExpired);
+        return new RdbLoader(keyspace, new FunctionLibraries(), EncodingLimits.DEFAULT, nowMs, keepExpired);
     }
 
     private static RdbLoader load(byte[] file) {
@@ -60,23 +60,23 @@ class RdbReaderTest {
     void shouldReadByteByByte() {
         byte[] file = file();
         RdbLoader loader = loader(new Keyspace(2, 1, false), NOW_MS, false);
-        Source source = RdbBytes.inPieces(file, () -> 1);
+        ByteSource source = RdbBytes.chunked(file, () -> 1);
         assertThat(new RdbReader(source, loader, EncodingLimits.DEFAULT).read()).isEqualTo(file.length);
         assertThat(loader.loaded()).isEqualTo(51);
     }
 
     @Test
-    void shouldLeaveWhatFollowsTheEnd() {
+    void shouldNotConsumeBytesAfterEndOfFile() {
         byte[] file = file();
         byte[] longer = Arrays.copyOf(file, file.length + 7);
-        RdbReader reader =
-                new RdbReader(Source.of(longer), loader(new Keyspace(2, 1, false), 0, true), EncodingLimits.DEFAULT);
+        RdbReader reader = new RdbReader(
+                ByteSource.of(longer), loader(new Keyspace(2, 1, false), 0, true), EncodingLimits.DEFAULT);
         assertThat(reader.read()).isEqualTo(file.length);
-        assertThat(reader.ahead()).hasSize(7);
+        assertThat(reader.unconsumed()).hasSize(7);
     }
 
     @Test
-    void shouldReadValuesThatAreLongerThanWhatIsReadAtOnce() {
+    void shouldReadValuesLargerThanReadBuffer() {
         SplittableRandom random = new SplittableRandom(3);
         Keyspace keyspace = new Keyspace(1, 1, false);
         byte[] noise = new byte[300_000];
@@ -86,7 +86,7 @@ class RdbReaderTest {
         keyspace.db(0).put(Bytes.latin1("half"), StringValue.of(half), false);
         byte[] file = RdbBytes.of(keyspace);
         Keyspace other = new Keyspace(1, 1, false);
-        Source source = RdbBytes.inPieces(file, () -> 1 + random.nextInt(100_000));
+        ByteSource source = RdbBytes.chunked(file, () -> 1 + random.nextInt(100_000));
         new RdbReader(source, loader(other, 0, true), EncodingLimits.DEFAULT).read();
         assertThat(file.length).isBetween(600_000, 620_000);
         assertThat(RdbBytes.of(other)).isEqualTo(file);
@@ -97,16 +97,16 @@ class RdbReaderTest {
         byte[] file = file();
         for (int length = 0; length < file.length; length++) {
             byte[] cut = Arrays.copyOf(file, length);
-            assertThatThrownBy(() -> load(cut)).isInstanceOf(CorruptRdb.class);
+            assertThatThrownBy(() -> load(cut)).isInstanceOf(CorruptRdbException.class);
         }
     }
 
     @Test
     @Timeout(60)
-    void shouldRefuseDamagedFilesAndNothingElse() {
+    void shouldThrowOnlyCorruptRdbWhenFileIsCorrupt() {
         SplittableRandom random = new SplittableRandom(6);
         byte[] file = file();
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
             byte[] damaged = file.clone();
             for (int j = random.nextInt(3); j >= 0; j--) {
@@ -114,12 +114,12 @@ class RdbReaderTest {
             }
             try {
                 load(damaged);
-            } catch (CorruptRdb expected) {
+            } catch (CorruptRdbException expected) {
                 assertThat(expected.offset()).isBetween(0L, (long) file.length);
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused).isGreaterThan(19_000);
+        assertThat(rejected).isGreaterThan(19_000);
     }
 
     @ParameterizedTest
@@ -138,24 +138,24 @@ class RdbReaderTest {
         HEAD + "00016b81ffffffffffffffff,12", // declared length out of range
         HEAD + "00016bc3058000bfffff0000000000,12" // implausible uncompressed length
     })
-    void shouldNameTheByteThatIsWrong(String hex, long offset) {
+    void shouldReportOffsetOfCorruptByte(String hex, long offset) {
         assertThatThrownBy(() -> load(Bytes.fromHex(hex)))
-                .isInstanceOf(CorruptRdb.class)
+                .isInstanceOf(CorruptRdbException.class)
                 .hasMessageEndingWith("at byte " + offset);
     }
 
     @Test
-    void shouldReadWhatItKnowsOfTheFilesOfRedis8AndNameTheRest() {
+    void shouldReadRedis8FilesAndReportUnsupportedTypes() {
         String file = "524544495330303132" + "fe00" + "f4050201" + "00016bc007"; // slot info and a key
         RdbLoader loader = load(Bytes.fromHex(file + "ff0000000000000000"));
         assertThat(loader.loaded()).isEqualTo(1);
         assertThatThrownBy(() -> load(Bytes.fromHex(file + "190168")))
-                .isInstanceOf(CorruptRdb.class)
+                .isInstanceOf(CorruptRdbException.class)
                 .hasMessage("hash field expiration (Redis 7.4) is not supported: value of unknown type 25 at byte 23");
     }
 
     @Test
-    void shouldPassOverDataOfModulesAndOldTimes() {
+    void shouldSkipModuleDataAndReadExpiryInSeconds() {
         List<String> seen = new ArrayList<>();
         String rdb = HEAD + "f7010202" + "018000000005" + "0203" + "0503616263" + "040000000000000000" + "0300000000"
                 + "00" // module data
@@ -171,7 +171,7 @@ class RdbReaderTest {
     }
 
     @Test
-    void shouldCountIdleTimeFromTheLoadUnlessTheFileSaysIt() {
+    void shouldCountIdleTimeFromLoadUnlessStored() {
         Keyspace keyspace = new Keyspace(1, 1, false);
         String keys = "00016ac007" + "f905" + "00016bc007" + "f807" + "00016cc008"; // no metadata, LFU, LRU
         RdbLoader loader = loader(keyspace, NOW_MS, false);
@@ -183,7 +183,7 @@ class RdbReaderTest {
     }
 
     @Test
-    void shouldPassOverKeysWhoseTimeHasComeUnlessTheyAreKept() {
+    void shouldSkipExpiredKeysUnlessKept() {
         byte[] file = file();
         RdbLoader late = loader(new Keyspace(2, 1, false), NOW_MS + 5001, false);
         RdbReader.readAll(file, late, EncodingLimits.DEFAULT);
@@ -195,15 +195,15 @@ class RdbReaderTest {
     }
 
     @Test
-    void shouldRefuseWhatTheKeySpaceCannotHold() {
+    void shouldRejectUnknownDatabaseAndDuplicateKey() {
         byte[] file = file();
         RdbLoader small = loader(new Keyspace(1, 1, false), NOW_MS, false);
         assertThatThrownBy(() -> RdbReader.readAll(file, small, EncodingLimits.DEFAULT))
-                .isInstanceOf(CorruptRdb.class)
+                .isInstanceOf(CorruptRdbException.class)
                 .hasMessageContaining("database 1 is out of range for databases=1");
         String twice = HEAD + "00016bc007" + "00016bc007" + "ff0000000000000000";
         assertThatThrownBy(() -> load(Bytes.fromHex(twice)))
-                .isInstanceOf(CorruptRdb.class)
+                .isInstanceOf(CorruptRdbException.class)
                 .hasMessageContaining("duplicate key 'k' at byte 14");
     }
 }

@@ -7,9 +7,9 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.command.CallFixture;
 import io.clusterjar.command.stream.StreamCommands;
 import io.clusterjar.store.EncodingLimits;
+import io.clusterjar.store.FunctionLibraries;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.Keyspace;
-import io.clusterjar.store.Libraries;
 import io.clusterjar.store.StreamConsumer;
 import io.clusterjar.store.StreamGroup;
 import io.clusterjar.store.StreamId;
@@ -42,11 +42,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("once")
 class StreamDumpLikeRedisTest {
     private static final long RECENT_MS = 24L * 3600 * 1000;
-    private final boolean isOlder;
+    private final boolean isRedis70;
     private final RespClient client;
 
     StreamDumpLikeRedisTest(RealRedis redis) {
-        isOlder = redis.server() == RealServer.REDIS_7_0;
+        isRedis70 = redis.server() == RealServer.REDIS_7_0;
         client = redis.connect();
     }
 
@@ -56,51 +56,51 @@ class StreamDumpLikeRedisTest {
     }
 
     @BeforeEach
-    void forgetKeys() {
+    void flushKeys() {
         client.call("FLUSHALL");
     }
 
     /** Converts a payload to the server's format. */
-    private byte[] asTheirs(byte[] payload) {
-        return isOlder ? secondVersion(payload) : payload;
+    private byte[] toServerFormat(byte[] payload) {
+        return isRedis70 ? toVersion2(payload) : payload;
     }
 
     /** Converts a payload to the Redis 7.0 format by dropping each consumer's active time. */
-    private static byte[] secondVersion(byte[] payload) {
+    private static byte[] toVersion2(byte[] payload) {
         assertThat(payload[0]).isEqualTo((byte) RdbFormat.TYPE_STREAM_LISTPACKS_3);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(RdbFormat.TYPE_STREAM_LISTPACKS_2);
         int at = 1;
         while (at < payload.length) {
-            if (at + 16 <= payload.length && isRecent(payload, at) && isConsumersSecond(payload, at + 8)) {
+            if (at + 16 <= payload.length && isRecent(payload, at) && isActiveTime(payload, at + 8)) {
                 out.write(payload, at, 8);
                 at += 16;
             } else {
                 out.write(payload[at++]);
             }
         }
-        return RealDump.withVersion(out.toByteArray(), RdbFormat.VERSION);
+        return RedisDumps.withVersion(out.toByteArray(), RdbFormat.VERSION);
     }
 
     private static boolean isRecent(byte[] bytes, int at) {
         return Math.abs(Bytes.longLe(bytes, at) - System.currentTimeMillis()) < RECENT_MS;
     }
 
-    private static boolean isConsumersSecond(byte[] bytes, int at) {
+    private static boolean isActiveTime(byte[] bytes, int at) {
         return isRecent(bytes, at) || Bytes.longLe(bytes, at) == StreamConsumer.NEVER;
     }
 
-    private StreamValue sameBytes() {
-        byte[] theirs = RealDump.dump(client, "k");
-        assertThat(theirs[0])
-                .isEqualTo((byte) (isOlder ? RdbFormat.TYPE_STREAM_LISTPACKS_2 : RdbFormat.TYPE_STREAM_LISTPACKS_3));
-        Value value = DumpPayload.decode(theirs, EncodingLimits.DEFAULT);
+    private StreamValue assertSameDump() {
+        byte[] real = RedisDumps.dump(client, "k");
+        assertThat(real[0])
+                .isEqualTo((byte) (isRedis70 ? RdbFormat.TYPE_STREAM_LISTPACKS_2 : RdbFormat.TYPE_STREAM_LISTPACKS_3));
+        Value value = DumpPayload.decode(real, EncodingLimits.DEFAULT);
         assertThat(value).isInstanceOf(StreamValue.class);
-        byte[] ours = DumpPayload.encode(value);
-        assertThat(Bytes.hex(asTheirs(ours))).isEqualTo(Bytes.hex(theirs));
-        assertThat(DumpPayload.encode(DumpPayload.decode(ours, EncodingLimits.DEFAULT)))
-                .isEqualTo(ours);
-        assertThat(DumpPayload.encode(value.copy())).isEqualTo(ours);
+        byte[] embedded = DumpPayload.encode(value);
+        assertThat(Bytes.hex(toServerFormat(embedded))).isEqualTo(Bytes.hex(real));
+        assertThat(DumpPayload.encode(DumpPayload.decode(embedded, EncodingLimits.DEFAULT)))
+                .isEqualTo(embedded);
+        assertThat(DumpPayload.encode(value.copy())).isEqualTo(embedded);
         return (StreamValue) value;
     }
 
@@ -109,7 +109,7 @@ class StreamDumpLikeRedisTest {
     void shouldDumpStreamsAsRedisDoes(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         client.call("XGROUP", "CREATE", "k", "empty", "$", "MKSTREAM");
-        sameBytes();
+        assertSameDump();
         for (int i = 1; i <= 600; i++) {
             switch (random.nextInt(12)) {
                 case 0 -> client.call("XDEL", "k", random.nextInt(i) + "-1");
@@ -123,49 +123,49 @@ class StreamDumpLikeRedisTest {
                     client.call("XADD", "k", i + "-" + random.nextInt(1, 5), "field", "" + i * 1000, "n", "text");
             }
             if (i % 50 == 0) {
-                sameBytes();
+                assertSameDump();
             }
         }
     }
 
     @Test
-    void shouldDumpStreamsThatRedisTakes() {
-        CallFixture ours = new CallFixture(new StreamCommands());
-        ours.nowMs(System.currentTimeMillis());
+    void shouldDumpStreamsThatRedisRestores() {
+        CallFixture embedded = new CallFixture(new StreamCommands());
+        embedded.nowMs(System.currentTimeMillis());
         for (int i = 1; i < 500; i++) {
-            ours.run("XADD k " + i + "-1 field value" + i + " n " + i * 999);
+            embedded.run("XADD k " + i + "-1 field value" + i + " n " + i * 999);
         }
-        ours.run("XDEL k 5-1 7-1 499-1");
-        ours.run("XTRIM k MINID 3");
-        ours.run("XGROUP CREATE k g 0");
-        ours.run("XGROUP CREATE k h 7-7 ENTRIESREAD 7");
-        ours.run("XREADGROUP GROUP g c COUNT 50 STREAMS k >");
-        ours.run("XREADGROUP GROUP g d COUNT 2 STREAMS k >");
-        ours.run("XGROUP CREATECONSUMER k g idle");
-        ours.run("XCLAIM k g d 0 8-1 9-1 IDLE 5000 RETRYCOUNT 9");
-        byte[] payload = asTheirs(DumpPayload.encode(valueOf(ours)));
-        assertThat(RealDump.restore(client, "k", payload)).isEqualTo("+OK\r\n");
+        embedded.run("XDEL k 5-1 7-1 499-1");
+        embedded.run("XTRIM k MINID 3");
+        embedded.run("XGROUP CREATE k g 0");
+        embedded.run("XGROUP CREATE k h 7-7 ENTRIESREAD 7");
+        embedded.run("XREADGROUP GROUP g c COUNT 50 STREAMS k >");
+        embedded.run("XREADGROUP GROUP g d COUNT 2 STREAMS k >");
+        embedded.run("XGROUP CREATECONSUMER k g idle");
+        embedded.run("XCLAIM k g d 0 8-1 9-1 IDLE 5000 RETRYCOUNT 9");
+        byte[] payload = toServerFormat(DumpPayload.encode(valueOf(embedded)));
+        assertThat(RedisDumps.restore(client, "k", payload)).isEqualTo("+OK\r\n");
         for (String line : new String[] {
             "XRANGE k - +", "XREVRANGE k + -", "XINFO STREAM k", "XINFO GROUPS k", "XPENDING k g", "XPENDING k h"
         }) {
-            byte[][] words = io.clusterjar.testing.RespText.words(line);
-            assertThat(Bytes.text(ours.run(words))).as(line).isEqualTo(Bytes.text(client.call(words)));
+            byte[][] args = io.clusterjar.testing.RespText.splitArgs(line);
+            assertThat(Bytes.text(embedded.run(args))).as(line).isEqualTo(Bytes.text(client.call(args)));
         }
     }
 
-    private static StreamValue valueOf(CallFixture ours) {
-        KeyEntry entry = ours.db().find(Bytes.latin1("k"));
+    private static StreamValue valueOf(CallFixture embedded) {
+        KeyEntry entry = embedded.db().find(Bytes.latin1("k"));
         assertThat(entry).isNotNull();
         return (StreamValue) entry.value();
     }
 
     @Test
-    void shouldReckonWhatTheFirstVersionLacks() {
-        CallFixture ours = new CallFixture(new StreamCommands());
-        ours.run("XADD k 3-3 a b");
-        ours.run("XADD k 4-4 a b");
-        StreamValue made = valueOf(ours);
-        RdbOut out = new RdbOut(null, true, bytes -> true);
+    void shouldDeriveFieldsMissingFromVersion1() {
+        CallFixture embedded = new CallFixture(new StreamCommands());
+        embedded.run("XADD k 3-3 a b");
+        embedded.run("XADD k 4-4 a b");
+        StreamValue made = valueOf(embedded);
+        RdbOutput out = new RdbOutput(null, true, bytes -> true);
         out.raw(RdbFormat.TYPE_STREAM_LISTPACKS);
         out.length(1);
         out.string(made.nodeId(0).toBytes());
@@ -204,7 +204,7 @@ class StreamDumpLikeRedisTest {
     }
 
     @Test
-    void shouldLoadFilesThatComeInPieces() throws IOException {
+    void shouldLoadFilesReadInChunks() throws IOException {
         client.call("SELECT", "0");
         for (int i = 1; i <= 1000; i++) {
             client.call("XADD", "k", i + "-1", "field", "value".repeat(i % 30), "n", "" + i);
@@ -214,36 +214,36 @@ class StreamDumpLikeRedisTest {
         assertThat(client.call("SAVE")).isEqualTo("+OK\r\n");
         String directory = client.call("CONFIG", "GET", "dir").split("\r\n")[4];
         byte[] file = Files.readAllBytes(Path.of(directory, "dump.rdb"));
-        Keyspace theirs = load(file);
-        byte[] again = RdbBytes.of(theirs);
-        Keyspace ours = load(again);
-        KeyEntry entry = ours.db(0).find(Bytes.latin1("k"));
+        Keyspace real = load(file);
+        byte[] again = RdbBytes.of(real);
+        Keyspace embedded = load(again);
+        KeyEntry entry = embedded.db(0).find(Bytes.latin1("k"));
         assertThat(entry).isNotNull();
-        assertThat(Bytes.hex(asTheirs(DumpPayload.encode(entry.value()))))
-                .isEqualTo(Bytes.hex(RealDump.dump(client, "k")));
+        assertThat(Bytes.hex(toServerFormat(DumpPayload.encode(entry.value()))))
+                .isEqualTo(Bytes.hex(RedisDumps.dump(client, "k")));
     }
 
     private static Keyspace load(byte[] file) {
         SplittableRandom random = new SplittableRandom(9);
         Keyspace keyspace = new Keyspace(16, 1, false);
-        RdbLoader loader = new RdbLoader(keyspace, new Libraries(), EncodingLimits.DEFAULT, 1, false);
-        Source source = RdbBytes.inPieces(file, () -> 1 + random.nextInt(random.nextBoolean() ? 10 : 5000));
+        RdbLoader loader = new RdbLoader(keyspace, new FunctionLibraries(), EncodingLimits.DEFAULT, 1, false);
+        ByteSource source = RdbBytes.chunked(file, () -> 1 + random.nextInt(random.nextBoolean() ? 10 : 5000));
         new RdbReader(source, loader, EncodingLimits.DEFAULT).read();
         return keyspace;
     }
 
     @Test
-    void shouldRefuseOrReadWhateverBytesWhenTheyAreDamaged() {
-        CallFixture ours = new CallFixture(new StreamCommands());
-        ours.run("XADD k 3-3 a b");
-        ours.run("XADD k 4-4 c d e f");
-        ours.run("XADD k 5-5 a 17");
-        ours.run("XDEL k 4-4");
-        ours.run("XGROUP CREATE k g 0");
-        ours.run("XREADGROUP GROUP g c STREAMS k >");
-        byte[] payload = DumpPayload.encode(valueOf(ours));
+    void shouldRejectOrReadCorruptBytes() {
+        CallFixture embedded = new CallFixture(new StreamCommands());
+        embedded.run("XADD k 3-3 a b");
+        embedded.run("XADD k 4-4 c d e f");
+        embedded.run("XADD k 5-5 a 17");
+        embedded.run("XDEL k 4-4");
+        embedded.run("XGROUP CREATE k g 0");
+        embedded.run("XREADGROUP GROUP g c STREAMS k >");
+        byte[] payload = DumpPayload.encode(valueOf(embedded));
         SplittableRandom random = new SplittableRandom(7);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
             byte[] damaged = payload.clone();
             damaged[1 + random.nextInt(damaged.length - 11)] = (byte) random.nextInt(256);
@@ -252,14 +252,14 @@ class StreamDumpLikeRedisTest {
                 if (read != null) {
                     walk(read);
                 }
-            } catch (CorruptRdb expected) {
-                refused++;
+            } catch (CorruptRdbException expected) {
+                rejected++;
             }
         }
-        assertThat(refused).isGreaterThan(5_000);
+        assertThat(rejected).isGreaterThan(5_000);
         byte[] tooShort = java.util.Arrays.copyOf(payload, 60);
         assertThatThrownBy(() -> DumpPayload.decode(tooShort, EncodingLimits.DEFAULT))
-                .isInstanceOf(CorruptRdb.class);
+                .isInstanceOf(CorruptRdbException.class);
     }
 
     /** Checks that a decoded stream can be iterated, encoded and trimmed without an exception. */

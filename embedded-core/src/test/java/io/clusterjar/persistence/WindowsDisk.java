@@ -13,7 +13,7 @@ public final class WindowsDisk implements Disk {
     /** One entry per handle. */
     private final List<String> open = new ArrayList<>();
 
-    private @Nullable Annex annex;
+    private @Nullable OffHeapConfig annex;
 
     /** Wraps {@code disk}, and adds each refused operation to {@code violations}. */
     public WindowsDisk(Disk disk, List<String> violations) {
@@ -23,12 +23,12 @@ public final class WindowsDisk implements Disk {
 
     /** Adds a value store whose file counts as open until its opener is closed. */
     public WindowsDisk withValueStore(long tailBytes) {
-        BlobStore.Opener blobs = new MemoryBlobs().opener();
+        BlobStore.Opener blobs = new MemoryBlobStore().opener();
         BlobStore.Opener mapping = new BlobStore.Opener() {
             @Override
-            public BlobStore open(boolean inOrder) {
+            public BlobStore open(boolean cleanShutdown) {
                 map();
-                return blobs.open(inOrder);
+                return blobs.open(cleanShutdown);
             }
 
             @Override
@@ -49,7 +49,7 @@ public final class WindowsDisk implements Disk {
                 blobs.close();
             }
         };
-        annex = new Annex(mapping, 1 << 20, tailBytes);
+        annex = new OffHeapConfig(mapping, 1 << 20, tailBytes);
         return this;
     }
 
@@ -61,8 +61,8 @@ public final class WindowsDisk implements Disk {
     }
 
     @Override
-    public @Nullable Source open(String name) {
-        Source source = disk.open(name);
+    public @Nullable ByteSource open(String name) {
+        ByteSource source = disk.open(name);
         return source == null ? null : new Reader(name, source);
     }
 
@@ -106,7 +106,7 @@ public final class WindowsDisk implements Disk {
     }
 
     @Override
-    public @Nullable Annex annex() {
+    public @Nullable OffHeapConfig offHeapConfig() {
         return annex;
     }
 
@@ -127,10 +127,10 @@ public final class WindowsDisk implements Disk {
         }
     }
 
-    private final class Reader extends Handle implements Source {
-        private final Source source;
+    private final class Reader extends Handle implements ByteSource {
+        private final ByteSource source;
 
-        Reader(String name, Source source) {
+        Reader(String name, ByteSource source) {
             super(name);
             this.source = source;
         }

@@ -28,15 +28,15 @@ class RequestParserTest {
             }
             requests.add(String.join("|", words));
         }
-        parser.keepRest();
+        parser.retainUnread();
         java.util.Arrays.fill(chunk, (byte) '?'); // simulates reuse of the receive buffer
         return requests;
     }
 
     @Test
-    void shouldCutPipelinedRequests() {
+    void shouldSplitPipelinedRequests() {
         assertThat(feed("*1\r\n$4\r\nPING\r\n*2\r\n$3\r\nGET\r\n$0\r\n\r\n")).containsExactly("PING", "GET|");
-        assertThat(parser.restBytes()).isZero();
+        assertThat(parser.retainedBytes()).isZero();
     }
 
     @Test
@@ -68,7 +68,7 @@ class RequestParserTest {
             parser.feed(chunk, 0, chunk.length);
             assertThat(parser.next()).isNull();
             int before = parser.bufferBytes();
-            parser.keepRest();
+            parser.retainUnread();
             grown += parser.bufferBytes() != before ? 1 : 0;
         }
         assertThat(grown).isLessThanOrEqualTo(2);
@@ -77,18 +77,18 @@ class RequestParserTest {
         assertThat(args).isNotNull();
         assertThat(args.length(1)).isEqualTo(size);
         assertThat(args.buffer().length).isLessThan(size + 1024);
-        parser.keepRest();
+        parser.retainUnread();
         assertThat(parser.bufferBytes()).isLessThanOrEqualTo(64 * 1024);
     }
 
     @Test
-    void shouldSeldomMoveRequestsThatWaitWhileOthersAreRun() {
+    void shouldRarelyCompactPendingRequests() {
         int count = 1000;
         byte[] stream = bytes("*1\r\n$4\r\nPING\r\n".repeat(count));
         parser.feed(stream, 0, stream.length);
         int moves = 0;
         for (int i = 0; i < count; i++) {
-            parser.keepRest();
+            parser.retainUnread();
             assertThat(parser.next()).isNotNull();
             moves += parser.requestOffset() == 0 ? 1 : 0;
         }
@@ -111,13 +111,13 @@ class RequestParserTest {
                 "SET \"a\"b\\r\\n; unbalanced quotes in request",
                 "SET 'a\\r\\n; unbalanced quotes in request"
             })
-    void shouldRefuseWhatIsNoRequest(String stream, String error) {
+    void shouldRejectMalformedRequests(String stream, String error) {
         assertThatThrownBy(() -> feed(stream.replace("\\r", "\r").replace("\\n", "\n")))
                 .hasMessage("ERR Protocol error: " + error.strip());
     }
 
     @Test
-    void shouldRefuseLinesWithoutEnd() {
+    void shouldRejectOverlongLines() {
         String digits = "1".repeat(RequestParser.LINE_LIMIT + 1);
         assertThatThrownBy(() -> feed("*" + digits)).hasMessageEndingWith("too big mbulk count string");
         assertThatThrownBy(() -> new RequestParserTest().feed("*1\r\n$" + digits))
@@ -140,7 +140,7 @@ class RequestParserTest {
     }
 
     @Test
-    void shouldKeepNothingOfALongRequestOnceItIsDone() {
+    void shouldReleaseBufferAfterLargeRequest() {
         String value = "v".repeat(1_000_000);
         byte[] request = bytes("*2\r\n$4\r\nECHO\r\n$" + value.length() + "\r\n" + value + "\r\n");
         Args args = null;
@@ -149,19 +149,19 @@ class RequestParserTest {
             parser.feed(request, at, Math.min(60_000, request.length - at));
             args = parser.next();
             if (args == null) {
-                parser.keepRest();
+                parser.retainUnread();
             }
         }
         assertThat(args).isNotNull();
         assertThat(args.length(1)).isEqualTo(value.length());
 
-        parser.keepRest();
+        parser.retainUnread();
 
         assertThat(args.buffer().length).isLessThan(70_000);
     }
 
     @Test
-    void shouldForgetWhereTheWordsOfARequestWithManyWere() {
+    void shouldReleaseOffsetsAfterRequestWithManyArguments() {
         int count = 100_000;
         byte[] request = bytes("*" + count + "\r\n" + "$1\r\nk\r\n".repeat(count));
         parser.feed(request, 0, request.length);
@@ -169,7 +169,7 @@ class RequestParserTest {
         assertThat(args).isNotNull();
         assertThat(args.count()).isEqualTo(count);
 
-        parser.keepRest();
+        parser.retainUnread();
 
         for (int i = 0; i < 1024; i++) {
             args.add(0, 0);

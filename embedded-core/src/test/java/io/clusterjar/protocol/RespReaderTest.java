@@ -47,8 +47,9 @@ class RespReaderTest {
         if (value instanceof RespValue.Push push) {
             return ">" + push.elements().stream().map(RespReaderTest::show).toList();
         }
-        if (value instanceof RespValue.Attributed said) {
-            return "|" + said.attributes().stream().map(RespReaderTest::show).toList() + show(said.value());
+        if (value instanceof RespValue.Attributed attributed) {
+            return "|"
+                    + attributed.attributes().stream().map(RespReaderTest::show).toList() + show(attributed.value());
         }
         if (value instanceof RespValue.Status
                 || value instanceof RespValue.ErrorReply
@@ -60,8 +61,8 @@ class RespReaderTest {
 
     @Test
     void shouldReadEveryTypeWhereverTheChunksEnd() {
-        List<String> whole = read(STREAM);
-        assertThat(whole)
+        List<String> expected = read(STREAM);
+        assertThat(expected)
                 .containsExactly(
                         "OK",
                         "ERR no such key",
@@ -82,26 +83,26 @@ class RespReaderTest {
         for (int cut = 0; cut <= STREAM.length(); cut++) {
             assertThat(read(STREAM.substring(0, cut), STREAM.substring(cut)))
                     .as("cut %s", cut)
-                    .isEqualTo(whole);
+                    .isEqualTo(expected);
         }
-        assertThat(read(STREAM.split("(?<=.)", -1))).isEqualTo(whole);
+        assertThat(read(STREAM.split("(?<=.)", -1))).isEqualTo(expected);
     }
 
     @Test
-    void shouldRefuseWhatIsNoReply() {
-        assertThatThrownBy(() -> read("?\r\n")).isInstanceOf(ProtocolError.class);
-        assertThatThrownBy(() -> read(":12x\r\n")).isInstanceOf(ProtocolError.class);
+    void shouldRejectMalformedReplies() {
+        assertThatThrownBy(() -> read("?\r\n")).isInstanceOf(RespProtocolException.class);
+        assertThatThrownBy(() -> read(":12x\r\n")).isInstanceOf(RespProtocolException.class);
         assertThatThrownBy(() -> read("*1\r\n".repeat(RespReader.DEPTH_LIMIT + 1)))
-                .isInstanceOf(ProtocolError.class);
+                .isInstanceOf(RespProtocolException.class);
     }
 
     @Test
-    void shouldGiveWhatFollowsTheReplies() {
+    void shouldReturnRemainingBytes() {
         RespReader reader = new RespReader();
         byte[] bytes = "+FULLRESYNC id 0\r\n$3\r\nRDB".getBytes(StandardCharsets.ISO_8859_1);
         reader.feed(bytes, 0, bytes.length);
         assertThat(reader.next()).isEqualTo(new RespValue.Status("FULLRESYNC id 0"));
-        assertThat(new String(reader.takeRest(), StandardCharsets.ISO_8859_1)).isEqualTo("$3\r\nRDB");
+        assertThat(new String(reader.takeUnread(), StandardCharsets.ISO_8859_1)).isEqualTo("$3\r\nRDB");
         assertThat(reader.buffered()).isZero();
     }
 }

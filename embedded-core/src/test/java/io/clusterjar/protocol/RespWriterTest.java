@@ -7,52 +7,52 @@ import org.junit.jupiter.api.Test;
 
 /** Tests replies that exceed the available memory. */
 class RespWriterTest {
-    private int asked;
+    private int memoryChecks;
 
     private final RespWriter out = new RespWriter(new Memory() {
         @Override
-        public boolean lends(long bytes) {
-            asked++;
+        public boolean canAllocate(long bytes) {
+            memoryChecks++;
             return bytes < 200_000;
         }
 
         @Override
-        public boolean keeps(long bytes) {
+        public boolean canStore(long bytes) {
             return true;
         }
     });
 
     @Test
-    void shouldAskNoMoreOnceSomethingIsLeftOut() {
+    void shouldStopRequestingMemoryWhenTruncated() {
         out.status("OK");
         int start = out.length();
         out.array(1000);
         for (int i = 0; i < 1000; i++) {
             out.bulk(new byte[1000]);
         }
-        assertThat(out.isCut()).isTrue();
-        assertThat(asked).isEqualTo(3);
+        assertThat(out.isOverflowed()).isTrue();
+        assertThat(memoryChecks).isEqualTo(3);
 
         out.truncate(start);
-        assertThat(out.isCut()).isFalse();
+        assertThat(out.isOverflowed()).isFalse();
         out.integer(7);
         assertThat(out.toBytes()).asString().isEqualTo("+OK\r\n:7\r\n");
     }
 
     @Test
-    void shouldEndALineOnlyWhereTheErrorEnds() {
+    void shouldReplaceNewlinesInErrors() {
         out.error("ERR Unknown node a\r\nb\r\n\n");
         assertThat(out.toBytes()).asString().isEqualTo("-ERR Unknown node a  b\r\n");
     }
 
     @Test
-    void shouldAskForAllElementsWhenAnArrayBegins() {
+    void shouldCheckMemoryForAllElementsWhenArrayStarts() {
         out.array(100_000);
-        assertThat(out.isCut()).isTrue();
+        assertThat(out.isOverflowed()).isTrue();
     }
 
     @Test
-    void shouldBeginAnewWhenItsBytesAreTaken() {
+    void shouldResetWhenBufferIsTaken() {
         out.integer(1);
         int length = out.length();
         byte[] taken = out.take();

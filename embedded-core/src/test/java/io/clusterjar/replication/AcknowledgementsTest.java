@@ -3,29 +3,29 @@ package io.clusterjar.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.net.LinkCut;
-import io.clusterjar.replication.ReplicationWorld.Client;
-import io.clusterjar.replication.ReplicationWorld.Node;
+import io.clusterjar.replication.ReplicationFixture.Client;
+import io.clusterjar.replication.ReplicationFixture.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests when {@code WAIT} blocks and when it returns. */
 class AcknowledgementsTest {
-    private final ReplicationWorld world = new ReplicationWorld();
+    private final ReplicationFixture fixture = new ReplicationFixture();
 
     @AfterEach
     void close() {
-        world.close();
+        fixture.close();
     }
 
     @Test
     void shouldAnswerWaitersWhenReplicasAcknowledge() {
-        Node master = world.node("master");
-        world.node("replica").follow(master);
+        Node master = fixture.node("master");
+        fixture.node("replica").replicateFrom(master);
         Client client = master.client();
         client.call("SET a 1");
         assertThat(client.call("WAIT 1 0")).isEqualTo(":1\r\n");
         assertThat(client.call("WAIT 2 100")).isEmpty();
-        world.pass(100);
+        fixture.advance(100);
         assertThat(client.text()).isEqualTo(":1\r\n");
         client.call("MULTI");
         client.call("WAIT 5 0");
@@ -36,31 +36,31 @@ class AcknowledgementsTest {
     /** A deletion by active expiry does not count as a write of the next client. */
     @Test
     void shouldWaitForNoDeletionsButItsOwn() {
-        Node master = world.node("master");
-        world.node("replica").follow(master);
-        world.world.network().isolate("replica", LinkCut.BLACKHOLE);
+        Node master = fixture.node("master");
+        fixture.node("replica").replicateFrom(master);
+        fixture.runtime.network().isolate("replica", LinkCut.BLACKHOLE);
         master.call("SET short 1 PX 300");
-        world.pass(1000);
+        fixture.advance(1000);
         Client reader = master.client();
         reader.call("GET a");
         assertThat(reader.call("WAIT 1 500")).isEqualTo(":1\r\n");
 
         master.call("DEBUG SET-ACTIVE-EXPIRE 0");
         master.call("SET short 1 PX 300");
-        world.pass(1000);
+        fixture.advance(1000);
         reader.call("GET short"); // lazy expiry deletes the key
         assertThat(reader.call("WAIT 1 500")).isEmpty();
     }
 
     /** The deletion of a migrated key counts as a write of the client that sent {@code MIGRATE}. */
     @Test
-    void shouldWaitForTheDeletionOfWhatWasMoved() {
-        Node master = world.node("master");
-        Node target = world.node("target");
-        world.node("replica").follow(master);
+    void shouldWaitForTheDeletionOfAMigratedKey() {
+        Node master = fixture.node("master");
+        Node target = fixture.node("target");
+        fixture.node("replica").replicateFrom(master);
         master.call("SET k v");
-        world.pass(1000);
-        world.world.network().isolate("replica", LinkCut.BLACKHOLE);
+        fixture.advance(1000);
+        fixture.runtime.network().isolate("replica", LinkCut.BLACKHOLE);
         Client mover = master.client();
         assertThat(mover.call("MIGRATE 127.0.0.1 " + target.address.port() + " k 0 1000"))
                 .isEqualTo("+OK\r\n");
@@ -68,8 +68,8 @@ class AcknowledgementsTest {
     }
 
     @Test
-    void shouldRefuseToWaitWhenTheTimeCannotBeSaid() {
-        Node master = world.node("master");
+    void shouldRejectATimeoutOutOfRange() {
+        Node master = fixture.node("master");
         assertThat(master.call("WAIT 1 9223372036854775807")).isEqualTo("-ERR timeout is out of range\r\n");
         assertThat(master.call("WAIT 1 -1")).isEqualTo("-ERR timeout is negative\r\n");
         assertThat(master.info("blocked_clients")).isEqualTo("0");
@@ -77,7 +77,7 @@ class AcknowledgementsTest {
 
     @Test
     void shouldForgetAWaiterWhenItIsUnblocked() {
-        Node master = world.node("master");
+        Node master = fixture.node("master");
         Client client = master.client();
         String id = client.call("CLIENT ID").substring(1).strip();
         client.call("SET a 1");
@@ -89,22 +89,22 @@ class AcknowledgementsTest {
         gone.call("WAIT 1 0");
         gone.close();
 
-        world.node("replica").follow(master);
+        fixture.node("replica").replicateFrom(master);
         assertThat(client.text()).isEmpty(); // the current WAIT needs two replicas; the earlier ones no longer apply
         master.call("CLIENT UNBLOCK " + id);
         assertThat(client.text()).isEqualTo(":1\r\n");
     }
 
     @Test
-    void shouldTellWaitersWhenTheMasterBecomesAReplica() {
-        Node master = world.node("master");
-        Node other = world.node("other");
+    void shouldUnblockClientsWhenTheMasterBecomesAReplica() {
+        Node master = fixture.node("master");
+        Node other = fixture.node("other");
         Client waiter = master.client();
         waiter.call("WAIT 1 0");
         Client popper = master.client();
         popper.call("BLPOP l 0");
 
-        master.follow(other);
+        master.replicateFrom(other);
 
         assertThat(waiter.text()).startsWith("-UNBLOCKED");
         assertThat(popper.text()).startsWith("-UNBLOCKED");
@@ -114,8 +114,8 @@ class AcknowledgementsTest {
 
     /** A manual failover waits until a replica has exactly the offset that the master had when the pause began. */
     @Test
-    void shouldAskForAcknowledgementsOnlyAfterAPause() {
-        Node master = world.node("master");
+    void shouldDeferGetackUntilThePauseEnds() {
+        Node master = fixture.node("master");
         Client raw = master.client();
         raw.call("PSYNC ? -1");
         raw.call("REPLCONF ACK 0");
@@ -126,7 +126,7 @@ class AcknowledgementsTest {
         assertThat(master.offset()).isEqualTo(offset);
         assertThat(raw.text()).isEmpty();
 
-        world.pass(600);
+        fixture.advance(600);
         assertThat(raw.text()).contains("GETACK");
         master.call("FAILOVER"); // requests the replica offsets immediately
         assertThat(raw.text()).contains("GETACK");

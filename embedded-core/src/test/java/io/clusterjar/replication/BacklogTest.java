@@ -55,26 +55,26 @@ class BacklogTest {
     }
 
     @Test
-    void shouldContinueThePreviousHistoryUpToTheBranchOnly() {
-        ReplicationHistory history = new ReplicationHistory(new SeededRandom(1), new RespWriter());
+    void shouldAcceptThePreviousReplicationIdOnlyUpToTheSwitch() {
+        ReplicationState history = new ReplicationState(new SeededRandom(1), new RespWriter());
         history.openBacklog(Backlog.MIN_SIZE_BYTES, true);
         history.append(new byte[100], 0, 100);
         String old = history.id();
-        history.branch();
+        history.shiftId();
         history.append(new byte[50], 0, 50);
-        assertThat(history.canContinue(old, 101)).isTrue();
-        assertThat(history.canContinue(old.toUpperCase(java.util.Locale.ROOT), 50))
+        assertThat(history.canPartialResync(old, 101)).isTrue();
+        assertThat(history.canPartialResync(old.toUpperCase(java.util.Locale.ROOT), 50))
                 .isTrue();
-        assertThat(history.canContinue(old, 102)).isFalse();
-        assertThat(history.canContinue(history.id(), 151)).isTrue();
-        assertThat(history.canContinue(ReplicationId.NONE, 1)).isFalse();
+        assertThat(history.canPartialResync(old, 102)).isFalse();
+        assertThat(history.canPartialResync(history.id(), 151)).isTrue();
+        assertThat(history.canPartialResync(ReplicationId.NONE, 1)).isFalse();
     }
 
     @Test
-    void shouldReachLessFarBackWhenThereIsNoMemoryToGrow() {
+    void shouldKeepFewerBytesWhenGrowingFails() {
         Backlog backlog = new Backlog(1_000_000, 1) {
             @Override
-            byte[] room(int lengthBytes) {
+            byte[] allocate(int lengthBytes) {
                 throw new OutOfMemoryError("as if");
             }
         };

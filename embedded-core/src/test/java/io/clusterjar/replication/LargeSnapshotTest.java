@@ -8,12 +8,12 @@ import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.DirectStream;
 import io.clusterjar.net.StreamPlane;
+import io.clusterjar.persistence.ByteSource;
 import io.clusterjar.persistence.Disk;
 import io.clusterjar.persistence.RdbInfo;
 import io.clusterjar.persistence.RdbReader;
-import io.clusterjar.persistence.Snapshot;
-import io.clusterjar.persistence.Source;
-import io.clusterjar.persistence.Spool;
+import io.clusterjar.persistence.RdbSnapshots;
+import io.clusterjar.persistence.RdbSpool;
 import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.Keyspace;
 import io.clusterjar.store.StringValue;
@@ -35,13 +35,13 @@ class LargeSnapshotTest {
     private static final long MIN_LENGTH_BYTES = (long) VALUE_BYTES * KEYS; // just over 2^31
 
     /** A single-file disk that stores large writes by reference, or only counts bytes. */
-    private static final class OneFile implements Disk {
-        private final boolean keeps;
-        private final List<byte[]> pieces = new ArrayList<>();
+    private static final class SingleFileDisk implements Disk {
+        private final boolean retainsData;
+        private final List<byte[]> chunks = new ArrayList<>();
         private long lengthBytes;
 
-        OneFile(boolean keeps) {
-            this.keeps = keeps;
+        SingleFileDisk(boolean retainsData) {
+            this.retainsData = retainsData;
         }
 
         @Override
@@ -50,8 +50,8 @@ class LargeSnapshotTest {
                 @Override
                 public void write(byte[] bytes, int offset, int length) {
                     lengthBytes += length;
-                    if (keeps) {
-                        pieces.add(length == bytes.length ? bytes : Arrays.copyOfRange(bytes, offset, offset + length));
+                    if (retainsData) {
+                        chunks.add(length == bytes.length ? bytes : Arrays.copyOfRange(bytes, offset, offset + length));
                     }
                 }
 
@@ -74,22 +74,22 @@ class LargeSnapshotTest {
         }
 
         @Override
-        public Source open(String name) {
-            return new Source() {
-                private int piece;
+        public ByteSource open(String name) {
+            return new ByteSource() {
+                private int chunk;
                 private int at;
 
                 @Override
                 public int read(byte[] into, int offset, int length) {
-                    while (piece < pieces.size() && at == pieces.get(piece).length) {
-                        piece++;
+                    while (chunk < chunks.size() && at == chunks.get(chunk).length) {
+                        chunk++;
                         at = 0;
                     }
-                    if (piece == pieces.size()) {
+                    if (chunk == chunks.size()) {
                         return -1;
                     }
-                    int count = Math.min(length, pieces.get(piece).length - at);
-                    System.arraycopy(pieces.get(piece), at, into, offset, count);
+                    int count = Math.min(length, chunks.get(chunk).length - at);
+                    System.arraycopy(chunks.get(chunk), at, into, offset, count);
                     at += count;
                     return count;
                 }
@@ -133,7 +133,7 @@ class LargeSnapshotTest {
         }
     }
 
-    private static OneFile written() {
+    private static SingleFileDisk writeSnapshot() {
         Keyspace keyspace = new Keyspace(1, 1, false);
         StringValue value = StringValue.text(new byte[VALUE_BYTES]);
         for (int i = 0; i < KEYS; i++) {
@@ -141,38 +141,43 @@ class LargeSnapshotTest {
         }
         ServerConfig config = ServerConfig.redisDefaults();
         config.set(ConfigKey.RDBCOMPRESSION, false);
-        OneFile file = new OneFile(true);
-        long length = Snapshot.write(
-                keyspace, List.of(), RdbInfo.of("7.2.4", 1, 1), config, Memory.PLENTY, file.create("dump.rdb")::write);
+        SingleFileDisk file = new SingleFileDisk(true);
+        long length = RdbSnapshots.write(
+                keyspace,
+                List.of(),
+                RdbInfo.of("7.2.4", 1, 1),
+                config,
+                Memory.UNLIMITED,
+                file.create("dump.rdb")::write);
         assertThat(length).isEqualTo(file.lengthBytes).isGreaterThan(MIN_LENGTH_BYTES);
         return file;
     }
 
     @Test
-    void shouldReachTheReplicaWholeWhenNoArrayCouldHoldIt() {
-        OneFile file = written();
+    void shouldTransferASnapshotLargerThanAnArray() {
+        SingleFileDisk file = writeSnapshot();
 
         int[] read = new int[1];
-        try (Source source = file.open("dump.rdb")) {
+        try (ByteSource source = file.open("dump.rdb")) {
             long length =
                     new RdbReader(source, (db, key, value, at, idle, use) -> read[0]++, EncodingLimits.DEFAULT).read();
             assertThat(length).isEqualTo(file.lengthBytes);
         }
         assertThat(read[0]).isEqualTo(KEYS);
 
-        OneFile kept = new OneFile(false);
-        Incoming incoming = Incoming.announced("$" + file.lengthBytes, new Spool(kept, "sync"));
-        Transfer transfer = new Transfer(new Straight(incoming), file.open("dump.rdb"), new byte[0], 0, 0);
+        SingleFileDisk replicaDisk = new SingleFileDisk(false);
+        RdbReceiver receiver = RdbReceiver.fromHeader("$" + file.lengthBytes, new RdbSpool(replicaDisk, "sync"));
+        RdbSender transfer = new RdbSender(new UnbufferedStream(receiver), file.open("dump.rdb"), new byte[0], 0, 0);
         assertThat(transfer.send(0)).isTrue();
         assertThat(transfer.sentBytes()).isEqualTo(file.lengthBytes);
-        assertThat(incoming.isComplete()).isTrue();
-        assertThat(incoming.receivedBytes()).isEqualTo(incoming.lengthBytes()).isEqualTo(kept.lengthBytes);
+        assertThat(receiver.isComplete()).isTrue();
+        assertThat(receiver.receivedBytes()).isEqualTo(receiver.lengthBytes()).isEqualTo(replicaDisk.lengthBytes);
     }
 
-    private static final class Straight extends DirectStream {
-        private final Incoming to;
+    private static final class UnbufferedStream extends DirectStream {
+        private final RdbReceiver to;
 
-        Straight(Incoming to) {
+        UnbufferedStream(RdbReceiver to) {
             super(new Address("127.0.0.1", 1), new Address("127.0.0.1", 2), "client", StreamPlane.REPLICATION);
             this.to = to;
         }

@@ -2,7 +2,7 @@ package io.clusterjar.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.replication.ReplicationWorld.Node;
+import io.clusterjar.replication.ReplicationFixture.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,13 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica lists the link to its master as a client, even before the master has sent a command. */
 class MasterClientTest {
-    private final ReplicationWorld world = new ReplicationWorld();
-    private final Node master = world.node("master", "repl-ping-replica-period=3600", "enable-debug-command=yes");
-    private final Node replica = world.node("replica").follow(master);
+    private final ReplicationFixture fixture = new ReplicationFixture();
+    private final Node master = fixture.node("master", "repl-ping-replica-period=3600", "enable-debug-command=yes");
+    private final Node replica = fixture.node("replica").replicateFrom(master);
 
     @AfterEach
     void close() {
-        world.close();
+        fixture.close();
     }
 
     @Test
@@ -38,7 +38,7 @@ class MasterClientTest {
             assertThat(replica.call(("CLIENT KILL " + filter).strip() + value))
                     .isEqualTo(filter.isEmpty() ? "+OK\r\n" : ":1\r\n");
 
-            world.pass(100);
+            fixture.advance(100);
             assertThat(master.info("sync_partial_ok")).isEqualTo(Integer.toString(kills));
         }
         master.call("SET k v");
@@ -50,7 +50,7 @@ class MasterClientTest {
     void shouldKeepMasterWhenFilterMatchesOtherClients(String filter) {
         replica.call("CLIENT KILL " + filter);
 
-        world.pass(100);
+        fixture.advance(100);
         assertThat(master.info("sync_partial_ok")).isEqualTo("0");
         assertThat(replica.info("master_link_status")).isEqualTo("up");
     }
@@ -60,7 +60,7 @@ class MasterClientTest {
         master.call("DEBUG REPLICATE QUIT");
         master.call("SET k v");
 
-        world.pass(100);
+        fixture.advance(100);
         assertThat(replica.call("GET k")).isEqualTo("$1\r\nv\r\n");
     }
 

@@ -48,32 +48,32 @@ public final class RandomStreamWrites {
     }
 
     /** Sends {@code count} writes through {@code client}, some of them in transactions. */
-    public void to(RespClient client, int count) {
+    public void send(RespClient client, int count) {
         for (int i = 0; i < count; i++) {
             if (random.nextInt(25) == 0) {
                 client.call("MULTI");
-                client.call(words());
-                client.call(words());
+                client.call(nextCommand());
+                client.call(nextCommand());
                 client.call("EXEC");
             }
-            String[] words = words();
-            String reply = client.call(words);
-            if (words[0].equals("XADD") && reply.startsWith("$")) {
+            String[] args = nextCommand();
+            String reply = client.call(args);
+            if (args[0].equals("XADD") && reply.startsWith("$")) {
                 ids.add(reply.split("\r\n")[1]);
             }
         }
     }
 
-    private String[] words() {
-        String[] words = TEMPLATES[random.nextInt(TEMPLATES.length)].split(" ");
-        for (int i = 0; i < words.length; i++) {
-            words[i] = switch (words[i]) {
+    private String[] nextCommand() {
+        String[] args = TEMPLATES[random.nextInt(TEMPLATES.length)].split(" ");
+        for (int i = 0; i < args.length; i++) {
+            args[i] = switch (args[i]) {
                 case "$k" -> "x" + random.nextInt(KEYS);
                 case "$v" -> "v".repeat(random.nextInt(1, 50)) + random.nextInt(40);
                 case "$i" -> ids.get(ids.size() - 1 - random.nextInt(Math.min(200, ids.size())));
-                default -> words[i];
+                default -> args[i];
             };
         }
-        return words;
+        return args;
     }
 }

@@ -65,22 +65,22 @@ public final class RandomWrites {
     }
 
     /** Sends {@code count} writes through {@code client} and ignores error replies. */
-    public void to(RespClient client, int count) {
+    public void send(RespClient client, int count) {
         for (int i = 0; i < count; i++) {
             if (random.nextInt(20) == 0) {
                 client.call("MULTI");
                 for (int j = random.nextInt(4); j >= 0; j--) {
-                    client.call(words());
+                    client.call(nextCommand());
                 }
                 client.call("EXEC");
             } else {
-                client.call(words());
+                client.call(nextCommand());
             }
         }
         client.call("SELECT", "0");
     }
 
-    private String[] words() {
+    private String[] nextCommand() {
         String template = TEMPLATES[random.nextInt(TEMPLATES.length)];
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < template.length(); i++) {
@@ -99,12 +99,12 @@ public final class RandomWrites {
     }
 
     /** Writes 6 MB of incompressible data, so that a snapshot cannot be sent in one write. */
-    static void noise(RespClient to) {
+    static void writeIncompressibleData(RespClient client) {
         SplittableRandom random = new SplittableRandom(1);
         byte[] value = new byte[600_000];
         for (int i = 0; i < 10; i++) {
             random.nextBytes(value);
-            to.call(Bytes.latin1("SET"), Bytes.latin1("noise" + i), value);
+            client.call(Bytes.latin1("SET"), Bytes.latin1("noise" + i), value);
         }
     }
 }

@@ -10,13 +10,13 @@ import io.clusterjar.testing.Allocated;
 import org.junit.jupiter.api.Test;
 
 class ReplicaLinkTest {
-    private static final int PIECE_BYTES = 1 << 20;
-    private static final int PIECES = 40;
+    private static final int CHUNK_BYTES = 1 << 20;
+    private static final int CHUNKS = 40;
 
-    private static final class Straight extends DirectStream {
+    private static final class UnbufferedStream extends DirectStream {
         private long sentBytes;
 
-        Straight() {
+        UnbufferedStream() {
             super(new Address("127.0.0.1", 1), new Address("127.0.0.1", 2), "replica", StreamPlane.CLIENT);
         }
 
@@ -27,19 +27,19 @@ class ReplicaLinkTest {
     }
 
     @Test
-    void shouldKeepNothingOfTheStreamForAReplicaThatIsOnline() {
-        Straight stream = new Straight();
+    void shouldReleaseTheBufferedStreamWhenTheReplicaGoesOnline() {
+        UnbufferedStream stream = new UnbufferedStream();
         ReplicaLink link = new ReplicaLink(new EngineFixture().engine().onAccept(stream));
-        byte[] piece = new byte[PIECE_BYTES];
+        byte[] chunk = new byte[CHUNK_BYTES];
         long before = Allocated.inUseBytes();
-        link.awaitsSnapshot();
-        for (int i = 0; i < PIECES; i++) {
-            link.feed(piece, 0, PIECE_BYTES);
+        link.startBuffering();
+        for (int i = 0; i < CHUNKS; i++) {
+            link.feed(chunk, 0, CHUNK_BYTES);
         }
         assertThat(stream.sentBytes).isZero();
-        link.goesOnline(0);
-        assertThat(stream.sentBytes).isEqualTo((long) PIECES * PIECE_BYTES);
-        assertThat(Allocated.inUseBytes() - before).isLessThan(PIECES * PIECE_BYTES / 2);
+        link.putOnline(0);
+        assertThat(stream.sentBytes).isEqualTo((long) CHUNKS * CHUNK_BYTES);
+        assertThat(Allocated.inUseBytes() - before).isLessThan(CHUNKS * CHUNK_BYTES / 2);
         assertThat(link.isOnline()).isTrue();
     }
 }

@@ -20,20 +20,20 @@ class ReplicaOfRedisTest {
     @ValueSource(strings = {"yes", "no"})
     void shouldHoldTheSameDataWhenRedisIsTheMaster(String diskless) {
         try (RealRedis redis = RealRedis.start(with("--repl-diskless-sync", diskless));
-                EmbeddedRedis ours = EmbeddedRedis.builder().start();
-                Peer master = new Peer(redis.port());
-                Peer replica = new Peer(ours.port())) {
+                EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                ServerProbe master = new ServerProbe(redis.port());
+                ServerProbe replica = new ServerProbe(embedded.port())) {
             RandomWrites writes = new RandomWrites(1);
-            writes.to(master.client(), 300);
-            RandomWrites.noise(master.client());
+            writes.send(master.client(), 300);
+            RandomWrites.writeIncompressibleData(master.client());
             replica.call("SET stays no");
 
             assertThat(replica.call("REPLICAOF 127.0.0.1 " + redis.port())).isEqualTo("+OK\r\n");
-            replica.awaitSameAs(master);
+            replica.awaitInSyncWith(master);
             assertThat(replica.data()).isEqualTo(master.data());
 
-            writes.to(master.client(), 1500);
-            replica.awaitSameAs(master);
+            writes.send(master.client(), 1500);
+            replica.awaitInSyncWith(master);
             assertThat(replica.data()).isEqualTo(master.data());
             assertThat(replica.call("SET a b")).startsWith("-READONLY");
         }
@@ -42,9 +42,9 @@ class ReplicaOfRedisTest {
     @Test
     void shouldRunTheFunctionsOfItsMaster() {
         try (RealRedis redis = RealRedis.start(OPTIONS);
-                EmbeddedRedis ours = EmbeddedRedis.builder().start();
-                Peer master = new Peer(redis.port());
-                Peer replica = new Peer(ours.port())) {
+                EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                ServerProbe master = new ServerProbe(redis.port());
+                ServerProbe replica = new ServerProbe(embedded.port())) {
             String reader = "#!lua name=reader\nredis.register_function{function_name='read', callback=function(keys) "
                     + "return redis.call('get', keys[1]) end, flags={'no-writes'}}";
             String writer = "#!lua name=writer\nredis.register_function('write', function(keys, args) "
@@ -53,10 +53,10 @@ class ReplicaOfRedisTest {
             replica.client().call("FUNCTION", "LOAD", "#!lua name=mine\nredis.register_function('mine', redis.log)");
 
             replica.call("REPLICAOF 127.0.0.1 " + redis.port());
-            replica.awaitSameAs(master);
+            replica.awaitInSyncWith(master);
             master.client().call("FUNCTION", "LOAD", writer);
             master.call("FCALL write 1 a 5");
-            replica.awaitSameAs(master);
+            replica.awaitInSyncWith(master);
 
             assertThat(replica.call("FCALL read 1 a")).isEqualTo("$1\r\n5\r\n");
             assertThat(replica.call("FCALL_RO read 1 a")).isEqualTo("$1\r\n5\r\n");
@@ -65,29 +65,29 @@ class ReplicaOfRedisTest {
                     .startsWith("-READONLY");
             assertThat(replica.call("FCALL mine 0")).isEqualTo("-ERR Function not found\r\n");
             master.call("FUNCTION FLUSH");
-            replica.awaitSameAs(master);
+            replica.awaitInSyncWith(master);
             assertThat(replica.call("FUNCTION LIST")).isEqualTo("*0\r\n");
         }
     }
 
     @Test
-    void shouldGoOnWhereItStoppedWhenTheLinkIsCut() {
+    void shouldResyncPartiallyWhenTheLinkIsLost() {
         try (RealRedis redis = RealRedis.start(OPTIONS);
-                EmbeddedRedis ours = EmbeddedRedis.builder().start();
-                Peer master = new Peer(redis.port());
-                Peer replica = new Peer(ours.port())) {
+                EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                ServerProbe master = new ServerProbe(redis.port());
+                ServerProbe replica = new ServerProbe(embedded.port())) {
             replica.call("REPLICAOF 127.0.0.1 " + redis.port());
-            replica.awaitSameAs(master);
+            replica.awaitInSyncWith(master);
             RandomWrites writes = new RandomWrites(2);
             for (int i = 1; i <= 5; i++) {
                 master.call("CLIENT KILL TYPE replica");
-                writes.to(master.client(), 50);
-                replica.awaitSameAs(master);
+                writes.send(master.client(), 50);
+                replica.awaitInSyncWith(master);
                 assertThat(replica.data()).isEqualTo(master.data());
             }
             replica.call("CLIENT KILL TYPE master");
-            writes.to(master.client(), 50);
-            replica.awaitSameAs(master);
+            writes.send(master.client(), 50);
+            replica.awaitInSyncWith(master);
             assertThat(replica.data()).isEqualTo(master.data());
 
             assertThat(master.number("sync_full")).isEqualTo(1);
@@ -96,16 +96,16 @@ class ReplicaOfRedisTest {
     }
 
     @Test
-    void shouldAcknowledgeAndBeShownWhenRedisAsks() {
+    void shouldAcknowledgeWritesAndAnnounceItsAddress() {
         try (RealRedis redis = RealRedis.start(OPTIONS);
-                EmbeddedRedis ours = EmbeddedRedis.builder()
+                EmbeddedRedis embedded = EmbeddedRedis.builder()
                         .config("replica-announce-ip", "10.1.2.3")
                         .config("replica-announce-port", "4321")
                         .start();
-                Peer master = new Peer(redis.port());
-                Peer replica = new Peer(ours.port())) {
+                ServerProbe master = new ServerProbe(redis.port());
+                ServerProbe replica = new ServerProbe(embedded.port())) {
             replica.call("REPLICAOF 127.0.0.1 " + redis.port());
-            replica.awaitSameAs(master);
+            replica.awaitInSyncWith(master);
 
             master.call("SET a 1");
             assertThat(master.call("WAIT 1 50000")).isEqualTo(":1\r\n");
@@ -123,11 +123,11 @@ class ReplicaOfRedisTest {
     }
 
     @Test
-    void shouldAuthenticateWhenRedisWantsAPassword() {
+    void shouldAuthenticateWhenRedisRequiresAPassword() {
         try (RealRedis redis = RealRedis.start(with("--requirepass", "secret"));
-                EmbeddedRedis ours = EmbeddedRedis.builder().start();
-                Peer master = new Peer(redis.port());
-                Peer replica = new Peer(ours.port())) {
+                EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                ServerProbe master = new ServerProbe(redis.port());
+                ServerProbe replica = new ServerProbe(embedded.port())) {
             master.call("AUTH secret");
             replica.call("REPLICAOF 127.0.0.1 " + redis.port());
             replica.await("refusal", () -> master.call("INFO errorstats").contains("errorstat_NOAUTH:"));
@@ -135,30 +135,30 @@ class ReplicaOfRedisTest {
 
             replica.call("CONFIG SET masterauth secret");
 
-            replica.awaitSameAs(master);
+            replica.awaitInSyncWith(master);
         }
     }
 
     @Test
-    void shouldBecomeAMasterThatRedisContinues() {
+    void shouldAcceptAPartialResyncFromRedisAfterPromotion() {
         try (RealRedis redis = RealRedis.start(OPTIONS);
-                EmbeddedRedis ours = EmbeddedRedis.builder().start();
-                Peer first = new Peer(redis.port());
-                Peer second = new Peer(ours.port())) {
+                EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                ServerProbe first = new ServerProbe(redis.port());
+                ServerProbe second = new ServerProbe(embedded.port())) {
             second.call("REPLICAOF 127.0.0.1 " + redis.port());
-            second.awaitSameAs(first);
-            new RandomWrites(3).to(first.client(), 100);
-            second.awaitSameAs(first);
+            second.awaitInSyncWith(first);
+            new RandomWrites(3).send(first.client(), 100);
+            second.awaitInSyncWith(first);
             String id = first.info("master_replid");
 
             second.call("REPLICAOF NO ONE");
             long offset = second.number("master_repl_offset");
             assertThat(second.info("master_replid2")).isEqualTo(id);
             assertThat(second.number("second_repl_offset")).isEqualTo(offset + 1);
-            first.call("REPLICAOF 127.0.0.1 " + ours.port());
-            new RandomWrites(4).to(second.client(), 300);
+            first.call("REPLICAOF 127.0.0.1 " + embedded.port());
+            new RandomWrites(4).send(second.client(), 300);
 
-            first.awaitSameAs(second);
+            first.awaitInSyncWith(second);
             assertThat(first.data()).isEqualTo(second.data());
             assertThat(second.number("sync_partial_ok")).isEqualTo(1);
             assertThat(second.number("sync_full")).isZero();

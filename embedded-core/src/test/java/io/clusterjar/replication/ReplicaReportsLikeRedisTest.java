@@ -22,9 +22,9 @@ class ReplicaReportsLikeRedisTest {
     void shouldReportFailedCommandsExpiredKeysAndMasterClientAsRedisDoes(RealRedis redis) throws IOException {
         try (EmbeddedRedis embedded = EmbeddedRedis.builder().replicas(1).start();
                 RespClient master = connect(embedded.initialMaster().port());
-                RespClient ours = connect(embedded.replicas().get(0).port());
-                RespClient theirs = redis.connect()) {
-            theirs.call(
+                RespClient embeddedClient = connect(embedded.replicas().get(0).port());
+                RespClient referenceClient = redis.connect()) {
+            referenceClient.call(
                     "REPLICAOF",
                     "127.0.0.1",
                     Integer.toString(embedded.initialMaster().port()));
@@ -37,7 +37,9 @@ class ReplicaReportsLikeRedisTest {
             master.call("SET", "last", "v");
             assertThat(master.call("WAIT", "2", "30000")).contains("2");
 
-            assertThat(report(ours)).isEqualTo(report(theirs)).contains("unexpected_error_replies:6");
+            assertThat(report(embeddedClient))
+                    .isEqualTo(report(referenceClient))
+                    .contains("unexpected_error_replies:6");
         }
     }
 

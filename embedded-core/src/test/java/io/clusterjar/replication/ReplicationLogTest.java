@@ -2,26 +2,26 @@ package io.clusterjar.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.replication.ReplicationWorld.Client;
-import io.clusterjar.replication.ReplicationWorld.Node;
+import io.clusterjar.replication.ReplicationFixture.Client;
+import io.clusterjar.replication.ReplicationFixture.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Replication log lines have the same text and level as in Redis 7.2. */
 class ReplicationLogTest {
-    private final ReplicationWorld world = new ReplicationWorld();
-    private final Node master = world.node("master");
-    private final Node replica = world.node("replica");
+    private final ReplicationFixture fixture = new ReplicationFixture();
+    private final Node master = fixture.node("master");
+    private final Node replica = fixture.node("replica");
 
     @AfterEach
     void close() {
-        world.close();
+        fixture.close();
     }
 
     @Test
     void shouldLogOnlyNoticesWhenReplicaSynchronizesAndReconnects() {
-        replica.follow(master).call("CLIENT KILL TYPE master");
-        world.pass(100);
+        replica.replicateFrom(master).call("CLIENT KILL TYPE master");
+        fixture.advance(100);
 
         assertThat(replica.log.lines())
                 .allMatch(line -> line.startsWith("* "))
@@ -46,7 +46,7 @@ class ReplicationLogTest {
         master.call("CONFIG SET requirepass right");
         replica.call("CONFIG SET masterauth wrong");
 
-        replica.follow(master);
+        replica.replicateFrom(master);
 
         assertThat(replica.log.lines())
                 .contains("# Unable to AUTH to MASTER: -WRONGPASS invalid username-password pair or user is disabled.");
@@ -56,7 +56,7 @@ class ReplicationLogTest {
     void shouldWarnWhenMasterauthIsMissing() {
         master.call("CONFIG SET requirepass right");
 
-        replica.follow(master);
+        replica.replicateFrom(master);
 
         assertThat(replica.log.lines())
                 .containsSubsequence(
@@ -74,10 +74,10 @@ class ReplicationLogTest {
 
     @Test
     void shouldLogWhenFailoverTargetRejectsPsync() {
-        replica.follow(master).call("ACL SETUSER default -psync");
+        replica.replicateFrom(master).call("ACL SETUSER default -psync");
 
         master.call("FAILOVER");
-        world.pass(1000);
+        fixture.advance(1000);
 
         assertThat(master.log.lines())
                 .containsSubsequence(
@@ -88,16 +88,16 @@ class ReplicationLogTest {
 
     @Test
     void shouldLogWhenFailoverTimesOutIsAbortedOrIsForced() {
-        replica.follow(master).call("CLIENT PAUSE 100000 WRITE");
+        replica.replicateFrom(master).call("CLIENT PAUSE 100000 WRITE");
         master.call("SET k v");
         String failover = "FAILOVER TO 127.0.0.1 " + replica.address.port();
 
         master.call("FAILOVER TIMEOUT 50");
-        world.pass(200);
+        fixture.advance(200);
         master.call(failover);
         master.call("FAILOVER ABORT");
         master.call(failover + " TIMEOUT 50 FORCE");
-        world.pass(200);
+        fixture.advance(200);
 
         assertThat(master.log.lines())
                 .containsSubsequence(
@@ -114,7 +114,7 @@ class ReplicationLogTest {
         silent.call("REPLCONF listening-port 9");
         silent.call("PSYNC ? -1");
 
-        world.pass(5000);
+        fixture.advance(5000);
 
         assertThat(master.log.lines()).contains("# Disconnecting timedout replica (streaming sync): 127.0.0.1:9");
     }

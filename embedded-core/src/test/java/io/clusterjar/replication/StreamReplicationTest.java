@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 class StreamReplicationTest {
     private static final String[] OPTIONS = {"--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0"};
 
-    private static void assertSame(Peer replica, Peer master) {
-        replica.awaitSameAs(master);
+    private static void assertSame(ServerProbe replica, ServerProbe master) {
+        replica.awaitInSyncWith(master);
         assertThat(replica.data()).isEqualTo(master.data());
         assertThat(streams(replica)).isEqualTo(streams(master));
     }
 
     /** Describes all streams, without idle times. */
-    private static String streams(Peer peer) {
+    private static String streams(ServerProbe peer) {
         StringBuilder all = new StringBuilder();
         for (String key : RandomStreamWrites.keys()) {
             all.append(peer.call("XINFO STREAM " + key)).append(peer.call("XRANGE " + key + " - +"));
@@ -43,15 +43,15 @@ class StreamReplicationTest {
     @Test
     void shouldHoldTheSameStreamsWhenRedisIsTheMaster() {
         try (RealRedis redis = RealRedis.start(OPTIONS);
-                EmbeddedRedis ours = EmbeddedRedis.builder().start();
-                Peer master = new Peer(redis.port());
-                Peer replica = new Peer(ours.port())) {
+                EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                ServerProbe master = new ServerProbe(redis.port());
+                ServerProbe replica = new ServerProbe(embedded.port())) {
             RandomStreamWrites writes = new RandomStreamWrites(1);
-            writes.to(master.client(), 500);
+            writes.send(master.client(), 500);
             replica.call("REPLICAOF 127.0.0.1 " + redis.port());
             assertSame(replica, master);
             for (int i = 0; i < 4; i++) {
-                writes.to(master.client(), 400);
+                writes.send(master.client(), 400);
                 assertSame(replica, master);
             }
         }
@@ -59,36 +59,36 @@ class StreamReplicationTest {
 
     @Test
     void shouldGiveRedisTheSameStreamsWhenItIsTheReplica() throws IOException {
-        try (EmbeddedRedis ours = EmbeddedRedis.builder()
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder()
                         .config("repl-diskless-sync-delay", "0")
                         .start();
                 RealRedis redis = RealRedis.start("--enable-debug-command", "yes");
-                Peer master = new Peer(ours.port());
-                Peer replica = new Peer(redis.port())) {
-            replica.call("REPLICAOF 127.0.0.1 " + ours.port());
-            replica.awaitSameAs(master);
+                ServerProbe master = new ServerProbe(embedded.port());
+                ServerProbe replica = new ServerProbe(redis.port())) {
+            replica.call("REPLICAOF 127.0.0.1 " + embedded.port());
+            replica.awaitInSyncWith(master);
             RandomStreamWrites writes = new RandomStreamWrites(2);
             for (int i = 0; i < 4; i++) {
-                writes.to(master.client(), 500);
+                writes.send(master.client(), 500);
                 assertSame(replica, master);
             }
         }
     }
 
     @Test
-    void shouldHoldTheSameStreamsWhenBothAreOurs() {
+    void shouldHoldTheSameStreamsWhenBothAreEmbedded() {
         try (EmbeddedRedis first = EmbeddedRedis.builder()
                         .config("repl-diskless-sync-delay", "0")
                         .start();
                 EmbeddedRedis second = EmbeddedRedis.builder().start();
-                Peer master = new Peer(first.port());
-                Peer replica = new Peer(second.port())) {
+                ServerProbe master = new ServerProbe(first.port());
+                ServerProbe replica = new ServerProbe(second.port())) {
             RandomStreamWrites writes = new RandomStreamWrites(3);
-            writes.to(master.client(), 500);
+            writes.send(master.client(), 500);
             replica.call("REPLICAOF 127.0.0.1 " + first.port());
             assertSame(replica, master);
             for (int i = 0; i < 4; i++) {
-                writes.to(master.client(), 500);
+                writes.send(master.client(), 500);
                 assertSame(replica, master);
             }
         }

@@ -18,14 +18,14 @@ class SynchronisationUnderWritesTest {
     private static final int KEYS = 50_000;
 
     /** Writes until {@code stopped} is set, and returns the number of rounds. */
-    private static int write(int port, AtomicBoolean over) {
-        try (Peer writer = new Peer(port)) {
+    private static int write(int port, AtomicBoolean stopped) {
+        try (ServerProbe writer = new ServerProbe(port)) {
             RandomWrites writes = new RandomWrites(port);
             int count = 0;
-            for (; !over.get(); count++) {
+            for (; !stopped.get(); count++) {
                 writer.call("APPEND key:" + count * 7919 % KEYS + " x");
                 writer.call("DEL key:" + count * 104_729 % KEYS);
-                writes.to(writer.client(), 2);
+                writes.send(writer.client(), 2);
             }
             return count;
         }
@@ -35,44 +35,44 @@ class SynchronisationUnderWritesTest {
     @ValueSource(strings = {"disabled", "swapdb"})
     void shouldBeTheSameAsTheirMaster(String load) throws Exception {
         ExecutorService pool = Executors.newSingleThreadExecutor();
-        AtomicBoolean over = new AtomicBoolean();
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().start();
+        AtomicBoolean stopped = new AtomicBoolean();
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().start();
                 EmbeddedRedis second = EmbeddedRedis.builder()
                         .config("repl-diskless-load", load)
                         .start();
                 RealRedis third = RealRedis.start("--enable-debug-command", "yes", "--repl-diskless-load", load);
-                Peer master = new Peer(ours.port());
-                Peer fast = new Peer(second.port());
-                Peer real = new Peer(third.port())) {
+                ServerProbe master = new ServerProbe(embedded.port());
+                ServerProbe embeddedReplica = new ServerProbe(second.port());
+                ServerProbe redisReplica = new ServerProbe(third.port())) {
             master.call("DEBUG POPULATE " + KEYS + " key 50");
-            Future<Integer> written = pool.submit(() -> write(ours.port(), over));
-            for (Peer replica : List.of(fast, real)) {
-                replica.call("REPLICAOF 127.0.0.1 " + ours.port());
+            Future<Integer> written = pool.submit(() -> write(embedded.port(), stopped));
+            for (ServerProbe replica : List.of(embeddedReplica, redisReplica)) {
+                replica.call("REPLICAOF 127.0.0.1 " + embedded.port());
             }
-            for (Peer replica : List.of(fast, real)) {
+            for (ServerProbe replica : List.of(embeddedReplica, redisReplica)) {
                 replica.await(
                         "link up", () -> replica.info("master_link_status").equals("up"));
             }
-            over.set(true);
+            stopped.set(true);
             assertThat(written.get()).isPositive();
-            for (Peer replica : List.of(fast, real)) {
-                replica.awaitSameAs(master);
+            for (ServerProbe replica : List.of(embeddedReplica, redisReplica)) {
+                replica.awaitInSyncWith(master);
                 assertThat(replica.call("DEBUG DIGEST")).isEqualTo(master.call("DEBUG DIGEST"));
             }
         } finally {
-            over.set(true);
+            stopped.set(true);
             pool.shutdown();
         }
     }
 
     @Test
-    void shouldGoOnWhenTheLinkBreaksWhileItLoads() {
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().start();
+    void shouldResyncPartiallyWhenTheLinkBreaksDuringLoading() {
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().start();
                 EmbeddedRedis second = EmbeddedRedis.builder().start();
-                Peer master = new Peer(ours.port());
-                Peer replica = new Peer(second.port())) {
+                ServerProbe master = new ServerProbe(embedded.port());
+                ServerProbe replica = new ServerProbe(second.port())) {
             master.call("DEBUG POPULATE " + KEYS + " key 50");
-            replica.call("REPLICAOF 127.0.0.1 " + ours.port());
+            replica.call("REPLICAOF 127.0.0.1 " + embedded.port());
             replica.await(
                     "it loads, or has loaded",
                     () -> !replica.info("loading").equals("0")
@@ -80,7 +80,7 @@ class SynchronisationUnderWritesTest {
             master.call("CLIENT KILL TYPE replica");
             master.call("SET after 1");
 
-            replica.awaitSameAs(master);
+            replica.awaitInSyncWith(master);
 
             assertThat(replica.call("DEBUG DIGEST")).isEqualTo(master.call("DEBUG DIGEST"));
             assertThat(master.number("sync_full")).isEqualTo(1);

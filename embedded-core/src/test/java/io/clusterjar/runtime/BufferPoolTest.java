@@ -21,42 +21,42 @@ class BufferPoolTest {
         "65537, 65537",
         "1000000, 1000000"
     })
-    void shouldGiveTheSmallestBufferThatHoldsWhatIsAsked(int minimumBytes, int bytes) {
-        assertThat(pool.take(minimumBytes)).hasSize(bytes);
+    void shouldReturnTheSmallestSufficientBuffer(int minimumBytes, int bytes) {
+        assertThat(pool.acquire(minimumBytes)).hasSize(bytes);
     }
 
     @Test
-    void shouldGiveABufferAgainWhenItCameBack() {
-        byte[] buffer = pool.take(5000);
-        pool.give(buffer);
+    void shouldReuseAReleasedBuffer() {
+        byte[] buffer = pool.acquire(5000);
+        pool.release(buffer);
 
-        assertThat(pool.take(4000)).isNotSameAs(buffer);
-        assertThat(pool.take(8000)).isSameAs(buffer);
-        assertThat(pool.take(8000)).isNotSameAs(buffer);
+        assertThat(pool.acquire(4000)).isNotSameAs(buffer);
+        assertThat(pool.acquire(8000)).isSameAs(buffer);
+        assertThat(pool.acquire(8000)).isNotSameAs(buffer);
     }
 
     @Test
-    void shouldNotKeepABufferWhenItIsOfNoSizeOfItsOwn() {
+    void shouldNotPoolABufferOfAnotherSize() {
         byte[] foreign = new byte[5000];
-        pool.give(foreign);
-        pool.give(new byte[0]);
+        pool.release(foreign);
+        pool.release(new byte[0]);
 
-        assertThat(pool.take(4097)).isNotSameAs(foreign).hasSize(8192);
+        assertThat(pool.acquire(4097)).isNotSameAs(foreign).hasSize(8192);
     }
 
     @Test
-    void shouldKeepAMegabyteOfEachSizeWhenMoreComesBack() {
+    void shouldPoolAtMostOneMegabytePerSize() {
         List<byte[]> taken = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            taken.add(pool.take(65536));
+            taken.add(pool.acquire(65536));
         }
-        taken.forEach(pool::give);
+        taken.forEach(pool::release);
 
-        int again = 0;
+        int reused = 0;
         for (int i = 0; i < 40; i++) {
-            byte[] buffer = pool.take(65536);
-            again += taken.stream().anyMatch(one -> one == buffer) ? 1 : 0;
+            byte[] buffer = pool.acquire(65536);
+            reused += taken.stream().anyMatch(one -> one == buffer) ? 1 : 0;
         }
-        assertThat(again).isEqualTo(16);
+        assertThat(reused).isEqualTo(16);
     }
 }

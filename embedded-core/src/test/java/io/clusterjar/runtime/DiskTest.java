@@ -3,10 +3,10 @@ package io.clusterjar.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.persistence.ByteSource;
 import io.clusterjar.persistence.Disk;
 import io.clusterjar.persistence.FaultyDisk;
 import io.clusterjar.persistence.MemoryDisk;
-import io.clusterjar.persistence.Source;
 import io.clusterjar.runtime.real.FileDisk;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ class DiskTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldAppendAfterWhatIsThereAndCut(Kind kind) {
+    void shouldAppendAndTruncate(Kind kind) {
         try (Disk disk = kind.open(directory)) {
             write(disk.append("log"), "one");
             Disk.Appender appender = disk.append("log");
@@ -80,7 +80,7 @@ class DiskTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldReadInPiecesWhatWasThereWhenOpened(Kind kind) {
+    void shouldReadTheContentAsOfOpening(Kind kind) {
         byte[] content = new byte[LONG_BYTES];
         for (int i = 0; i < content.length; i++) {
             content[i] = (byte) (i * 31 + (i >> 8));
@@ -90,7 +90,7 @@ class DiskTest {
             for (int at = 0, piece = 1; at < LONG_BYTES; at += piece, piece = Math.min(piece * 3, LONG_BYTES - at)) {
                 file.write(content, at, piece);
             }
-            Source source = disk.open("long");
+            ByteSource source = disk.open("long");
             assertThat(source).isNotNull();
             file.write(content, 0, 10);
             file.close();
@@ -112,7 +112,7 @@ class DiskTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldTakeThePlaceOfAnotherFileWhenRenamed(Kind kind) {
+    void shouldReplaceTheTargetOnRename(Kind kind) {
         try (Disk disk = kind.open(directory)) {
             disk.replace("dump.rdb", StreamRecorder.bytes("old"));
             write(disk.create("temp"), "new");
@@ -125,14 +125,14 @@ class DiskTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldTellWhenWhatWasWrittenLasts(Kind kind) {
+    void shouldCallBackAfterABackgroundSync(Kind kind) {
         try (Disk disk = kind.open(directory)) {
-            List<@Nullable Throwable> told = new ArrayList<>();
+            List<@Nullable Throwable> results = new ArrayList<>();
             Disk.Appender file = disk.create("log");
             file.write(StreamRecorder.bytes("x"), 0, 1);
-            file.syncLater(told::add);
+            file.syncAsync(results::add);
             file.close();
-            assertThat(told).hasSize(1).containsOnlyNulls();
+            assertThat(results).hasSize(1).containsOnlyNulls();
         }
     }
 }

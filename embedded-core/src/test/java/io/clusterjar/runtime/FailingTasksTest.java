@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.tcp.Poller;
-import io.clusterjar.net.virtual.Directory;
+import io.clusterjar.net.virtual.ListenerRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -20,31 +20,31 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** A failing task stops its node, or all nodes of its loop. The failure is reported and the loop keeps running. */
-class FailingTasksTest extends WorldFixture {
+class FailingTasksTest extends TwoHostFixture {
     private final List<Throwable> failures = new ArrayList<>();
 
     @Override
-    World create() {
-        return new LiveWorld("FailingTasksTest", 42, 2);
+    NodeRuntime create() {
+        return new RealTimeRuntime("FailingTasksTest", 42, 2);
     }
 
-    private void hearFailures() {
-        world.atSafepoint(() -> {
+    private void recordFailures() {
+        runtime.atSafepoint(() -> {
             a.attach(() -> {}, failures::add);
             b.attach(() -> {}, failures::add);
         });
     }
 
     private void awaitDeath(NodeHost host) {
-        assertThat(world.await(() -> !host.isAlive(), Duration.ofSeconds(10), Duration.ZERO))
+        assertThat(runtime.await(() -> !host.isAlive(), Duration.ofSeconds(10), Duration.ZERO))
                 .isTrue();
     }
 
     @Test
-    void shouldEndOnlyTheNodeWhoseEndOfTurnFails() throws IOException {
+    void shouldStopOnlyTheNodeWhoseEndOfIterationFails() throws IOException {
         Address at = listen(b, StreamPlane.CLIENT, true).address();
         OutOfMemoryError failure = new OutOfMemoryError("as if");
-        world.atSafepoint(() -> {
+        runtime.atSafepoint(() -> {
             a.attach(() -> {}, failures::add);
             b.attach(
                     () -> {
@@ -52,7 +52,7 @@ class FailingTasksTest extends WorldFixture {
                     },
                     failures::add);
         });
-        try (Socket client = LiveSuite.open(at)) {
+        try (Socket client = RealTimeSuite.open(at)) {
             awaitDeath(b);
             assertThat(failures).containsExactly(failure);
             assertThat(client.getInputStream().read()).isEqualTo(-1);
@@ -64,29 +64,29 @@ class FailingTasksTest extends WorldFixture {
      * The effect of a failure in the network layer is unknown, so all nodes of the loop stop. They can be restarted.
      */
     @Test
-    void shouldEndAllNodesOfALoopWhenATaskOfNobodyFailsThere() {
-        hearFailures();
+    void shouldStopAllNodesOfALoopWhenAnUnownedTaskFails() {
+        recordFailures();
         IllegalStateException failure = new IllegalStateException("as if");
-        world.atSafepoint(() -> world.after(Duration.ZERO, () -> {
+        runtime.atSafepoint(() -> runtime.after(Duration.ZERO, () -> {
             throw failure;
         }));
         awaitDeath(a); // unowned timers run on the first loop
         assertThat(failures).containsExactly(failure);
         assertThat(b.isAlive()).isTrue();
 
-        NodeHost again = world.host("a");
-        assertThat(world.call(again, () -> "alive")).isEqualTo("alive");
+        NodeHost again = runtime.createHost("a");
+        assertThat(runtime.call(again, () -> "alive")).isEqualTo("alive");
     }
 
     @Test
-    void shouldTellWhoeverWaitsWhenAQuestionFails() {
+    void shouldRethrowToTheCallerWhenAQueryFails() {
         StackOverflowError failure = new StackOverflowError("as if");
         for (int i = 0; i < 20; i++) { // covers execution on the caller's thread and on the loop thread
-            assertThatThrownBy(() -> world.call(a, () -> {
+            assertThatThrownBy(() -> runtime.call(a, () -> {
                         throw failure;
                     }))
                     .isSameAs(failure);
-            assertThatThrownBy(() -> world.atSafepoint(() -> {
+            assertThatThrownBy(() -> runtime.atSafepoint(() -> {
                         throw failure;
                     }))
                     .isSameAs(failure);
@@ -95,22 +95,22 @@ class FailingTasksTest extends WorldFixture {
     }
 
     @Test
-    void shouldEndAllWhenSomethingFailsToEnd() {
+    void shouldStopAllNodesWhenACloseHookFails() {
         IllegalStateException failure = new IllegalStateException("as if");
-        world.atEnd(() -> {
+        runtime.onClose(() -> {
             throw failure;
         });
 
-        assertThatThrownBy(world::close).isSameAs(failure);
+        assertThatThrownBy(runtime::close).isSameAs(failure);
 
         assertThat(a.isAlive()).isFalse();
         assertThat(b.isAlive()).isFalse();
     }
 
     @Test
-    void shouldLeaveNothingWhenItCannotBegin() {
+    void shouldReleaseResourcesWhenStartUpFails() {
         List<Poller> made = new ArrayList<>();
-        assertThatThrownBy(() -> new LiveWorld("half", 42, 3, memory -> {
+        assertThatThrownBy(() -> new RealTimeRuntime("half", 42, 3, memory -> {
                     if (made.size() == 2) {
                         throw new UncheckedIOException(new IOException("Too many open files"));
                     }
@@ -124,19 +124,19 @@ class FailingTasksTest extends WorldFixture {
     }
 
     @Test
-    void shouldNotKnowAViewThatCouldNotHaveItsPorts() {
+    void shouldNotRegisterAViewWithoutFreePorts() {
         Address at = listen(b, StreamPlane.CLIENT);
-        Directory.Door taken = Objects.requireNonNull(
-                world.directory().open(new Address("127.0.0.1", 1), a, stream -> new StreamRecorder()));
+        ListenerRegistry.Entry taken = Objects.requireNonNull(
+                runtime.registry().open(new Address("127.0.0.1", 1), a, stream -> new StreamRecorder()));
         for (int port = 2; port <= Address.MAX_PORT; port++) {
             if (port != at.port()) {
-                world.directory().alias(new Address("127.0.0.1", port), taken);
+                runtime.registry().alias(new Address("127.0.0.1", port), taken);
             }
         }
-        assertThatThrownBy(() -> world.view("z1")).isInstanceOf(UncheckedIOException.class);
+        assertThatThrownBy(() -> runtime.view("z1")).isInstanceOf(UncheckedIOException.class);
         taken.close();
 
-        assertThat(world.view("z1").addressOf(at)).isNotEqualTo(at);
+        assertThat(runtime.view("z1").addressOf(at)).isNotEqualTo(at);
     }
 
     // ---- long clock advances
@@ -147,14 +147,14 @@ class FailingTasksTest extends WorldFixture {
     }
 
     private Thread advanceForEver(AtomicReference<Throwable> thrown) throws InterruptedException {
-        world.call(a, () -> {
+        runtime.call(a, () -> {
             keepBusy(a);
             return a;
         });
         CountDownLatch begun = new CountDownLatch(1);
         Thread advancing = new Thread(() -> {
             try {
-                world.time()
+                runtime.time()
                         .advanceUntil(
                                 () -> {
                                     begun.countDown();
@@ -171,41 +171,41 @@ class FailingTasksTest extends WorldFixture {
     }
 
     @Test
-    void shouldLetOthersInAndEndWhenInterruptedWhileALongTimePasses() throws Exception {
+    void shouldServeCallsAndHonourInterruptsDuringALongAdvance() throws Exception {
         AtomicReference<Throwable> thrown = new AtomicReference<>();
         Thread advancing = advanceForEver(thrown);
 
-        long seenMs = world.look(() -> world.time().nowMs());
-        assertThat(world.call(b, () -> "answer")).isEqualTo("answer");
-        world.atSafepoint(b::kill);
-        assertThat(world.await(() -> world.time().nowMs() > seenMs, Duration.ofSeconds(10), Duration.ZERO))
+        long seenMs = runtime.inspect(() -> runtime.time().nowMs());
+        assertThat(runtime.call(b, () -> "answer")).isEqualTo("answer");
+        runtime.atSafepoint(b::kill);
+        assertThat(runtime.await(() -> runtime.time().nowMs() > seenMs, Duration.ofSeconds(10), Duration.ZERO))
                 .isTrue();
         assertThat(advancing.isAlive()).isTrue();
 
         advancing.interrupt();
         advancing.join();
         assertThat(thrown.get()).isInstanceOf(IllegalStateException.class).hasMessageContaining("Interrupted");
-        long afterMs = world.time().nowMs();
-        assertThat(world.await(() -> world.time().nowMs() > afterMs, Duration.ofSeconds(10), Duration.ZERO))
+        long afterMs = runtime.time().nowMs();
+        assertThat(runtime.await(() -> runtime.time().nowMs() > afterMs, Duration.ofSeconds(10), Duration.ZERO))
                 .as("time runs on")
                 .isTrue();
     }
 
     @Test
-    void shouldEndWhenTheWorldIsClosedWhileALongTimePasses() throws Exception {
+    void shouldAbortALongAdvanceWhenTheRuntimeIsClosed() throws Exception {
         AtomicReference<Throwable> thrown = new AtomicReference<>();
         Thread advancing = advanceForEver(thrown);
-        world.close();
+        runtime.close();
         advancing.join();
-        assertThat(thrown.get()).isInstanceOf(WorldClosedException.class);
+        assertThat(thrown.get()).isInstanceOf(RuntimeClosedException.class);
     }
 
     @Test
-    void shouldWaitForEverWhenATimerIsBeyondAllTime() {
-        AtomicReference<String> rung = new AtomicReference<>();
-        world.call(a, () -> a.timers().after(Long.MAX_VALUE, () -> rung.set("too early")));
-        world.time().advance(Duration.ofDays(1000));
-        assertThat(rung.get()).isNull();
+    void shouldNeverFireATimerWhoseDeadlineOverflows() {
+        AtomicReference<String> fired = new AtomicReference<>();
+        runtime.call(a, () -> a.timers().after(Long.MAX_VALUE, () -> fired.set("too early")));
+        runtime.time().advance(Duration.ofDays(1000));
+        assertThat(fired.get()).isNull();
         assertThat(a.isAlive()).isTrue();
     }
 }

@@ -31,7 +31,7 @@ class FileDiskTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void shouldSayWhyADirectoryCannotBeHad() throws IOException {
+    void shouldReportWhyADirectoryCannotBeOpened() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> new FileDisk(file.resolve("node-1")))
                 .hasMessageEndingWith("/file/node-1: Not a directory");
@@ -39,7 +39,7 @@ class FileDiskTest {
     }
 
     @Test
-    void shouldBeSharedInTheNameOfAFileWhereverThatIs() throws IOException {
+    void shouldShareADirectoryAndLockByFilePath() throws IOException {
         Path file = Files.createDirectory(directory.resolve("etc")).resolve("nodes.conf");
         Path home = directory.resolve("data");
         try (FileDisk disk = new FileDisk(home, file.toString());
@@ -59,7 +59,7 @@ class FileDiskTest {
     /** An example is {@code lost+found} in the root of a file system. */
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void shouldPassOverAFolderThatIsClosedToIt() throws IOException {
+    void shouldSkipAnUnreadableDirectory() throws IOException {
         Path closed = Files.createDirectory(directory.resolve("lost+found"));
         Files.setPosixFilePermissions(closed, Set.of());
         assumeFalse(Files.isReadable(closed), "root may read everything");
@@ -79,13 +79,13 @@ class FileDiskTest {
 
     @Test
     void shouldCreateAScratchDirectoryWhenItsNameHasReservedCharacters() {
-        Disks.Scratch scratch = (Disks.Scratch) Disks.scratch("orders/eu: \"a\"?");
-        scratch.end();
+        DiskFactory.Temporary scratch = (DiskFactory.Temporary) DiskFactory.temporary("orders/eu: \"a\"?");
+        scratch.cleanUp();
         assertThat(scratch.path().getFileName().toString()).startsWith("orders_eu___a__");
     }
 
     @Test
-    void shouldRefuseNamesThatLeadOut() {
+    void shouldRejectPathTraversal() {
         try (FileDisk disk = new FileDisk(directory)) {
             assertThatThrownBy(() -> disk.read("../secret")).isInstanceOf(IllegalArgumentException.class);
         }

@@ -7,58 +7,57 @@ import io.clusterjar.net.Address;
 import io.clusterjar.net.LinkCut;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.virtual.InjectedFault;
+import io.clusterjar.net.virtual.LinkRules;
 import io.clusterjar.net.virtual.Links;
 import io.clusterjar.net.virtual.MessageFilter;
 import io.clusterjar.net.virtual.Pipe;
-import io.clusterjar.net.virtual.Rules;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Link fault tests for every runtime. */
-abstract class LinkFaultSuite extends WorldFixture {
+abstract class LinkFaultSuite extends TwoHostFixture {
     private static final Duration RETRANSMISSION = Duration.ofMillis(Pipe.RETRANSMISSION_MS);
 
     @Test
     void shouldStallInABlackHoleAndDeliverWithTheNextRetransmission() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        InjectedFault cut = world.network().partition(List.of("a"), List.of("b"), LinkCut.BLACKHOLE);
+        InjectedFault cut = runtime.network().partition(List.of("a"), List.of("b"), LinkCut.BLACKHOLE);
         write(a, client, "lost?");
-        pass(Duration.ofSeconds(
-                60)); // retransmitted at 0.2, 0.6, 1.4, 3, 6.2, 12.6, 25.4 and 51 s; next at 102.2 s
+        advance(Duration.ofSeconds(60)); // retransmitted at 0.2, 0.6, 1.4, 3, 6.2, 12.6, 25.4 and 51 s; next at 102.2 s
         assertThat(server().events).isEmpty();
         cut.close();
         assertThat(cut.isActive()).isFalse();
-        pass(Duration.ofMillis(42_199));
+        advance(Duration.ofMillis(42_199));
         assertThat(server().events).isEmpty();
-        pass(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(server().text).hasToString("lost?");
     }
 
     @Test
     void shouldTimeOutConnectingIntoABlackHole() {
         Address at = listen(b, StreamPlane.CLIENT);
-        world.network().isolate("b", LinkCut.BLACKHOLE);
+        runtime.network().isolate("b", LinkCut.BLACKHOLE);
         StreamRecorder client = connect(a, at, StreamPlane.CLIENT);
-        pass(Duration.ofSeconds(120));
+        advance(Duration.ofSeconds(120));
         assertThat(client.events).isEmpty();
-        pass(Duration.ofSeconds(10));
+        advance(Duration.ofSeconds(10));
         assertThat(client.events).containsExactly("TIMED_OUT");
-        world.network().heal();
-        pass(Duration.ofSeconds(1));
+        runtime.network().heal();
+        advance(Duration.ofSeconds(1));
         assertThat(client.events).containsExactly("TIMED_OUT");
     }
 
     @Test
     void shouldDeliverAtTheMomentOfReleaseWhenHeld() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        try (InjectedFault hold = world.network().cut(Links.between("a", "b"), LinkCut.HOLD)) {
+        try (InjectedFault hold = runtime.network().cut(Links.between("a", "b"), LinkCut.HOLD)) {
             write(a, client, "x");
-            world.call(a, () -> {
+            runtime.call(a, () -> {
                 client.stream.close();
                 return hold;
             });
-            pass(Duration.ofSeconds(5));
+            advance(Duration.ofSeconds(5));
             assertThat(server().events).isEmpty();
         }
         settle();
@@ -68,7 +67,7 @@ abstract class LinkFaultSuite extends WorldFixture {
     @Test
     void shouldResetStreamsAndRefuseNewOnes() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        InjectedFault cut = world.network().cut(Links.between("a", "b"), LinkCut.RESET);
+        InjectedFault cut = runtime.network().cut(Links.between("a", "b"), LinkCut.RESET);
         settle();
         assertThat(client.events).containsExactly("open", "RESET");
         assertThat(server().events).containsExactly("RESET");
@@ -84,7 +83,7 @@ abstract class LinkFaultSuite extends WorldFixture {
     @Test
     void shouldResetOnceWhenAsked() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().reset(Links.between("a", "b"));
+        runtime.network().reset(Links.between("a", "b"));
         settle();
         assertThat(client.events).containsExactly("open", "RESET");
         StreamRecorder next = connect(a, client.stream.remote(), StreamPlane.CLIENT);
@@ -95,13 +94,13 @@ abstract class LinkFaultSuite extends WorldFixture {
     @Test
     void shouldCutOneWayOnly() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().cut(Links.between("a", "b").oneWay(), LinkCut.BLACKHOLE);
+        runtime.network().cut(Links.between("a", "b").oneWay(), LinkCut.BLACKHOLE);
         write(a, client, "there");
-        world.call(b, () -> {
+        runtime.call(b, () -> {
             server().stream.write(StreamRecorder.bytes("back"), 0, 4);
             return b;
         });
-        pass(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
         assertThat(server().events).isEmpty();
         assertThat(client.text).hasToString("back");
     }
@@ -112,10 +111,10 @@ abstract class LinkFaultSuite extends WorldFixture {
         StreamRecorder replica = server();
         StreamRecorder bus = connect(a, listen(b, StreamPlane.BUS), StreamPlane.BUS);
         settle();
-        world.network().cut(Links.between("a", "b").on(StreamPlane.REPLICATION), LinkCut.BLACKHOLE);
+        runtime.network().cut(Links.between("a", "b").on(StreamPlane.REPLICATION), LinkCut.BLACKHOLE);
         write(a, replication, "x");
         write(a, bus, "y");
-        pass(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
         assertThat(replica.events).isEmpty();
         assertThat(server().text).hasToString("y");
     }
@@ -123,15 +122,15 @@ abstract class LinkFaultSuite extends WorldFixture {
     @Test
     void shouldHealOneFaultOfTwoAndKeepTheOther() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        InjectedFault first = world.network().cut(Links.between("a", "b"), LinkCut.HOLD);
-        InjectedFault second = world.network().isolate("a", LinkCut.BLACKHOLE);
+        InjectedFault first = runtime.network().cut(Links.between("a", "b"), LinkCut.HOLD);
+        InjectedFault second = runtime.network().isolate("a", LinkCut.BLACKHOLE);
         write(a, client, "x");
         second.close();
-        pass(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
         assertThat(server().events).isEmpty();
-        assertThat(world.network().faults()).containsExactly(first);
+        assertThat(runtime.network().faults()).containsExactly(first);
         first.close();
-        pass(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
         assertThat(server().text).hasToString("x");
     }
 
@@ -139,65 +138,65 @@ abstract class LinkFaultSuite extends WorldFixture {
     void shouldAddUpDelays() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         Links links = Links.between("a", "b");
-        world.network().apply(links, Rules.latency(Duration.ofMillis(30), Duration.ZERO));
-        world.network().apply(links, Rules.latency(Duration.ofMillis(12), Duration.ZERO));
+        runtime.network().apply(links, LinkRules.latency(Duration.ofMillis(30), Duration.ZERO));
+        runtime.network().apply(links, LinkRules.latency(Duration.ofMillis(12), Duration.ZERO));
         write(a, client, "x");
-        pass(Duration.ofMillis(41));
+        advance(Duration.ofMillis(41));
         assertThat(server().events).isEmpty();
-        pass(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(server().text).hasToString("x");
     }
 
     @Test
-    void shouldDeliverWhatAHealedFaultDelayedAlsoWhenAnotherIsInForce() {
+    void shouldRemoveTheDelayOfAHealedFaultWhileAnotherIsActive() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         Links links = Links.between("a", "b");
-        world.network().apply(links, Rules.latency(Duration.ofMillis(30), Duration.ZERO));
-        InjectedFault slow = world.network().apply(links, Rules.latency(Duration.ofMinutes(10), Duration.ZERO));
+        runtime.network().apply(links, LinkRules.latency(Duration.ofMillis(30), Duration.ZERO));
+        InjectedFault slow = runtime.network().apply(links, LinkRules.latency(Duration.ofMinutes(10), Duration.ZERO));
         write(a, client, "x");
         settle();
         slow.close();
         write(a, client, "y");
-        pass(Duration.ofMillis(29));
+        advance(Duration.ofMillis(29));
         assertThat(server().events).isEmpty();
-        pass(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(server().text).hasToString("xy");
     }
 
     @Test
     void shouldKeepOrderWhenDelaysJitter() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().apply(Links.all(), Rules.latency(Duration.ZERO, Duration.ofMillis(50)));
+        runtime.network().apply(Links.all(), LinkRules.latency(Duration.ZERO, Duration.ofMillis(50)));
         StringBuilder sent = new StringBuilder();
         for (int i = 0; i < 100; i++) {
             write(a, client, i + ",");
             sent.append(i).append(',');
-            pass(Duration.ofMillis(1));
+            advance(Duration.ofMillis(1));
         }
-        pass(Duration.ofMillis(50));
+        advance(Duration.ofMillis(50));
         assertThat(server().text).hasToString(sent.toString());
     }
 
     @Test
     void shouldLimitBandwidth() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().apply(Links.between("a", "b"), Rules.bandwidth(1000));
+        runtime.network().apply(Links.between("a", "b"), LinkRules.bandwidth(1000));
         for (int i = 0; i < 10; i++) {
             write(a, client, "x".repeat(100));
             settle();
         }
-        pass(Duration.ofMillis(500));
+        advance(Duration.ofMillis(500));
         assertThat(server().text).hasSize(500);
-        pass(Duration.ofMillis(500));
+        advance(Duration.ofMillis(500));
         assertThat(server().text).hasSize(1000);
     }
 
     @Test
     void shouldStallAllThatFollowsALoss() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        try (InjectedFault loss = world.network().apply(Links.between("a", "b"), Rules.loss(1))) {
+        try (InjectedFault loss = runtime.network().apply(Links.between("a", "b"), LinkRules.loss(1))) {
             write(a, client, "x");
-            pass(RETRANSMISSION);
+            advance(RETRANSMISSION);
             assertThat(server().events).isEmpty();
             assertThat(loss.isActive()).isTrue();
         }
@@ -207,29 +206,30 @@ abstract class LinkFaultSuite extends WorldFixture {
     }
 
     @Test
-    void shouldWorkAndFailInTurnsWhenFlaky() {
+    void shouldAlternateUpAndDownWhenFlaky() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().apply(Links.between("a", "b"), Rules.flaky(Duration.ofSeconds(1), Duration.ofSeconds(2)));
+        runtime.network().apply(Links.between("a", "b"), LinkRules.flaky(Duration.ofSeconds(1), Duration.ofSeconds(2)));
         write(a, client, "x");
         settle();
         assertThat(server().text).hasToString("x");
-        pass(Duration.ofSeconds(2));
+        advance(Duration.ofSeconds(2));
         write(a, client, "y");
         settle();
         assertThat(server().text).hasToString("x");
-        pass(Duration.ofSeconds(1)
+        advance(Duration.ofSeconds(1)
                 .plus(RETRANSMISSION)); // two retransmissions are lost; the third follows 400 ms after the link is up
         assertThat(server().text).hasToString("x");
-        pass(RETRANSMISSION);
+        advance(RETRANSMISSION);
         assertThat(server().text).hasToString("xy");
     }
 
     @Test
-    void shouldHoldDropAndDoubleWholeBusMessages() {
+    void shouldHoldDropAndDuplicateBusMessages() {
         StreamRecorder bus = connect(a, listen(b, StreamPlane.BUS), StreamPlane.BUS);
         settle();
         Links links = Links.between("a", "b");
-        MessageFilter hold = world.network().messages(links, message -> message.type() == 5, MessageFilter.Action.HOLD);
+        MessageFilter hold =
+                runtime.network().filterMessages(links, message -> message.type() == 5, MessageFilter.Action.HOLD);
         write(a, bus, packet(5, "held") + packet(1, "ping"));
         settle();
         assertThat(server().text).hasToString(packet(1, "ping"));
@@ -240,31 +240,31 @@ abstract class LinkFaultSuite extends WorldFixture {
         hold.close();
         server().text.setLength(0);
         try (MessageFilter drop =
-                world.network().messages(links, message -> message.type() == 1, MessageFilter.Action.DROP)) {
+                runtime.network().filterMessages(links, message -> message.type() == 1, MessageFilter.Action.DROP)) {
             write(a, bus, packet(1, "ping") + packet(2, "meet"));
             settle();
             assertThat(drop.matched()).isEqualTo(1);
         }
         assertThat(server().text).hasToString(packet(2, "meet"));
         server().text.setLength(0);
-        world.network().messages(links, message -> message.type() == 2, MessageFilter.Action.DUPLICATE);
+        runtime.network().filterMessages(links, message -> message.type() == 2, MessageFilter.Action.DUPLICATE);
         write(a, bus, packet(2, "meet"));
         settle();
         assertThat(server().text).hasToString(packet(2, "meet") + packet(2, "meet"));
     }
 
     @Test
-    void shouldMeetTheOtherFiltersWhenOneLetsGoOfABusMessage() {
+    void shouldApplyOtherFiltersToAReleasedBusMessage() {
         StreamRecorder bus = connect(a, listen(b, StreamPlane.BUS), StreamPlane.BUS);
         settle();
         Links links = Links.between("a", "b");
-        MessageFilter twice = world.network().messages(links, message -> true, MessageFilter.Action.DUPLICATE);
-        MessageFilter first = world.network().messages(links, message -> true, MessageFilter.Action.HOLD);
+        MessageFilter twice = runtime.network().filterMessages(links, message -> true, MessageFilter.Action.DUPLICATE);
+        MessageFilter first = runtime.network().filterMessages(links, message -> true, MessageFilter.Action.HOLD);
         write(a, bus, packet(5, "vote"));
         settle();
         assertThat(first.held()).isEqualTo(2);
 
-        MessageFilter second = world.network().messages(links, message -> true, MessageFilter.Action.HOLD);
+        MessageFilter second = runtime.network().filterMessages(links, message -> true, MessageFilter.Action.HOLD);
         first.release();
         settle();
         assertThat(first.held()).isZero();
@@ -275,10 +275,10 @@ abstract class LinkFaultSuite extends WorldFixture {
         settle();
         assertThat(server().text).hasToString(packet(5, "vote").repeat(2));
 
-        MessageFilter third = world.network().messages(links, message -> true, MessageFilter.Action.HOLD);
+        MessageFilter third = runtime.network().filterMessages(links, message -> true, MessageFilter.Action.HOLD);
         write(a, bus, packet(5, "late"));
         settle();
-        MessageFilter drop = world.network().messages(links, message -> true, MessageFilter.Action.DROP);
+        MessageFilter drop = runtime.network().filterMessages(links, message -> true, MessageFilter.Action.DROP);
         third.close();
         settle();
         assertThat(drop.matched()).isEqualTo(2);
@@ -289,49 +289,50 @@ abstract class LinkFaultSuite extends WorldFixture {
     }
 
     @Test
-    void shouldTakeForQueuedWhatIsStillToComeWhateverFiltersDo() {
+    void shouldCountOnlyUndeliveredBytesAsQueuedUnderFilters() {
         StreamRecorder bus = connect(a, listen(b, StreamPlane.BUS), StreamPlane.BUS);
         settle();
         Links links = Links.between("a", "b");
-        String much = packet(1, "x".repeat(200)).repeat(1000);
-        try (MessageFilter drop = world.network().messages(links, message -> true, MessageFilter.Action.DROP)) {
-            write(a, bus, much);
+        String payload = packet(1, "x".repeat(200)).repeat(1000);
+        try (MessageFilter drop = runtime.network().filterMessages(links, message -> true, MessageFilter.Action.DROP)) {
+            write(a, bus, payload);
             settle();
             assertThat(drop.matched()).isEqualTo(1000);
             assertThat(queuedBytes(bus)).isZero();
         }
-        try (MessageFilter hold = world.network().messages(links, message -> true, MessageFilter.Action.HOLD)) {
-            write(a, bus, much);
+        try (MessageFilter hold = runtime.network().filterMessages(links, message -> true, MessageFilter.Action.HOLD)) {
+            write(a, bus, payload);
             settle();
-            assertThat(queuedBytes(bus)).isEqualTo(much.length() - Pipe.WINDOW_BYTES);
+            assertThat(queuedBytes(bus)).isEqualTo(payload.length() - Pipe.WINDOW_BYTES);
             hold.drop();
             assertThat(queuedBytes(bus)).isZero();
         }
-        try (MessageFilter twice = world.network().messages(links, message -> true, MessageFilter.Action.DUPLICATE)) {
-            write(a, bus, much);
+        try (MessageFilter twice =
+                runtime.network().filterMessages(links, message -> true, MessageFilter.Action.DUPLICATE)) {
+            write(a, bus, payload);
             settle();
-            assertThat(server().text).hasSize(2 * much.length());
+            assertThat(server().text).hasSize(2 * payload.length());
             assertThat(twice.matched()).isEqualTo(1000);
         }
-        world.network().cut(links, LinkCut.BLACKHOLE);
-        write(a, bus, much);
+        runtime.network().cut(links, LinkCut.BLACKHOLE);
+        write(a, bus, payload);
         settle();
-        assertThat(queuedBytes(bus)).isEqualTo(much.length() - Pipe.WINDOW_BYTES);
+        assertThat(queuedBytes(bus)).isEqualTo(payload.length() - Pipe.WINDOW_BYTES);
     }
 
     private long queuedBytes(StreamRecorder recorder) {
-        return world.call(a, () -> recorder.stream.queuedBytes());
+        return runtime.call(a, () -> recorder.stream.queuedBytes());
     }
 
     @Test
     void shouldLetTheWorstCutWin() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().cut(Links.between("a", "b"), LinkCut.BLACKHOLE);
-        world.network().cut(Links.between("a", "b"), LinkCut.RESET);
+        runtime.network().cut(Links.between("a", "b"), LinkCut.BLACKHOLE);
+        runtime.network().cut(Links.between("a", "b"), LinkCut.RESET);
         settle();
         assertThat(client.events).containsExactly("open", "RESET");
-        world.network().heal();
-        assertThat(world.network().faults()).isEmpty();
+        runtime.network().heal();
+        assertThat(runtime.network().faults()).isEmpty();
         StreamRecorder next = connect(a, client.stream.remote(), StreamPlane.CLIENT);
         settle();
         assertThat(next.events).containsExactly("open");
@@ -339,25 +340,25 @@ abstract class LinkFaultSuite extends WorldFixture {
 
     @Test
     void shouldRefuseRulesOutOfRange() {
-        assertThatThrownBy(() -> Rules.loss(1.5)).hasMessageContaining("probability=1.5");
-        assertThatThrownBy(() -> Rules.bandwidth(0)).hasMessageContaining("bytesPerSecond=0");
-        assertThatThrownBy(() -> Rules.latency(Duration.ofMillis(-1), Duration.ZERO))
+        assertThatThrownBy(() -> LinkRules.loss(1.5)).hasMessageContaining("probability=1.5");
+        assertThatThrownBy(() -> LinkRules.bandwidth(0)).hasMessageContaining("bytesPerSecond=0");
+        assertThatThrownBy(() -> LinkRules.latency(Duration.ofMillis(-1), Duration.ZERO))
                 .hasMessageContaining("latency=");
         assertThatThrownBy(() -> a.clock().rate(0)).hasMessageContaining("factor=0");
-        assertThatThrownBy(() -> world.time().advance(Duration.ofMillis(-1))).hasMessageContaining("duration=");
+        assertThatThrownBy(() -> runtime.time().advance(Duration.ofMillis(-1))).hasMessageContaining("duration=");
     }
 
     @Test
     void shouldTakeALambdaAsARule() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        InjectedFault slow = world.network()
+        InjectedFault slow = runtime.network()
                 .apply(
                         Links.between("a", "b"),
                         (link, random, nowNs) -> (lengthBytes, now) -> lengthBytes * 1_000_000L);
         write(a, client, "12345");
-        pass(Duration.ofMillis(4));
+        advance(Duration.ofMillis(4));
         assertThat(server().events).isEmpty();
-        pass(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(server().text).hasToString("12345");
         assertThat(slow.description()).contains("a", "b");
     }

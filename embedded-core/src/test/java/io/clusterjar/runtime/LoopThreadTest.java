@@ -24,23 +24,23 @@ import org.junit.jupiter.api.Timeout;
 
 /** Any throwable on a loop thread must be reported, and must not leave a caller blocked. */
 @Timeout(30)
-class LoopThreadTest extends WorldFixture {
+class LoopThreadTest extends TwoHostFixture {
     private final List<Throwable> failures = new ArrayList<>();
 
     @Override
-    World create() {
-        return new LiveWorld("LoopThreadTest", 42);
+    NodeRuntime create() {
+        return new RealTimeRuntime("LoopThreadTest", 42);
     }
 
-    private void hearFailures() {
-        world.atSafepoint(() -> {
+    private void recordFailures() {
+        runtime.atSafepoint(() -> {
             a.attach(() -> {}, failures::add);
             b.attach(() -> {}, failures::add);
         });
     }
 
     private void awaitDeath(NodeHost host) {
-        assertThat(world.await(() -> !host.isAlive(), Duration.ofSeconds(10), Duration.ZERO))
+        assertThat(runtime.await(() -> !host.isAlive(), Duration.ofSeconds(10), Duration.ZERO))
                 .isTrue();
     }
 
@@ -51,34 +51,34 @@ class LoopThreadTest extends WorldFixture {
     }
 
     @Test
-    void shouldHandBackACheckedExceptionThatNobodyDeclared() {
+    void shouldWrapAnUndeclaredCheckedException() {
         IOException failure = new IOException("as if");
         for (int i = 0; i < 20; i++) { // covers execution on the caller's thread and on the loop thread
-            assertThatThrownBy(() -> world.atSafepoint(() -> throwUndeclared(failure)))
+            assertThatThrownBy(() -> runtime.atSafepoint(() -> throwUndeclared(failure)))
                     .isInstanceOf(CompletionException.class)
                     .hasCause(failure);
         }
-        assertThat(world.call(a, () -> "alive")).isEqualTo("alive");
+        assertThat(runtime.call(a, () -> "alive")).isEqualTo("alive");
     }
 
     @Test
-    void shouldEndTheNodeThatThrowsACheckedException() {
-        hearFailures();
+    void shouldStopTheNodeThatThrowsACheckedException() {
+        recordFailures();
         IOException failure = new IOException("as if");
-        world.call(a, () -> a.timers().after(0, () -> throwUndeclared(failure)));
+        runtime.call(a, () -> a.timers().after(0, () -> throwUndeclared(failure)));
         awaitDeath(a);
         assertThat(failures).containsExactly(failure);
-        assertThat(world.call(b, () -> "alive")).isEqualTo("alive");
+        assertThat(runtime.call(b, () -> "alive")).isEqualTo("alive");
     }
 
     @Test
-    void shouldEndTheNodeThatHasNoMemoryForWhatItIsToHear() {
-        hearFailures();
+    void shouldStopTheNodeWhoseEventQueueCannotGrow() {
+        recordFailures();
         b.pause();
-        world.atSafepoint(() -> {
+        runtime.atSafepoint(() -> {
             b.backlog = new Fifo<>() {
                 @Override
-                protected @Nullable Object[] room(int count) {
+                protected @Nullable Object[] allocate(int count) {
                     throw new OutOfMemoryError("as if");
                 }
             };
@@ -88,8 +88,8 @@ class LoopThreadTest extends WorldFixture {
         });
         awaitDeath(b);
         assertThat(failures).singleElement().isInstanceOf(OutOfMemoryError.class);
-        assertThat(world.call(a, () -> "alive")).isEqualTo("alive");
-        assertThat(world.call(world.host("b"), () -> "again")).isEqualTo("again");
+        assertThat(runtime.call(a, () -> "alive")).isEqualTo("alive");
+        assertThat(runtime.call(runtime.createHost("b"), () -> "again")).isEqualTo("again");
     }
 
     /** A log handler that throws, as it would without memory for the message. */
@@ -107,21 +107,21 @@ class LoopThreadTest extends WorldFixture {
     }
 
     @Test
-    void shouldGoOnWhenEvenToSayWhatFailedFails() {
-        hearFailures();
-        Logger log = Logger.getLogger(LiveWorld.class.getName());
+    void shouldContinueWhenLoggingAFailureFails() {
+        recordFailures();
+        Logger log = Logger.getLogger(RealTimeRuntime.class.getName());
         Handler broken = new BrokenLog();
         log.addHandler(broken);
         try {
             IllegalStateException failure = new IllegalStateException("as if");
-            world.atSafepoint(() -> world.after(Duration.ZERO, () -> {
+            runtime.atSafepoint(() -> runtime.after(Duration.ZERO, () -> {
                 throw failure;
             }));
             awaitDeath(a);
             awaitDeath(b);
             assertThat(failures).containsOnly(failure).hasSize(2);
             assertThat(failure.getSuppressed()).singleElement().isInstanceOf(StackOverflowError.class);
-            assertThat(world.call(world.host("a"), () -> "again")).isEqualTo("again");
+            assertThat(runtime.call(runtime.createHost("a"), () -> "again")).isEqualTo("again");
         } finally {
             log.removeHandler(broken);
         }
@@ -129,22 +129,22 @@ class LoopThreadTest extends WorldFixture {
 
     /** Without its selector a loop can neither block nor be woken, and every iteration fails. */
     @Test
-    void shouldLetNobodyWaitWhenTheLoopItselfIsBroken() throws Exception {
-        hearFailures();
+    void shouldReleaseWaitersWhenTheLoopIsBroken() throws Exception {
+        recordFailures();
         Address at = listen(b, StreamPlane.CLIENT, true).address();
-        try (Socket client = LiveSuite.open(at)) {
+        try (Socket client = RealTimeSuite.open(at)) {
             client.getOutputStream().write('x');
             assertThat(client.getInputStream().read()).isEqualTo('x');
             CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(
-                    () -> world.await(() -> !a.isAlive() && !b.isAlive(), Duration.ofSeconds(20), Duration.ZERO));
+                    () -> runtime.await(() -> !a.isAlive() && !b.isAlive(), Duration.ofSeconds(20), Duration.ZERO));
 
-            Objects.requireNonNull(world.loops().get(0).poller).close();
+            Objects.requireNonNull(runtime.loops().get(0).poller).close();
 
             assertThat(waiting.get(10, TimeUnit.SECONDS)).isTrue();
             assertThat(client.getInputStream().read()).isEqualTo(-1);
             assertThat(failures).hasSize(2);
-            assertThat(world.call(a, () -> "an answer")).isEqualTo("an answer");
+            assertThat(runtime.call(a, () -> "an answer")).isEqualTo("an answer");
         }
-        CompletableFuture.runAsync(world::close).get(10, TimeUnit.SECONDS);
+        CompletableFuture.runAsync(runtime::close).get(10, TimeUnit.SECONDS);
     }
 }

@@ -14,50 +14,50 @@ class MachineClockTest {
     private static final long DAY_MS = 86_400_000;
     private static final long MINUTE_MS = 60_000;
 
-    private final AtomicLong setMs = new AtomicLong();
+    private final AtomicLong shiftMs = new AtomicLong();
 
-    private LiveWorld world() {
-        LiveWorld world = new LiveWorld("MachineClockTest", 42);
-        world.time().machine = () -> System.currentTimeMillis() + setMs.get();
-        return world;
+    private RealTimeRuntime newRuntime() {
+        RealTimeRuntime runtime = new RealTimeRuntime("MachineClockTest", 42);
+        runtime.time().systemClock = () -> System.currentTimeMillis() + shiftMs.get();
+        return runtime;
     }
 
     /** Shifts the system clock, forces the periodic check, and returns the node's lead over the unshifted clock. */
-    private long aheadMs(LiveWorld world, NodeHost node, long differenceMs) {
-        setMs.set(differenceMs);
-        ClusterTime time = world.time();
-        if (time.nextLookNs != Long.MAX_VALUE) {
-            time.nextLookNs = 0;
+    private long aheadMs(RealTimeRuntime runtime, NodeHost node, long differenceMs) {
+        shiftMs.set(differenceMs);
+        ClusterTime time = runtime.time();
+        if (time.nextSyncNs != Long.MAX_VALUE) {
+            time.nextSyncNs = 0;
         }
-        long shownMs;
+        long nodeMs;
         do {
-            shownMs = world.<Long>call(node, () -> node.clock().nowMs());
-        } while (time.nextLookNs == 0); // under load the check may need a retry
-        return shownMs - System.currentTimeMillis();
+            nodeMs = runtime.<Long>call(node, () -> node.clock().nowMs());
+        } while (time.nextSyncNs == 0); // under load the check may need a retry
+        return nodeMs - System.currentTimeMillis();
     }
 
     @Test
     void shouldFollowWhenTheMachinesClockIsSet() {
-        try (LiveWorld world = world()) {
-            NodeHost node = world.host("a");
-            long beforeNs = world.<Long>call(node, () -> node.clock().monotonicNs());
+        try (RealTimeRuntime runtime = newRuntime()) {
+            NodeHost node = runtime.createHost("a");
+            long beforeNs = runtime.<Long>call(node, () -> node.clock().monotonicNs());
 
-            assertThat(aheadMs(world, node, DAY_MS)).isCloseTo(DAY_MS, within(MINUTE_MS));
-            assertThat(aheadMs(world, node, -DAY_MS)).isCloseTo(-DAY_MS, within(MINUTE_MS));
+            assertThat(aheadMs(runtime, node, DAY_MS)).isCloseTo(DAY_MS, within(MINUTE_MS));
+            assertThat(aheadMs(runtime, node, -DAY_MS)).isCloseTo(-DAY_MS, within(MINUTE_MS));
 
-            long passedNs = world.<Long>call(node, () -> node.clock().monotonicNs()) - beforeNs;
+            long passedNs = runtime.<Long>call(node, () -> node.clock().monotonicNs()) - beforeNs;
             assertThat(passedNs).isBetween(0L, MINUTE_MS * 1_000_000);
         }
     }
 
     @Test
-    void shouldNotGoBackAndForthWhenTheMachinesClockDoesByLittle() {
-        try (LiveWorld world = world()) {
-            NodeHost node = world.host("a");
-            long epochNs = world.time().epochNs();
-            for (long littleMs : new long[] {300, -300, 300}) {
-                aheadMs(world, node, littleMs);
-                assertThat(world.time().epochNs()).isEqualTo(epochNs);
+    void shouldIgnoreSmallSystemClockAdjustments() {
+        try (RealTimeRuntime runtime = newRuntime()) {
+            NodeHost node = runtime.createHost("a");
+            long epochNs = runtime.time().epochNs();
+            for (long smallShiftMs : new long[] {300, -300, 300}) {
+                aheadMs(runtime, node, smallShiftMs);
+                assertThat(runtime.time().epochNs()).isEqualTo(epochNs);
             }
         }
     }
@@ -70,16 +70,16 @@ class MachineClockTest {
                     time.unfreeze();
                 },
                 time -> {
-                    time.speed(2);
-                    time.speed(1);
+                    time.setSpeed(2);
+                    time.setSpeed(1);
                 },
                 time -> time.advance(Duration.ofMillis(1)),
                 time -> time.advanceUntil(() -> true, Duration.ofMillis(1)));
         for (Consumer<ClusterTime> change : changes) {
-            try (LiveWorld world = world()) {
-                NodeHost node = world.host("a");
-                change.accept(world.time());
-                assertThat(aheadMs(world, node, DAY_MS)).isLessThan(MINUTE_MS);
+            try (RealTimeRuntime runtime = newRuntime()) {
+                NodeHost node = runtime.createHost("a");
+                change.accept(runtime.time());
+                assertThat(aheadMs(runtime, node, DAY_MS)).isLessThan(MINUTE_MS);
             }
         }
     }

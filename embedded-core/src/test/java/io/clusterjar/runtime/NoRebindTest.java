@@ -13,33 +13,33 @@ import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
 /** Listeners on a system that cannot bind a port again while connections accepted on it are open. */
-class NoRebindTest extends WorldFixture {
+class NoRebindTest extends TwoHostFixture {
     @Override
-    World create() {
+    NodeRuntime create() {
         TcpPlatform windows = new TcpPlatform() {
             @Override
             public boolean rebindsWithOpenConnections() {
                 return false;
             }
         };
-        return new LiveWorld("no-rebind", 42, 1, memory -> new Poller(memory, windows));
+        return new RealTimeRuntime("no-rebind", 42, 1, memory -> new Poller(memory, windows));
     }
 
     @Test
     void shouldKeepTheListenerOpenDuringABlackHole() throws IOException {
         Address at = listen(b, StreamPlane.CLIENT, true).address();
         try (Socket early = SocketSuite.open(at)) {
-            assertThat(SocketSuite.ask(early, "before")).isEqualTo("before");
-            InjectedFault cut = world.network().isolate("b", LinkCut.BLACKHOLE);
+            assertThat(SocketSuite.roundTrip(early, "before")).isEqualTo("before");
+            InjectedFault cut = runtime.network().isolate("b", LinkCut.BLACKHOLE);
             try (Socket late = SocketSuite.open(at)) {
-                SocketSuite.say(late, "during");
+                SocketSuite.send(late, "during");
                 settle();
                 assertThat(accepted).hasSize(1);
 
                 cut.close();
 
                 assertThat(SocketSuite.read(late, 6)).isEqualTo("during");
-                assertThat(SocketSuite.ask(early, "after")).isEqualTo("after");
+                assertThat(SocketSuite.roundTrip(early, "after")).isEqualTo("after");
             }
         }
     }

@@ -3,38 +3,38 @@ package io.clusterjar.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
 import io.clusterjar.net.LinkCut;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.virtual.InjectedFault;
+import io.clusterjar.net.virtual.LinkRules;
 import io.clusterjar.net.virtual.Links;
 import io.clusterjar.net.virtual.Pipe;
-import io.clusterjar.net.virtual.Rules;
-import io.clusterjar.net.virtual.TcpTimes;
+import io.clusterjar.net.virtual.TcpTimeouts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the TCP model: retransmission, timeouts, half-open connections and keep-alive. */
-abstract class TcpSuite extends PowerSuite {
+abstract class TcpSuite extends PowerLossSuite {
     // ---- unacknowledged data
 
     @Test
-    void shouldTimeOutWhenNobodyAcknowledgesWhatItWrote() {
+    void shouldTimeOutWhenDataIsNotAcknowledged() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
-        pass(Duration.ofHours(1));
+        advance(Duration.ofHours(1));
         write(a, client, "anybody");
-        pass(Duration.ofSeconds(100));
+        advance(Duration.ofSeconds(100));
         write(a, client, " there?");
-        pass(PATIENCE.minusSeconds(100).minus(MOMENT));
+        advance(TCP_TIMEOUT.minusSeconds(100).minus(ONE_MS));
         assertThat(client.events).containsExactly("open");
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(client.events).containsExactly("open", "TIMED_OUT");
         assertThat(client.stream.isOpen()).isFalse();
 
         cut.close();
-        pass(PATIENCE);
+        advance(TCP_TIMEOUT);
         assertThat(server().events).as("it has never heard").isEmpty();
         write(b, server(), "hello?");
         settle();
@@ -48,7 +48,7 @@ abstract class TcpSuite extends PowerSuite {
     void shouldNeverTimeOutWhenIdle() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
-        pass(Duration.ofDays(30));
+        advance(Duration.ofDays(30));
         cut.close();
         write(a, client, "still here");
         settle();
@@ -60,13 +60,13 @@ abstract class TcpSuite extends PowerSuite {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
         write(a, client, "x");
-        pass(Duration.ofSeconds(804));
+        advance(Duration.ofSeconds(804));
         cut.close();
-        pass(Duration.ofMillis(599));
+        advance(Duration.ofMillis(599));
         assertThat(server().events).isEmpty();
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(server().text).hasToString("x");
-        pass(PATIENCE);
+        advance(TCP_TIMEOUT);
         assertThat(client.events).containsExactly("open");
     }
 
@@ -75,25 +75,25 @@ abstract class TcpSuite extends PowerSuite {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
         write(a, client, "x");
-        pass(Duration.ofSeconds(805));
+        advance(Duration.ofSeconds(805));
         cut.close();
-        pass(PATIENCE);
+        advance(TCP_TIMEOUT);
         assertThat(client.events).containsExactly("open", "TIMED_OUT");
         assertThat(server().events).isEmpty();
     }
 
     @Test
-    void shouldGoOnCountingWhenCutAgainBeforeTheNextRetransmission() {
+    void shouldKeepTheDeadlineWhenCutAgainBeforeTheNextRetransmission() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
         write(a, client, "x");
-        pass(Duration.ofSeconds(60));
+        advance(Duration.ofSeconds(60));
         cut.close();
-        pass(Duration.ofSeconds(40));
+        advance(Duration.ofSeconds(40));
         blackHole();
-        pass(PATIENCE.minusSeconds(100).minus(MOMENT));
+        advance(TCP_TIMEOUT.minusSeconds(100).minus(ONE_MS));
         assertThat(client.events).containsExactly("open");
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(client.events).containsExactly("open", "TIMED_OUT");
         assertThat(server().events).isEmpty();
     }
@@ -103,51 +103,52 @@ abstract class TcpSuite extends PowerSuite {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
         write(a, client, "x");
-        pass(Duration.ofSeconds(60));
+        advance(Duration.ofSeconds(60));
         cut.close();
-        pass(Duration.ofSeconds(1));
-        world.network().isolate("c", LinkCut.RESET).close();
-        pass(Duration.ofMillis(41_199));
+        advance(Duration.ofSeconds(1));
+        runtime.network().isolate("c", LinkCut.RESET).close();
+        advance(Duration.ofMillis(41_199));
         assertThat(server().events).isEmpty();
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(server().text).hasToString("x");
     }
 
     @Test
     void shouldTimeOutWhenOnlyAcknowledgementsAreLost() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().cut(Links.between("b", "a").oneWay(), LinkCut.BLACKHOLE);
+        runtime.network().cut(Links.between("b", "a").oneWay(), LinkCut.BLACKHOLE);
         write(a, client, "x");
-        pass(PATIENCE.minus(MOMENT));
+        advance(TCP_TIMEOUT.minus(ONE_MS));
         assertThat(server().text).hasToString("x");
         assertThat(client.events).containsExactly("open");
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(client.events).containsExactly("open", "TIMED_OUT");
     }
 
     @Test
-    void shouldTimeOutWhatWasUnderWayWhenTheCutCame() {
+    void shouldTimeOutDataInFlightWhenTheLinkIsCut() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().apply(Links.all(), Rules.latency(Duration.ofSeconds(1), Duration.ZERO));
+        runtime.network().apply(Links.all(), LinkRules.latency(Duration.ofSeconds(1), Duration.ZERO));
         write(a, client, "x");
         blackHole();
-        pass(PATIENCE);
+        advance(TCP_TIMEOUT);
         assertThat(client.events).containsExactly("open", "TIMED_OUT");
     }
 
     @Test
     void shouldTimeOutWhenAFlakyLinkIsDownAtEveryRetransmission() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().apply(Links.all(), Rules.flaky(Duration.ofSeconds(10), Duration.ofSeconds(300)));
-        pass(Duration.ofSeconds(10));
+        runtime.network().apply(Links.all(), LinkRules.flaky(Duration.ofSeconds(10), Duration.ofSeconds(300)));
+        advance(Duration.ofSeconds(10));
         write(
-                a, client,
+                a,
+                client,
                 // the link is up for 10 s from 300, 610 and 920 s; retransmissions are every 120 s from 204.6 to 804.6
                 // s
                 "x");
-        pass(PATIENCE.minus(MOMENT));
+        advance(TCP_TIMEOUT.minus(ONE_MS));
         assertThat(client.events).containsExactly("open");
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(client.events).containsExactly("open", "TIMED_OUT");
         assertThat(server().events).isEmpty();
     }
@@ -155,51 +156,51 @@ abstract class TcpSuite extends PowerSuite {
     @Test
     void shouldNeverTimeOutWhenHeld() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        InjectedFault hold = world.network().partition(List.of("a"), List.of("b"), LinkCut.HOLD);
+        InjectedFault hold = runtime.network().partition(List.of("a"), List.of("b"), LinkCut.HOLD);
         write(a, client, "x");
-        pass(PATIENCE.multipliedBy(2));
+        advance(TCP_TIMEOUT.multipliedBy(2));
         hold.close();
         settle();
         assertThat(server().text).hasToString("x");
     }
 
     @Test
-    void shouldTimeOutSoonerWhenTcpIsSetSo() {
-        world.network().times(TcpTimes.LINUX.withRetries(3));
+    void shouldTimeOutSoonerWithFewerRetries() {
+        runtime.network().setTimeouts(TcpTimeouts.LINUX.withRetries(3));
         StreamRecorder client = link(StreamPlane.CLIENT);
         blackHole();
         write(a, client, "x");
-        pass(Duration.ofMillis(2_999));
+        advance(Duration.ofMillis(2_999));
         assertThat(client.events).containsExactly("open");
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(client.events).containsExactly("open", "TIMED_OUT");
     }
 
     // ---- lost FIN and RST
 
     @Test
-    void shouldDeliverTheEndWithTheNextRetransmission() {
+    void shouldDeliverFinWithTheNextRetransmission() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
         write(a, client, "bye");
         close(a, client);
-        pass(Duration.ofSeconds(30));
+        advance(Duration.ofSeconds(30));
         cut.close();
-        pass(Duration.ofSeconds(21).minus(MOMENT));
+        advance(Duration.ofSeconds(21).minus(ONE_MS));
         assertThat(server().events).isEmpty();
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(server().events).containsExactly("bye", "END_OF_STREAM");
     }
 
     @Test
-    void shouldLeaveTheOtherSideHalfOpenWhenTheKernelGaveUpWhatWasClosed() {
+    void shouldLeaveThePeerHalfOpenAfterTheOrphanTimeout() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
         write(a, client, "bye");
         close(a, client);
-        pass(Duration.ofSeconds(60)); // the next retransmission, at 102.2 s, coincides with the orphan timeout
+        advance(Duration.ofSeconds(60)); // the next retransmission, at 102.2 s, coincides with the orphan timeout
         cut.close();
-        pass(Duration.ofHours(1));
+        advance(Duration.ofHours(1));
         assertThat(server().events).isEmpty();
         write(b, server(), "hello?");
         settle();
@@ -211,13 +212,13 @@ abstract class TcpSuite extends PowerSuite {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
         write(a, client, "x");
-        world.call(a, () -> {
+        runtime.call(a, () -> {
             client.stream.reset();
             return client;
         });
         settle();
         cut.close();
-        pass(PATIENCE);
+        advance(TCP_TIMEOUT);
         assertThat(server().events).isEmpty();
         write(b, server(), "hello?");
         settle();
@@ -225,10 +226,10 @@ abstract class TcpSuite extends PowerSuite {
     }
 
     @Test
-    void shouldMeetLaterFaultsWhenItsOtherSideIsGone() {
+    void shouldApplyLaterFaultsToAHalfOpenConnection() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
-        world.call(a, () -> {
+        runtime.call(a, () -> {
             client.stream.reset();
             return client;
         });
@@ -236,19 +237,20 @@ abstract class TcpSuite extends PowerSuite {
         cut.close();
         blackHole();
         write(b, server(), "hello?");
-        pass(PATIENCE.minus(MOMENT));
+        advance(TCP_TIMEOUT.minus(ONE_MS));
         assertThat(server().events).isEmpty();
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(server().events).containsExactly("TIMED_OUT");
     }
 
     @Test
-    void shouldAnswerWithAResetWhatComesAfterTheProcessDied() {
+    void shouldDeliverFinBeforeTheResetWhenWritingToAKilledProcess() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.network().apply(Links.between("b", "a").oneWay(), Rules.latency(Duration.ofSeconds(1), Duration.ZERO));
+        runtime.network()
+                .apply(Links.between("b", "a").oneWay(), LinkRules.latency(Duration.ofSeconds(1), Duration.ZERO));
         b.kill();
         write(a, client, "x");
-        pass(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
         assertThat(client.events).as("the end was on its way before").containsExactly("open", "END_OF_STREAM");
     }
 
@@ -264,16 +266,16 @@ abstract class TcpSuite extends PowerSuite {
     }
 
     @Test
-    void shouldSendWhatTheKernelHadWhenKilled() {
+    void shouldSendTheKernelBufferWhenKilled() {
         StreamRecorder client = link(StreamPlane.CLIENT);
         InjectedFault cut = blackHole();
         write(a, client, "x".repeat(1000));
         write(a, client, "y".repeat((int) Pipe.WINDOW_BYTES));
         settle();
         a.kill();
-        pass(Duration.ofSeconds(10));
+        advance(Duration.ofSeconds(10));
         cut.close();
-        pass(Duration.ofSeconds(3));
+        advance(Duration.ofSeconds(3));
         assertThat(server().text.toString())
                 .as("what the kernel had not taken was lost with the process")
                 .isEqualTo("x".repeat(1000) + "y".repeat((int) Pipe.WINDOW_BYTES - 1000));
@@ -288,14 +290,14 @@ abstract class TcpSuite extends PowerSuite {
         settle();
         a.losePower();
         cut.close();
-        pass(PATIENCE);
+        advance(TCP_TIMEOUT);
         assertThat(server().events).isEmpty();
     }
 
     @Test
-    void shouldEndWhatWasClosedInTheTurnInWhichItWasKilled() {
+    void shouldCompleteACloseFromTheIterationOfTheKill() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.atSafepoint(() -> {
+        runtime.atSafepoint(() -> {
             client.stream.write(StreamRecorder.bytes("bye"), 0, 3);
             client.stream.close();
             a.kill();
@@ -309,50 +311,50 @@ abstract class TcpSuite extends PowerSuite {
     @Test
     void shouldTimeOutWhenIdleAndKeptAlive() {
         StreamRecorder client = link(StreamPlane.CLIENT);
-        world.call(b, () -> {
+        runtime.call(b, () -> {
             server().stream.keepAlive(300_000, 100_000, 3);
             return b;
         });
-        pass(Duration.ofHours(1));
+        advance(Duration.ofHours(1));
         blackHole();
-        pass(Duration.ofSeconds(600).minus(MOMENT));
+        advance(Duration.ofSeconds(600).minus(ONE_MS));
         assertThat(server().events).isEmpty();
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(server().events).containsExactly("TIMED_OUT");
         assertThat(client.events).containsExactly("open");
     }
 
     @Test
-    void shouldBeginAnewToKeepAliveWhenHealedBetween() {
+    void shouldRestartKeepAliveWhenHealed() {
         link(StreamPlane.CLIENT);
-        world.call(b, () -> {
+        runtime.call(b, () -> {
             server().stream.keepAlive(300_000, 100_000, 3);
             return b;
         });
         InjectedFault cut = blackHole();
-        pass(Duration.ofSeconds(599));
+        advance(Duration.ofSeconds(599));
         cut.close();
-        pass(Duration.ofHours(1));
+        advance(Duration.ofHours(1));
         blackHole();
-        pass(Duration.ofSeconds(599));
+        advance(Duration.ofSeconds(599));
         assertThat(server().events).isEmpty();
-        pass(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
         assertThat(server().events).containsExactly("TIMED_OUT");
     }
 
     @Test
     void shouldWaitForRetransmissionsWhenKeptAliveWithBytesUnderWay() {
         link(StreamPlane.CLIENT);
-        world.call(b, () -> {
+        runtime.call(b, () -> {
             server().stream.keepAlive(300_000, 100_000, 3);
             return b;
         });
         blackHole();
-        pass(Duration.ofSeconds(10));
+        advance(Duration.ofSeconds(10));
         write(b, server(), "x");
-        pass(PATIENCE.minus(MOMENT));
+        advance(TCP_TIMEOUT.minus(ONE_MS));
         assertThat(server().events).isEmpty();
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(server().events).containsExactly("TIMED_OUT");
     }
 
@@ -363,30 +365,30 @@ abstract class TcpSuite extends PowerSuite {
         Address at = listen(b, StreamPlane.BUS);
         InjectedFault cut = blackHole();
         StreamRecorder client = connect(a, at, StreamPlane.BUS);
-        pass(Duration.ofSeconds(10)); // retried at 1, 3 and 7 s; next at 15 s
+        advance(Duration.ofSeconds(10)); // retried at 1, 3 and 7 s; next at 15 s
         cut.close();
-        pass(Duration.ofMillis(4_999));
+        advance(Duration.ofMillis(4_999));
         assertThat(client.events).isEmpty();
-        pass(MOMENT);
+        advance(ONE_MS);
         assertThat(client.events).containsExactly("open");
     }
 
     @Test
-    void shouldConnectToWhoeverListensThereByThen() {
+    void shouldConnectToARestartedListener() {
         Address at = listen(b, StreamPlane.BUS);
         InjectedFault cut = blackHole();
         StreamRecorder client = connect(a, at, StreamPlane.BUS);
         write(a, client, "x");
         b.kill();
-        NodeHost again = world.host("b");
-        world.call(again, () -> again.net().listen(Door.ofBus(at, false), stream -> {
+        NodeHost again = runtime.createHost("b");
+        runtime.call(again, () -> again.net().listen(Listener.ofBus(at, false), stream -> {
             StreamRecorder recorder = new StreamRecorder();
             recorder.stream = stream;
             accepted.add(recorder);
             return recorder;
         }));
         cut.close();
-        pass(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
         assertThat(client.events).containsExactly("open");
         assertThat(server().text).hasToString("x");
     }

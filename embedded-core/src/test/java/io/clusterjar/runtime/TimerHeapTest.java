@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 class TimerHeapTest {
     private final TimerHeap heap = new TimerHeap();
 
-    private Scheduled add(long atNs) {
-        return heap.add(new Scheduled(heap, null, 0, atNs, () -> {}));
+    private ScheduledTask add(long atNs) {
+        return heap.add(new ScheduledTask(heap, null, 0, atNs, () -> {}));
     }
 
     @Test
     void shouldAgreeWithASortedListWhenChangedAtRandom() {
         SeededRandom random = new SeededRandom(7);
-        List<Scheduled> model = new ArrayList<>();
-        Comparator<Scheduled> order =
-                Comparator.<Scheduled>comparingLong(timer -> timer.atNs).thenComparingLong(timer -> timer.sequence);
+        List<ScheduledTask> model = new ArrayList<>();
+        Comparator<ScheduledTask> order =
+                Comparator.<ScheduledTask>comparingLong(timer -> timer.atNs).thenComparingLong(timer -> timer.sequence);
         for (int step = 0; step < 5_000; step++) {
             int choice = random.nextInt(10);
             if (choice < 5 || model.isEmpty()) {
@@ -29,7 +29,7 @@ class TimerHeapTest {
                 model.sort(order);
                 assertThat(heap.pollDue(Long.MAX_VALUE, Long.MAX_VALUE)).isSameAs(model.remove(0));
             } else {
-                Scheduled victim = model.remove(random.nextInt(model.size()));
+                ScheduledTask victim = model.remove(random.nextInt(model.size()));
                 victim.cancel();
                 victim.cancel();
             }
@@ -41,8 +41,8 @@ class TimerHeapTest {
     }
 
     @Test
-    void shouldLeaveTimersThatWereAddedMeanwhileToTheNextTurn() {
-        Scheduled first = add(5);
+    void shouldDeferNewTimersToTheNextIteration() {
+        ScheduledTask first = add(5);
         long limit = heap.sequence();
         add(5);
         assertThat(heap.pollDue(5, limit)).isSameAs(first);
@@ -51,8 +51,8 @@ class TimerHeapTest {
 
     @Test
     void shouldKeepTheOrderWhenDeadlinesMove() {
-        Scheduled early = add(1);
-        Scheduled late = add(2);
+        ScheduledTask early = add(1);
+        ScheduledTask late = add(2);
         early.atNs = 3;
         heap.reorder();
         assertThat(heap.pollDue(9, 9)).isSameAs(late);

@@ -2,8 +2,8 @@ package io.clusterjar.runtime;
 
 class TwoLoopsTcpTest extends TcpSuite {
     @Override
-    World create() {
-        World live = new LiveWorld(getClass().getSimpleName(), 42, 2);
+    NodeRuntime create() {
+        NodeRuntime live = new RealTimeRuntime(getClass().getSimpleName(), 42, 2);
         live.time().freeze();
         return live;
     }

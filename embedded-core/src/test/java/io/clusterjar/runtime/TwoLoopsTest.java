@@ -1,6 +1,6 @@
 package io.clusterjar.runtime;
 
-class TwoLoopsTest extends LiveSuite {
+class TwoLoopsTest extends RealTimeSuite {
     @Override
     int loopCount() {
         return 2;

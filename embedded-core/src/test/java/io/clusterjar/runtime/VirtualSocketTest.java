@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
 import io.clusterjar.net.LinkCut;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.virtual.InjectedFault;
+import io.clusterjar.net.virtual.LinkRules;
 import io.clusterjar.net.virtual.Links;
-import io.clusterjar.net.virtual.Rules;
 import io.clusterjar.runtime.strand.VirtualClient;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -26,16 +26,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class VirtualSocketTest {
-    private final SteppedWorld world = new SteppedWorld(42);
-    private final NodeHost server = world.host("server");
-    private final VirtualClient client = world.client("c1");
+    private final VirtualTimeRuntime runtime = new VirtualTimeRuntime(42);
+    private final NodeHost server = runtime.createHost("server");
+    private final VirtualClient client = runtime.client("c1");
     private final List<StreamRecorder> accepted = new ArrayList<>();
     private Address address;
 
     @BeforeEach
     void listen() {
-        Net.Listener listener =
-                world.call(server, () -> server.net().listen(Door.ofClients(new Address("127.0.0.1", 0)), stream -> {
+        Net.Binding listener = runtime.call(
+                server, () -> server.net().listen(Listener.ofClients(new Address("127.0.0.1", 0)), stream -> {
                     StreamRecorder recorder = new StreamRecorder(true);
                     recorder.stream = stream;
                     accepted.add(recorder);
@@ -46,7 +46,7 @@ class VirtualSocketTest {
 
     @AfterEach
     void close() {
-        world.close();
+        runtime.close();
     }
 
     private Socket connected() throws IOException {
@@ -56,7 +56,7 @@ class VirtualSocketTest {
     }
 
     private long nowMs() {
-        return world.time().nowNs() / 1_000_000;
+        return runtime.time().nowNs() / 1_000_000;
     }
 
     private static void write(Socket socket, String text) throws IOException {
@@ -68,10 +68,11 @@ class VirtualSocketTest {
     }
 
     @Test
-    void shouldEchoWhenAStrandWritesAndReads() throws Exception {
+    void shouldEchoOnASimulatedThread() throws Exception {
         List<String> seen = new ArrayList<>();
-        world.network().apply(Links.between("client:c1", "server"), Rules.latency(Duration.ofMillis(5), Duration.ZERO));
-        world.strands().start("c1", () -> {
+        runtime.network()
+                .apply(Links.between("client:c1", "server"), LinkRules.latency(Duration.ofMillis(5), Duration.ZERO));
+        runtime.threads().start("c1", () -> {
             try (Socket socket = connected()) {
                 write(socket, "hello");
                 seen.add(read(socket, 5) + " at " + nowMs());
@@ -79,13 +80,13 @@ class VirtualSocketTest {
                 throw new IllegalStateException(e);
             }
         });
-        world.advance(Duration.ofSeconds(1));
+        runtime.advance(Duration.ofSeconds(1));
         assertThat(seen).containsExactly("hello at 20");
         assertThat(accepted.get(0).events).contains("END_OF_STREAM");
     }
 
     @Test
-    void shouldTellItsStateWhenItLives() throws Exception {
+    void shouldReportItsStateAndOptions() throws Exception {
         Socket socket = client.socket();
         assertThat(socket.isConnected()).isFalse();
         assertThatThrownBy(socket::getInputStream).isInstanceOf(SocketException.class);
@@ -122,7 +123,7 @@ class VirtualSocketTest {
     @Test
     void shouldThrowWhenItIsReset() throws Exception {
         Socket socket = connected();
-        world.network().reset(Links.between("client:c1", "server"));
+        runtime.network().reset(Links.between("client:c1", "server"));
         assertThatThrownBy(() -> read(socket, 1))
                 .isInstanceOf(SocketException.class)
                 .hasMessage("Connection reset");
@@ -132,9 +133,9 @@ class VirtualSocketTest {
     }
 
     @Test
-    void shouldThrowOnceWhenNobodyAcknowledgesWhatItWrote() throws Exception {
+    void shouldThrowOnceWhenDataIsNotAcknowledged() throws Exception {
         Socket socket = connected();
-        world.network().isolate("server", LinkCut.BLACKHOLE);
+        runtime.network().isolate("server", LinkCut.BLACKHOLE);
         write(socket, "x");
         long before = nowMs();
         assertThatThrownBy(() -> read(socket, 1))
@@ -168,10 +169,10 @@ class VirtualSocketTest {
     }
 
     @Test
-    void shouldWriteOnceInVainWhenTheServerWasKilled() throws Exception {
+    void shouldAcceptOneWriteWhenTheServerWasKilled() throws Exception {
         Socket socket = connected();
         server.kill();
-        world.settle();
+        runtime.settle();
         write(socket, "taken by the kernel");
         assertThat(socket.getInputStream().read()).isEqualTo(-1);
         assertThatThrownBy(() -> write(socket, "x"))
@@ -184,15 +185,15 @@ class VirtualSocketTest {
         Socket lingering = connected();
         Socket resetting = connected();
         resetting.setSoLinger(true, 0);
-        InjectedFault cut = world.network().isolate("server", LinkCut.BLACKHOLE);
+        InjectedFault cut = runtime.network().isolate("server", LinkCut.BLACKHOLE);
         write(lingering, "x");
         write(resetting, "x");
-        world.settle();
+        runtime.settle();
         lingering.close();
         resetting.close();
-        world.settle();
+        runtime.settle();
         cut.close();
-        world.advance(Duration.ofSeconds(1));
+        runtime.advance(Duration.ofSeconds(1));
         assertThat(accepted.get(0).events).containsExactly("x", "END_OF_STREAM");
         assertThat(accepted.get(1).events).isEmpty();
     }
@@ -202,14 +203,14 @@ class VirtualSocketTest {
         Socket socket = connected();
         socket.setSoLinger(true, 0);
         socket.close();
-        world.settle();
+        runtime.settle();
         assertThat(accepted.get(0).events).containsExactly("RESET");
     }
 
     @Test
     void shouldEndWhenTheServerCloses() throws Exception {
         Socket socket = connected();
-        world.call(server, () -> {
+        runtime.call(server, () -> {
             accepted.get(0).stream.write(new byte[] {'b', 'y', 'e'}, 0, 3);
             accepted.get(0).stream.close();
             return "closed";
@@ -219,7 +220,7 @@ class VirtualSocketTest {
     }
 
     @Test
-    void shouldBeRefusedWhenNobodyListens() {
+    void shouldBeRefusedWithoutAListener() {
         Socket socket = client.socket();
         assertThatThrownBy(() -> socket.connect(new InetSocketAddress("127.0.0.1", 1), 1_000))
                 .isInstanceOf(ConnectException.class)
@@ -230,7 +231,7 @@ class VirtualSocketTest {
 
     @Test
     void shouldTimeOutConnectingWhenTheServerIsBehindABlackHole() {
-        try (InjectedFault cut = world.network().isolate("server", LinkCut.BLACKHOLE)) {
+        try (InjectedFault cut = runtime.network().isolate("server", LinkCut.BLACKHOLE)) {
             long before = nowMs();
             assertThatThrownBy(this::connected)
                     .isInstanceOf(SocketTimeoutException.class)
@@ -242,8 +243,8 @@ class VirtualSocketTest {
 
     @Test
     void shouldReachOnlyItsNodeWhenPlacedWithIt() throws Exception {
-        world.network().place("client:c1", "server");
-        try (InjectedFault cut = world.network().isolate("server", LinkCut.BLACKHOLE)) {
+        runtime.network().colocate("client:c1", "server");
+        try (InjectedFault cut = runtime.network().isolate("server", LinkCut.BLACKHOLE)) {
             Socket socket = connected();
             write(socket, "hi");
             assertThat(read(socket, 2)).isEqualTo("hi");
@@ -252,25 +253,25 @@ class VirtualSocketTest {
     }
 
     @Test
-    void shouldWakeTheReaderWhenAnotherStrandClosesTheSocket() throws Exception {
+    void shouldWakeTheReaderWhenAnotherThreadClosesTheSocket() throws Exception {
         List<String> seen = new ArrayList<>();
         Socket socket = connected();
-        world.strands().start("reader", () -> {
+        runtime.threads().start("reader", () -> {
             try {
                 read(socket, 1);
             } catch (IOException e) {
                 seen.add(e.getMessage());
             }
         });
-        world.strands().start("closer", () -> {
-            world.strands().sleep(Duration.ofMillis(3));
+        runtime.threads().start("closer", () -> {
+            runtime.threads().sleep(Duration.ofMillis(3));
             try {
                 socket.close();
             } catch (IOException e) {
                 throw new IllegalStateException(e);
             }
         });
-        world.advance(Duration.ofSeconds(1));
+        runtime.advance(Duration.ofSeconds(1));
         assertThat(seen).singleElement().asString().containsIgnoringCase("closed");
     }
 }

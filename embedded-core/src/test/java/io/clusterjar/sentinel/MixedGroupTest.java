@@ -10,7 +10,7 @@ import io.clusterjar.testing.RealSentinel;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
-import io.clusterjar.testing.SentinelViews;
+import io.clusterjar.testing.SentinelWaits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -29,19 +29,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("once")
 class MixedGroupTest {
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.sentinel.rounds", 1);
-    private static final int OURS = 0;
+    private static final int EMBEDDED = 0;
     private static final int REAL = 2;
 
     @Test
-    void shouldTellTheSameStepsWhenARealSentinelOrOursLeadsOverRealServers() throws IOException {
+    void shouldPublishTheSameEventsWhicheverSentinelLeads() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
-            assertThat(stepsOverRealServers(OURS)).isEqualTo(stepsOverRealServers(REAL));
+            assertThat(stepsOverRealServers(EMBEDDED)).isEqualTo(stepsOverRealServers(REAL));
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"REDIS_7_2", "VALKEY_8_1"})
-    void shouldAgreeOnOneMasterWhenOursDies(RealServer server) throws IOException {
+    void shouldAgreeOnOneMasterWhenAnEmbeddedMasterCrashes(RealServer server) throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             try (EmbeddedSentinel redis =
                             EmbeddedSentinel.builder().replicas(2).sentinels(2).start();
@@ -50,16 +50,16 @@ class MixedGroupTest {
                 try (Group group = new Group(redis, real, master.port())) {
                     group.prepare(REAL);
                     master.crash();
-                    int port = group.awaitNext(master.port());
+                    int port = group.awaitNewMaster(master.port());
                     ClusterNode next = redis.nodes().stream()
                             .filter(node -> node.port() == port)
                             .findFirst()
                             .orElseThrow();
                     assertThat(next.isMaster()).isTrue();
 
-                    group.prepare(OURS);
+                    group.prepare(EMBEDDED);
                     next.crash();
-                    assertThat(group.awaitNext(next.port())).isNotIn(master.port(), next.port());
+                    assertThat(group.awaitNewMaster(next.port())).isNotIn(master.port(), next.port());
                 }
             }
         }
@@ -69,7 +69,7 @@ class MixedGroupTest {
     private static List<String> stepsOverRealServers(int leader) throws IOException {
         String disturbance = "(-sdown|\\+sdown (slave|sentinel)|-failover-abort).*";
         List<String> steps = stepsOnce(leader);
-        for (int again = 0; again < 10 && steps.stream().anyMatch(step -> step.matches(disturbance)); again++) {
+        for (int retries = 0; retries < 10 && steps.stream().anyMatch(step -> step.matches(disturbance)); retries++) {
             steps = stepsOnce(leader);
         }
         return steps;
@@ -88,7 +88,7 @@ class MixedGroupTest {
                 listener.call("PSUBSCRIBE", "*");
                 master.crash();
                 List<String> steps = group.stepsUntilTheSwitch(listener);
-                int next = group.awaitNext(master.port());
+                int next = group.awaitNewMaster(master.port());
                 int rest = next == one.port() ? other.port() : one.port();
                 return steps.stream()
                         .map(step -> step.replace(Integer.toString(master.port()), "OLD")
@@ -114,14 +114,14 @@ class MixedGroupTest {
                 RespClient sentinel = connect(i);
                 sentinels.add(sentinel);
                 sentinel.call("SENTINEL", "REMOVE", "mymaster");
-                SentinelViews.neverTilt(sentinel);
+                SentinelWaits.disableTilt(sentinel);
             }
             for (RespClient sentinel : sentinels) {
                 assertThat(sentinel.call("SENTINEL", "MONITOR", "mymaster", "127.0.0.1", Integer.toString(master), "1"))
                         .isEqualTo("+OK\r\n");
             }
             for (RespClient sentinel : sentinels) {
-                SentinelViews.awaitGroup(sentinel, 2, 2);
+                SentinelWaits.awaitGroup(sentinel, 2, 2);
             }
         }
 
@@ -139,13 +139,13 @@ class MixedGroupTest {
         }
 
         /** Waits until all sentinels report the same new master, and returns its port. */
-        int awaitNext(int port) {
-            List<Integer> named = sentinels.stream()
-                    .map(sentinel -> SentinelViews.awaitOtherMaster(sentinel, port))
+        int awaitNewMaster(int port) {
+            List<Integer> reported = sentinels.stream()
+                    .map(sentinel -> SentinelWaits.awaitOtherMaster(sentinel, port))
                     .distinct()
                     .toList();
-            assertThat(named).hasSize(1);
-            return named.get(0);
+            assertThat(reported).hasSize(1);
+            return reported.get(0);
         }
 
         /** Returns the events up to the last {@code +slave} of the new master. */
@@ -153,7 +153,7 @@ class MixedGroupTest {
             List<String> steps = new ArrayList<>();
             int replicas = 0;
             while (replicas < 2) {
-                byte[][] message = RespText.wordsOf(listener.read());
+                byte[][] message = RespText.bulkStrings(listener.read());
                 String event = new String(message[2], StandardCharsets.UTF_8);
                 steps.add(event + " " + new String(message[3], StandardCharsets.UTF_8));
                 replicas += event.equals("+slave") ? 1 : 0;

@@ -15,8 +15,8 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 import io.clusterjar.runtime.tls.KeyRing;
-import io.clusterjar.sentinel.Pretenders.Pretender;
-import io.clusterjar.sentinel.brain.SentinelTimes;
+import io.clusterjar.sentinel.FakeServers.FakeServer;
+import io.clusterjar.sentinel.brain.SentinelTimings;
 import io.clusterjar.sentinel.brain.SentinelTrace;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
@@ -37,7 +37,7 @@ class SentinelAccessTest {
     }
 
     @Test
-    void shouldKnowThePasswordAgainWhenTheyAreStartedAgain() {
+    void shouldKeepThePasswordAcrossRestarts() {
         try (EmbeddedSentinel redis = group().password("it's \"zwei\" W\u00f6rter")
                 .sentinelConfig("requirepass", "W\u00f6rter")
                 .startStepped(1)) {
@@ -56,15 +56,15 @@ class SentinelAccessTest {
     }
 
     @Test
-    void shouldKnowAPasswordAgainThatIsNoText() {
+    void shouldKeepABinaryPasswordAcrossRestarts() {
         byte[] password = {(byte) 0xff, ' ', (byte) 0xfe};
         try (EmbeddedSentinel redis = group().sentinels(1).startStepped(1)) {
             ClusterNode master = redis.masterNamed("mymaster");
             SentinelNode sentinel = redis.sentinel(0);
             try (LocalClient operator = sentinel.client();
                     LocalClient client = master.client()) {
-                operator.executeBytes(words("SENTINEL SET mymaster auth-pass", password));
-                client.executeBytes(words("CONFIG SET requirepass", password));
+                operator.executeBytes(args("SENTINEL SET mymaster auth-pass", password));
+                client.executeBytes(args("CONFIG SET requirepass", password));
             }
             sentinel.crash();
             sentinel.restart();
@@ -73,31 +73,31 @@ class SentinelAccessTest {
         }
     }
 
-    private static byte[][] words(String command, byte[] last) {
+    private static byte[][] args(String command, byte[] last) {
         return Stream.concat(Stream.of(command.split(" ")).map(Bytes::latin1), Stream.of(last))
                 .toArray(byte[][]::new);
     }
 
     @Test
-    void shouldLetClientsFromInsideAndProxiesInWhenTheyHaveAPasswordOfTheirOwn() {
+    void shouldAuthenticateLocalClientsAndProxiesWithTheSentinelPassword() {
         for (String password : List.of("", "no\\des \"")) {
             try (EmbeddedSentinel redis = group().password(password)
                             .sentinelConfig("requirepass", "guar\"ded")
                             .startStepped(1);
                     LocalClient client = redis.sentinel(0).client();
-                    LocalClient through = redis.proxy(Predixy.defaults()).client()) {
+                    LocalClient proxyClient = redis.proxy(Predixy.defaults()).client()) {
                 ClusterNode master = redis.masterNamed("mymaster");
                 assertThat(client.execute("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"))
                         .isEqualTo(List.of(master.host(), Integer.toString(master.port())));
                 redis.clock().advance(Duration.ofSeconds(3));
-                through.set("a", "1");
+                proxyClient.set("a", "1");
                 assertThat(master.execute("GET", "a")).isEqualTo("1");
             }
         }
     }
 
     @Test
-    void shouldFailOverWhenNodesHaveOtherNamesForCommands() {
+    void shouldFailOverWhenCommandsAreRenamed() {
         try (EmbeddedSentinel redis =
                 group().config("rename-command", "CONFIG guess-me").startStepped(1)) {
             ClusterNode old = redis.masterNamed("mymaster");
@@ -107,25 +107,25 @@ class SentinelAccessTest {
     }
 
     @Test
-    void shouldListenOnWhenNodesHaveAnotherNameForThat() {
+    void shouldStaySubscribedWhenSubscribeIsRenamed() {
         try (EmbeddedSentinel redis =
                 group().config("rename-command", "SUBSCRIBE listen").startStepped(1)) {
-            List<String> before = listeners(redis);
+            List<String> before = subscribers(redis);
             redis.clock().advance(Duration.ofSeconds(10));
-            assertThat(before).hasSize(3).isEqualTo(listeners(redis));
+            assertThat(before).hasSize(3).isEqualTo(subscribers(redis));
         }
     }
 
     /** Returns the IDs of the master's Pub/Sub connections. */
-    private static List<String> listeners(EmbeddedSentinel redis) {
+    private static List<String> subscribers(EmbeddedSentinel redis) {
         Object clients = redis.masterNamed("mymaster").execute("CLIENT", "LIST", "TYPE", "pubsub");
         return String.valueOf(clients).lines().map(line -> line.split(" ")[0]).toList();
     }
 
     /** A configuration may open both ports. Peers connect to the announced one. */
     @Test
-    void shouldTellOthersThePortForTlsWhenTheyUseTls() throws Exception {
-        KeyRing ring = KeyRing.make(List.of("localhost"));
+    void shouldAnnounceTheTlsPortWhenUsingTls() throws Exception {
+        KeyRing ring = KeyRing.generate(List.of("localhost"));
         ServerConfig config = new ServerConfig();
         config.set("tls-cert-file", ring.serverFile().toString());
         config.set("tls-key-file", ring.serverKeyFile().toString());
@@ -134,18 +134,18 @@ class SentinelAccessTest {
         try (ServerSocket free = new ServerSocket(0)) {
             config.set("tls-port", Integer.toString(free.getLocalPort()));
         }
-        try (Pretenders all = new Pretenders()) {
-            Pretender master = all.add("master");
-            all.add(ports -> {
+        try (FakeServers servers = new FakeServers()) {
+            FakeServer master = servers.add("master");
+            servers.add(ports -> {
                 SentinelServer sentinel = new SentinelServer(
                         ports,
                         config,
                         new Address("127.0.0.1", 0),
                         SentinelTrace.NONE,
-                        Pretenders.IMMORTAL,
-                        Surroundings.NONE);
-                sentinel.tell(List.of("monitor cart 127.0.0.1 " + master.port + " 1"));
-                sentinel.brain().times().set(SentinelTimes.Name.PUBLISH_PERIOD, 1);
+                        FakeServers.NO_OP_CONTROL,
+                        SentinelEnvironment.NONE);
+                sentinel.applyDirectives(List.of("monitor cart 127.0.0.1 " + master.port + " 1"));
+                sentinel.stateMachine().times().set(SentinelTimings.Timing.PUBLISH_PERIOD, 1);
                 return sentinel;
             });
 
@@ -158,7 +158,7 @@ class SentinelAccessTest {
 
     /** Each attempt leaves a command unanswered. A hundred of them must not stop a sentinel from pinging. */
     @Test
-    void shouldGoOnPingingWhenTheyAreNotLetInToListen() {
+    void shouldKeepPingingWhenThePubSubConnectionIsDropped() {
         try (EmbeddedSentinel redis = group().password("secret").startStepped(1)) {
             List<String> events = new ArrayList<>();
             redis.listen((sentinel, event, message) -> events.add(event));
@@ -173,7 +173,7 @@ class SentinelAccessTest {
 
     /** Covers events and replies, also after the name is reloaded from the configuration file. */
     @Test
-    void shouldKnowMastersWhoseNamesAreNotAscii() {
+    void shouldSupportNonAsciiMasterNames() {
         try (EmbeddedSentinel redis = group().sentinels(1).startStepped(1)) {
             SentinelNode sentinel = redis.sentinel(0);
             List<String> events = new ArrayList<>();
@@ -194,16 +194,16 @@ class SentinelAccessTest {
 
     /** Redisson ignores a replica whose master address differs from the one that the sentinel reported. */
     @Test
-    void shouldTellWhomReplicasFollowAsTheClientReachesIt() throws Exception {
+    void shouldTranslateTheMasterAddressOfReplicasForAClientView() throws Exception {
         try (EmbeddedSentinel redis = group().sentinels(1).start()) {
             int port = redis.clientView("z1").portOf(redis.sentinel(0));
             try (RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
-                List<String> master = words(client, "GET-MASTER-ADDR-BY-NAME");
+                List<String> master = args(client, "GET-MASTER-ADDR-BY-NAME");
                 assertThat(master.get(1))
                         .isNotEqualTo(
                                 Integer.toString(redis.masterNamed("mymaster").port()));
 
-                List<String> replica = words(client, "REPLICAS");
+                List<String> replica = args(client, "REPLICAS");
 
                 assertThat(replica.get(replica.indexOf("master-host") + 1)).isEqualTo(master.get(0));
                 assertThat(replica.get(replica.indexOf("master-port") + 1)).isEqualTo(master.get(1));
@@ -212,9 +212,9 @@ class SentinelAccessTest {
         }
     }
 
-    private static List<String> words(RespClient client, String question) {
-        byte[][] reply = RespText.wordsOf(
-                client.call(Bytes.latin1("SENTINEL"), Bytes.latin1(question), Bytes.latin1("mymaster")));
+    private static List<String> args(RespClient client, String subcommand) {
+        byte[][] reply = RespText.bulkStrings(
+                client.call(Bytes.latin1("SENTINEL"), Bytes.latin1(subcommand), Bytes.latin1("mymaster")));
         return Stream.of(reply).map(Bytes::text).toList();
     }
 }

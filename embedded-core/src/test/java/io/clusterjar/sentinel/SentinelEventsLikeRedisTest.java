@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.base.Bytes;
-import io.clusterjar.sentinel.Pretenders.Pretender;
+import io.clusterjar.sentinel.FakeServers.FakeServer;
 import io.clusterjar.testing.RealSentinel;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
@@ -56,7 +56,7 @@ class SentinelEventsLikeRedisTest {
     private static final String NEWER = "d".repeat(40);
 
     @Test
-    void shouldTellWhatARealSentinelTells() throws IOException {
+    void shouldPublishTheSameEventsAsARealSentinel() throws IOException {
         try (RealSentinel real = RealSentinel.start(RealServer.REDIS_7_2);
                 EmbeddedSentinel redis =
                         EmbeddedSentinel.builder().replicas(0).sentinels(1).start()) {
@@ -64,33 +64,33 @@ class SentinelEventsLikeRedisTest {
             CompletableFuture<Map<String, List<String>>> expected =
                     CompletableFuture.supplyAsync(() -> eventsAt(real.port()));
 
-            Map<String, List<String>> told = eventsAt(redis.sentinel(0).port());
+            Map<String, List<String>> recorded = eventsAt(redis.sentinel(0).port());
 
-            assertThat(told).isEqualTo(expected.join());
-            assertThat(told.get("overtaken")).endsWith("by epoch " + NEWER_EPOCH);
+            assertThat(recorded).isEqualTo(expected.join());
+            assertThat(recorded.get("overtaken")).endsWith("by epoch " + NEWER_EPOCH);
         }
     }
 
     /** Returns the events per master. Retries if machine load caused a false failure detection. */
     private static Map<String, List<String>> eventsAt(int port) {
-        Life life = new Life(port);
-        Map<String, List<String>> told = life.events();
-        for (int again = 0; again < 10 && life.wasDisturbed; again++) {
-            life = new Life(port);
-            told = life.events();
+        EventScenario scenario = new EventScenario(port);
+        Map<String, List<String>> recorded = scenario.events();
+        for (int retries = 0; retries < 10 && scenario.wasDisturbed; retries++) {
+            scenario = new EventScenario(port);
+            recorded = scenario.events();
         }
-        return told;
+        return recorded;
     }
 
     /** One run of all cases against one sentinel. */
-    private static final class Life {
+    private static final class EventScenario {
         private final int port;
         private final RespClient sentinel;
-        private final Map<String, List<String>> told = new TreeMap<>();
-        private final Set<String> open = new HashSet<>(LAST.keySet());
+        private final Map<String, List<String>> recorded = new TreeMap<>();
+        private final Set<String> pending = new HashSet<>(LAST.keySet());
         private boolean wasDisturbed;
 
-        Life(int port) {
+        EventScenario(int port) {
             this.port = port;
             sentinel = connect();
         }
@@ -106,100 +106,100 @@ class SentinelEventsLikeRedisTest {
         Map<String, List<String>> events() {
             try (sentinel;
                     RespClient listener = connect();
-                    Pretenders all = new Pretenders()) {
+                    FakeServers servers = new FakeServers()) {
                 LAST.keySet().forEach(name -> sentinel.call("SENTINEL", "REMOVE", name));
                 listener.call("PSUBSCRIBE", "*");
-                order("DEBUG " + PERIODS);
-                order("CONFIG SET resolve-hostnames yes");
-                begin(all);
-                hearAll(listener, all);
-                order("DEBUG tilt-trigger 1");
-                open.add("+tilt");
-                hearAll(listener, all);
-                order("DEBUG tilt-trigger 100000 tilt-period 100");
-                open.add("-tilt");
-                hearAll(listener, all);
-                told.computeIfAbsent("+set", key -> new ArrayList<>()).sort(null);
-                return told;
+                sentinelCommand("DEBUG " + PERIODS);
+                sentinelCommand("CONFIG SET resolve-hostnames yes");
+                setUpMasters(servers);
+                readEvents(listener, servers);
+                sentinelCommand("DEBUG tilt-trigger 1");
+                pending.add("+tilt");
+                readEvents(listener, servers);
+                sentinelCommand("DEBUG tilt-trigger 100000 tilt-period 100");
+                pending.add("-tilt");
+                readEvents(listener, servers);
+                recorded.computeIfAbsent("+set", key -> new ArrayList<>()).sort(null);
+                return recorded;
             }
         }
 
-        private void begin(Pretenders all) {
-            mortal(all.add("lonely"));
-            watch(all, "lonely", "down-after-milliseconds 1500");
+        private void setUpMasters(FakeServers servers) {
+            failAfterFiveInfos(servers.add("lonely"));
+            monitor(servers, "lonely", "down-after-milliseconds 1500");
 
-            mortal(all.add("outvoted"));
-            watch(all, "outvoted", "down-after-milliseconds 1500");
-            Pretender silent = all.add("silent");
-            greet(SILENT, silent, "outvoted", all.at("outvoted"), 0);
+            failAfterFiveInfos(servers.add("outvoted"));
+            monitor(servers, "outvoted", "down-after-milliseconds 1500");
+            FakeServer silent = servers.add("silent");
+            sendHello(SILENT, silent, "outvoted", servers.get("outvoted"), 0);
 
-            follow(mortal(all.add("stubborn")), all.add("next")).obeys = false;
-            watch(all, "stubborn", "down-after-milliseconds 1500");
+            attachReplica(failAfterFiveInfos(servers.add("stubborn")), servers.add("next")).acceptsSlaveof = false;
+            monitor(servers, "stubborn", "down-after-milliseconds 1500");
 
-            Pretender slow = mortal(all.add("slow"));
-            follow(slow, all.add("next")).id = '0';
-            follow(slow, all.add("rest")).obeys = false;
-            follow(slow, all.add("rest")).obeys = false;
-            watch(all, "slow", "down-after-milliseconds 1500");
+            FakeServer slow = failAfterFiveInfos(servers.add("slow"));
+            attachReplica(slow, servers.add("next")).id = '0';
+            attachReplica(slow, servers.add("rest")).acceptsSlaveof = false;
+            attachReplica(slow, servers.add("rest")).acceptsSlaveof = false;
+            monitor(servers, "slow", "down-after-milliseconds 1500");
 
-            Pretender lazy = mortal(all.add("lazy"));
-            follow(lazy, all.add("next")).id = '0';
-            follow(lazy, all.add("rest")).obeys = false;
-            watch(all, "lazy", "down-after-milliseconds 1500 parallel-syncs 2");
+            FakeServer lazy = failAfterFiveInfos(servers.add("lazy"));
+            attachReplica(lazy, servers.add("next")).id = '0';
+            attachReplica(lazy, servers.add("rest")).acceptsSlaveof = false;
+            monitor(servers, "lazy", "down-after-milliseconds 1500 parallel-syncs 2");
 
-            Pretender overtaken = mortal(all.add("overtaken"));
-            follow(overtaken, all.add("next")).id = '0';
-            follow(overtaken, all.add("rest")).obeys = false;
-            watch(all, "overtaken", "down-after-milliseconds 1500");
-            all.add("newer");
+            FakeServer overtaken = failAfterFiveInfos(servers.add("overtaken"));
+            attachReplica(overtaken, servers.add("next")).id = '0';
+            attachReplica(overtaken, servers.add("rest")).acceptsSlaveof = false;
+            monitor(servers, "overtaken", "down-after-milliseconds 1500");
+            servers.add("newer");
 
-            follow(all.add("returned"), all.add("replica")).master = null;
-            watch(all, "returned", "quorum 1");
+            attachReplica(servers.add("returned"), servers.add("replica")).master = null;
+            monitor(servers, "returned", "quorum 1");
 
-            follow(all.add("astray"), all.add("replica")).master = all.add("elsewhere");
-            watch(all, "astray", "failover-timeout 200");
+            attachReplica(servers.add("astray"), servers.add("replica")).master = servers.add("elsewhere");
+            monitor(servers, "astray", "failover-timeout 200");
 
-            Pretender reborn = all.add("reborn");
-            reborn.rebornAt = 3;
-            reborn.doubts = number -> number == 5;
-            watch(all, "reborn", "auth-pass secret");
+            FakeServer reborn = servers.add("reborn");
+            reborn.restartsAtInfo = 3;
+            reborn.reportsReplicaRole = number -> number == 5;
+            monitor(servers, "reborn", "auth-pass secret");
 
-            Pretender moved = all.add("moved");
-            watch(all, "moved", "rename-command A b");
-            Pretender twin = all.add("twin");
-            watch(all, "twin", "master-reboot-down-after-period 0");
-            Pretender first = all.add("first");
-            Pretender second = all.add("second");
-            greet(ONE, first, "twin", twin, 0);
-            greet(ONE, first, "moved", moved, 0);
+            FakeServer moved = servers.add("moved");
+            monitor(servers, "moved", "rename-command A b");
+            FakeServer twin = servers.add("twin");
+            monitor(servers, "twin", "master-reboot-down-after-period 0");
+            FakeServer first = servers.add("first");
+            FakeServer second = servers.add("second");
+            sendHello(ONE, first, "twin", twin, 0);
+            sendHello(ONE, first, "moved", moved, 0);
             hello("localhost", ONE, first, "moved", moved, 0); // the same address, by name
-            greet(ONE, second, "moved", moved, 0);
-            greet(OTHER, second, "moved", moved, 0);
-            greet(OTHER, second, "moved", second, 7);
+            sendHello(ONE, second, "moved", moved, 0);
+            sendHello(OTHER, second, "moved", moved, 0);
+            sendHello(OTHER, second, "moved", second, 7);
         }
 
-        private static Pretender mortal(Pretender master) {
+        private static FakeServer failAfterFiveInfos(FakeServer master) {
             master.lastInfo = 5;
             return master;
         }
 
-        private static Pretender follow(Pretender master, Pretender replica) {
+        private static FakeServer attachReplica(FakeServer master, FakeServer replica) {
             master.replicas.add(replica);
             replica.master = master;
             return replica;
         }
 
-        private void watch(Pretenders all, String name, String options) {
-            order("MONITOR " + name + " 127.0.0.1 " + all.at(name).port + " 1");
-            order("SET " + name + " " + options);
+        private void monitor(FakeServers servers, String name, String options) {
+            sentinelCommand("MONITOR " + name + " 127.0.0.1 " + servers.get(name).port + " 1");
+            sentinelCommand("SET " + name + " " + options);
         }
 
         /** Publishes a hello message from another sentinel at the address of {@code at}. */
-        private void greet(String id, Pretender at, String name, Pretender master, int epoch) {
+        private void sendHello(String id, FakeServer at, String name, FakeServer master, int epoch) {
             hello("127.0.0.1", id, at, name, master, epoch);
         }
 
-        private void hello(String host, String id, Pretender at, String name, Pretender master, int epoch) {
+        private void hello(String host, String id, FakeServer at, String name, FakeServer master, int epoch) {
             String hello =
                     String.join(",", host, text(at.port), id, "0", name, "127.0.0.1", text(master.port), text(epoch));
             assertThat(sentinel.call("PUBLISH", "__sentinel__:hello", hello)).isEqualTo(":1\r\n");
@@ -209,24 +209,23 @@ class SentinelEventsLikeRedisTest {
             return Integer.toString(number);
         }
 
-        private void order(String words) {
-            assertThat(sentinel.call(("SENTINEL " + words).split(" ")))
-                    .as(words)
-                    .isEqualTo("+OK\r\n");
+        private void sentinelCommand(String args) {
+            assertThat(sentinel.call(("SENTINEL " + args).split(" "))).as(args).isEqualTo("+OK\r\n");
         }
 
-        private void hearAll(RespClient listener, Pretenders all) {
-            while (!open.isEmpty() && !wasDisturbed) {
+        private void readEvents(RespClient listener, FakeServers servers) {
+            while (!pending.isEmpty() && !wasDisturbed) {
                 try {
-                    hear(listener, all);
+                    readEvent(listener, servers);
                 } catch (UncheckedIOException e) {
-                    throw new AssertionError("nothing more about " + open + " after " + told, e);
+                    throw new AssertionError("nothing more about " + pending + " after " + recorded, e);
                 }
             }
         }
 
         private String epochOf(String name) {
-            List<String> fields = Stream.of(RespText.wordsOf(sentinel.call(RespText.words("SENTINEL MASTER " + name))))
+            List<String> fields = Stream.of(
+                            RespText.bulkStrings(sentinel.call(RespText.splitArgs("SENTINEL MASTER " + name))))
                     .map(Bytes::text)
                     .toList();
             return fields.get(fields.indexOf("config-epoch") + 1);
@@ -236,46 +235,46 @@ class SentinelEventsLikeRedisTest {
          * Records an event. Consecutive duplicates count once, because a sentinel repeats an event until {@code INFO}
          * shows the new role.
          */
-        private void note(String name, String step) {
-            List<String> steps = told.computeIfAbsent(name, key -> new ArrayList<>());
+        private void recordEvent(String name, String step) {
+            List<String> steps = recorded.computeIfAbsent(name, key -> new ArrayList<>());
             if (steps.isEmpty() || !steps.get(steps.size() - 1).equals(step)) {
                 steps.add(step);
             }
         }
 
         /** Reads and records one event, and shortens the failover timeout if the case expects a timeout next. */
-        private void hear(RespClient listener, Pretenders all) {
-            byte[][] message = RespText.wordsOf(listener.read());
+        private void readEvent(RespClient listener, FakeServers servers) {
+            byte[][] message = RespText.bulkStrings(listener.read());
             String event = Bytes.text(message[2]);
             String text = Bytes.text(message[3]);
             String name = text.replaceFirst("^master |.* @ ", "").replaceFirst(" .*", "");
             if (!LAST.containsKey(name)) {
-                if (open.remove(event)) {
-                    told.put(event, List.of(text));
+                if (pending.remove(event)) {
+                    recorded.put(event, List.of(text));
                 }
                 return; // epoch and vote events have no master name
             }
             if (event.equals("+set")) { // caused by SENTINEL SET, so its position varies
-                told.computeIfAbsent(event, key -> new ArrayList<>()).add(all.named(text));
-            } else if (open.contains(name)) {
-                note(name, event + " " + all.named(text));
+                recorded.computeIfAbsent(event, key -> new ArrayList<>()).add(servers.labelPorts(text));
+            } else if (pending.contains(name)) {
+                recordEvent(name, event + " " + servers.labelPorts(text));
                 wasDisturbed |= event.equals("-sdown") && text.startsWith("master ")
                         || event.equals("+sdown") && text.startsWith("slave ")
                         || event.startsWith("-failover-abort") && !event.equals(LAST.get(name));
                 if (name.equals("overtaken") && event.equals("+slave-reconf-sent")) {
                     // A newer failover restores the old master, but this one continues.
-                    greet(NEWER, all.at("newer"), name, all.at(name), NEWER_EPOCH);
-                    order("SET " + name + " failover-timeout 100");
+                    sendHello(NEWER, servers.get("newer"), name, servers.get(name), NEWER_EPOCH);
+                    sentinelCommand("SET " + name + " failover-timeout 100");
                 }
                 if (name.equals("stubborn") && event.equals("+failover-state-wait-promotion")
                         || name.equals("slow") && event.equals("+slave-reconf-sent")) {
-                    order("SET " + name + " failover-timeout 100");
+                    sentinelCommand("SET " + name + " failover-timeout 100");
                 }
                 if (name.equals("overtaken") && event.equals("+switch-master")) {
-                    note(name, "by epoch " + epochOf(name));
+                    recordEvent(name, "by epoch " + epochOf(name));
                 }
                 if (event.equals(LAST.get(name))) {
-                    open.remove(name);
+                    pending.remove(name);
                 }
             }
         }

@@ -7,8 +7,8 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
-import io.clusterjar.sentinel.Pretenders.Pretender;
-import io.clusterjar.sentinel.brain.SentinelTimes;
+import io.clusterjar.sentinel.FakeServers.FakeServer;
+import io.clusterjar.sentinel.brain.SentinelTimings;
 import io.clusterjar.sentinel.brain.SentinelTrace;
 import io.clusterjar.testing.RespClient;
 import java.net.InetAddress;
@@ -25,25 +25,25 @@ class SentinelHostnamesTest {
      * replica.
      */
     @Test
-    void shouldConnectToNobodyWhenANameLeadsNowhere() throws Exception {
-        try (Pretenders all = new Pretenders()) {
-            Pretender master = all.add("master");
+    void shouldNotConnectWhenAHostnameDoesNotResolve() throws Exception {
+        try (FakeServers servers = new FakeServers()) {
+            FakeServer master = servers.add("master");
             List<String> file = new ArrayList<>();
-            SentinelServer sentinel = all.add(ports -> {
-                SentinelServer living = new SentinelServer(
+            SentinelServer sentinel = servers.add(ports -> {
+                SentinelServer server = new SentinelServer(
                         ports,
                         new ServerConfig(),
                         new Address("127.0.0.1", 0),
                         SentinelTrace.NONE,
-                        Pretenders.IMMORTAL,
-                        Surroundings.NONE);
-                living.tell(List.of(
+                        FakeServers.NO_OP_CONTROL,
+                        SentinelEnvironment.NONE);
+                server.applyDirectives(List.of(
                         "resolve-hostnames yes",
                         "monitor cart 127.0.0.1 " + master.port + " 1",
                         "known-replica cart gone.invalid " + master.port));
-                file.addAll(living.brain().options().file().lines());
-                living.brain().times().set(SentinelTimes.Name.PUBLISH_PERIOD, 1);
-                return living;
+                file.addAll(server.stateMachine().options().directives().lines());
+                server.stateMachine().times().set(SentinelTimings.Timing.PUBLISH_PERIOD, 1);
+                return server;
             });
             assertThat(file).contains("sentinel known-replica cart gone.invalid " + master.port);
             master.hello.get(30, TimeUnit.SECONDS);
@@ -58,7 +58,7 @@ class SentinelHostnamesTest {
     }
 
     @Test
-    void shouldKnowAServerOnceWhenItsMasterCallsItByAName() {
+    void shouldNotDuplicateAReplicaThatIsReportedByHostname() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
                 .replicas(1)
                 .config("replica-announce-ip", "localhost")
@@ -87,7 +87,7 @@ class SentinelHostnamesTest {
     }
 
     @Test
-    void shouldEndAFailOverWhenTheNameOfTheNewMasterLeadsSomewhereAgain() {
+    void shouldFinishAFailoverWhenTheNewMasterResolvesAgain() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
                 .sentinels(1)
                 .config("replica-announce-ip", "localhost")

@@ -8,7 +8,7 @@ import io.clusterjar.testing.RealSentinel;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
-import io.clusterjar.testing.SentinelViews;
+import io.clusterjar.testing.SentinelWaits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 class SentinelLikeRedisTest {
     /** Fields that vary between runs, such as times and run IDs. */
-    private static final String CHANGING =
+    private static final String VOLATILE_FIELDS =
             "(\\$\\d+\\r\\n(?:last-ping-sent|last-ok-ping-reply|last-ping-reply|info-refresh"
                     + "|role-reported-time|last-hello-message|slave-repl-offset|link-refcount|link-pending-commands|runid)"
                     + "\\r\\n)\\$\\d+\\r\\n[^\\r]*\\r\\n";
@@ -42,34 +42,34 @@ class SentinelLikeRedisTest {
                 EmbeddedSentinel embedded =
                         EmbeddedSentinel.builder().replicas(0).sentinels(1).start();
                 RealSentinel real = RealSentinel.start(RealServer.REDIS_7_2);
-                RespClient ours = new RespClient(new Socket(
+                RespClient embeddedClient = new RespClient(new Socket(
                         InetAddress.getLoopbackAddress(),
                         embedded.sentinels().get(0).port()));
-                RespClient theirs = real.connect()) {
+                RespClient referenceClient = real.connect()) {
             awaitLink(replica); // otherwise the sentinels could observe different link states
-            ours.call("SENTINEL", "REMOVE", "mymaster");
-            List<RespClient> all = List.of(ours, theirs);
+            embeddedClient.call("SENTINEL", "REMOVE", "mymaster");
+            List<RespClient> all = List.of(embeddedClient, referenceClient);
             for (RespClient sentinel : all) {
-                SentinelViews.neverTilt(sentinel);
+                SentinelWaits.disableTilt(sentinel);
                 sentinel.call("SENTINEL", "MONITOR", "mymaster", "127.0.0.1", Integer.toString(master.port()), "2");
             }
             for (RespClient sentinel : all) {
-                SentinelViews.awaitGroup(sentinel, 1, 1);
+                SentinelWaits.awaitGroup(sentinel, 1, 1);
             }
 
             SoftAssertions softly = new SoftAssertions();
             for (String line : conversation()) {
                 boolean inAnyOrder = line.startsWith("~");
-                byte[][] words = RespText.words(
+                byte[][] args = RespText.splitArgs(
                         (inAnyOrder ? line.substring(1) : line).replace("PORT", Integer.toString(master.port())));
                 List<String> replies = new ArrayList<>();
                 for (RespClient sentinel : all) {
-                    replies.add(masked(sentinel.call(words), inAnyOrder));
+                    replies.add(masked(sentinel.call(args), inAnyOrder));
                 }
                 softly.assertThat(replies.get(0)).as(line).isEqualTo(replies.get(1));
             }
             softly.assertAll();
-            assertThat(fields(ours.call("INFO"))).isEqualTo(fields(theirs.call("INFO")));
+            assertThat(fields(embeddedClient.call("INFO"))).isEqualTo(fields(referenceClient.call("INFO")));
         }
     }
 
@@ -94,7 +94,7 @@ class SentinelLikeRedisTest {
 
     private static String masked(byte[] reply, boolean inAnyOrder) {
         String text = new String(reply, StandardCharsets.ISO_8859_1)
-                .replaceAll(CHANGING, "$1?\r\n")
+                .replaceAll(VOLATILE_FIELDS, "$1?\r\n")
                 .replace("$19\r\nmaster,disconnected", "$6\r\nmaster") // transient, after the password was set
                 .replaceAll("[0-9a-f]{40}", "<id>");
         return inAnyOrder ? RespText.showSorted(reply) : text;

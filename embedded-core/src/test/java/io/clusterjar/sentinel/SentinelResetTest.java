@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SentinelResetTest {
     @Test
-    void shouldForgetTheFailoverWhateverMessagesOfItAreStillOnTheirWay() {
+    void shouldDiscardAFailoverWithMessagesInFlight() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
                 .replicas(2)
                 .downAfter(Duration.ofSeconds(2))

@@ -10,7 +10,7 @@ import io.clusterjar.testing.RealSentinel;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
-import io.clusterjar.testing.SentinelViews;
+import io.clusterjar.testing.SentinelWaits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -80,7 +80,7 @@ class SentinelScriptsLikeRedisTest {
     }
 
     @Test
-    void shouldEndWithTheSentinelThatHasCalledIt() throws Exception {
+    void shouldKillARunningScriptWhenTheSentinelStops() throws Exception {
         Path script = Files.writeString(directory.resolve("endless"), "#!/bin/sh\nexec /bin/sleep 1000\n");
         assertThat(script.toFile().setExecutable(true)).isTrue();
         ProcessHandle process;
@@ -117,19 +117,19 @@ class SentinelScriptsLikeRedisTest {
         try (RealRedis master = RealRedis.start();
                 RealRedis replica = RealRedis.start("--replicaof", "127.0.0.1 " + master.port())) {
             String port = Integer.toString(master.port());
-            SentinelViews.neverTilt(sentinel);
-            order(sentinel, "MONITOR", "mymaster", "127.0.0.1", port, "1");
-            order(sentinel, "SET", "mymaster", "down-after-milliseconds", "3000");
-            order(sentinel, "SET", "mymaster", "notification-script", script.toString());
-            order(sentinel, "SET", "mymaster", "client-reconfig-script", script.toString());
-            order(sentinel, "DEBUG", "script-retry-delay", "50");
-            SentinelViews.awaitGroup(sentinel, 1, 0);
+            SentinelWaits.disableTilt(sentinel);
+            sentinelCommand(sentinel, "MONITOR", "mymaster", "127.0.0.1", port, "1");
+            sentinelCommand(sentinel, "SET", "mymaster", "down-after-milliseconds", "3000");
+            sentinelCommand(sentinel, "SET", "mymaster", "notification-script", script.toString());
+            sentinelCommand(sentinel, "SET", "mymaster", "client-reconfig-script", script.toString());
+            sentinelCommand(sentinel, "DEBUG", "script-retry-delay", "50");
+            SentinelWaits.awaitGroup(sentinel, 1, 0);
 
             master.crash();
-            assertThat(SentinelViews.awaitOtherMaster(sentinel, master.port())).isEqualTo(replica.port());
-            awaitLast(sentinel, log, replica);
+            assertThat(SentinelWaits.awaitOtherMaster(sentinel, master.port())).isEqualTo(replica.port());
+            awaitLastEvents(sentinel, log, replica);
 
-            byte[][] failure = RespText.wordsOf(listener.read());
+            byte[][] failure = RespText.bulkStrings(listener.read());
             return Stream.concat(
                             Files.readAllLines(log).stream(),
                             Stream.of(Bytes.text(failure[1]) + " " + Bytes.text(failure[2])))
@@ -142,18 +142,18 @@ class SentinelScriptsLikeRedisTest {
         }
     }
 
-    private static void order(RespClient sentinel, String... words) {
-        String[] all = new String[words.length + 1];
+    private static void sentinelCommand(RespClient sentinel, String... args) {
+        String[] all = new String[args.length + 1];
         all[0] = "SENTINEL";
-        System.arraycopy(words, 0, all, 1, words.length);
-        assertThat(sentinel.call(all)).as("%s", List.of(words)).isEqualTo("+OK\r\n");
+        System.arraycopy(args, 0, all, 1, args.length);
+        assertThat(sentinel.call(all)).as("%s", List.of(args)).isEqualTo("+OK\r\n");
     }
 
     /**
      * Waits for the last events: {@code +sdown} of the old master as a replica, and of a sentinel known only from a
      * hello message.
      */
-    private static void awaitLast(RespClient sentinel, Path log, RealRedis master) throws IOException {
+    private static void awaitLastEvents(RespClient sentinel, Path log, RealRedis master) throws IOException {
         String hello = "127.0.0.1,1," + "a".repeat(40) + ",0,mymaster,127.0.0.1," + master.port() + ",0";
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
         try (RespClient other = master.connect()) {

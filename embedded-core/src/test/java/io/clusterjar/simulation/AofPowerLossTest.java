@@ -26,7 +26,7 @@ class AofPowerLossTest {
     private static final int SEEDS = Integer.getInteger("clusterjar.test.seeds", 300);
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final List<String> POLICIES = List.of("always", "everysec", "no");
-    private static final int LIVES = 4;
+    private static final int CRASHES_PER_SEED = 4;
     private static final int MAX_STEPS = 40;
     /** With {@code everysec}, writes older than this, plus the duration of the fsync, are durable. */
     private static final long WINDOW_MS = 1000;
@@ -34,9 +34,9 @@ class AofPowerLossTest {
     private record Acknowledged(long number, long atMs) {}
 
     @Test
-    void shouldStartAgainWithWhatWasPromised() {
+    void shouldRecoverDurableWritesAfterACrash() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            new Run(seed).live();
+            new Run(seed).execute();
         }
     }
 
@@ -54,20 +54,24 @@ class AofPowerLossTest {
             policy = POLICIES.get((int) (seed % POLICIES.size()));
         }
 
-        void live() {
+        void execute() {
             try (EmbeddedRedis redis = EmbeddedRedis.builder()
                     .config("appendonly", "yes")
                     .config("appendfsync", policy)
                     .config("aof-use-rdb-preamble", random.nextBoolean() ? "yes" : "no")
                     .startStepped(seed)) {
                 ClusterNode node = redis.initialMaster();
-                for (int life = 0; life < LIVES; life++) {
+                for (int incarnation = 0; incarnation < CRASHES_PER_SEED; incarnation++) {
                     write(redis, node);
-                    boolean power = random.nextInt(3) > 0;
+                    boolean powerLoss = random.nextInt(3) > 0;
                     long nowMs = redis.clock().now().toEpochMilli();
-                    node.crash(power ? CrashMode.POWER_LOSS : CrashMode.PROCESS);
+                    node.crash(powerLoss ? CrashMode.POWER_LOSS : CrashMode.PROCESS);
                     node.restart();
-                    check(node, power, nowMs, "life " + life + " of seed " + seed + ", appendfsync " + policy);
+                    check(
+                            node,
+                            powerLoss,
+                            nowMs,
+                            "life " + incarnation + " of seed " + seed + ", appendfsync " + policy);
                 }
             }
         }
@@ -104,24 +108,24 @@ class AofPowerLossTest {
             }
         }
 
-        private void check(ClusterNode node, boolean power, long nowMs, String where) {
+        private void check(ClusterNode node, boolean powerLoss, long nowMs, String where) {
             Collection<?> list = (Collection<?>) node.execute("LRANGE", "list", "0", "-1");
             long number = 0;
             for (Object element : list) {
                 assertThat(element).as(where).isEqualTo(Long.toString(number++));
             }
             assertThat(node.execute("GET", "count")).as(where).isEqualTo(number == 0 ? null : Long.toString(number));
-            long there = number;
-            for (Acknowledged one : acknowledged) {
-                boolean promised = !power
+            long recovered = number;
+            for (Acknowledged write : acknowledged) {
+                boolean durable = !powerLoss
                         || policy.equals("always")
-                        || policy.equals("everysec") && nowMs - one.atMs > WINDOW_MS + 2 * slowMs + 1;
-                assertThat(one.number < there || !promised)
-                        .as("%s: write %d is there, of %d", where, one.number, there)
+                        || policy.equals("everysec") && nowMs - write.atMs > WINDOW_MS + 2 * slowMs + 1;
+                assertThat(write.number < recovered || !durable)
+                        .as("%s: write %d is there, of %d", where, write.number, recovered)
                         .isTrue();
             }
-            acknowledged.removeIf(one -> one.number >= there);
-            next = there;
+            acknowledged.removeIf(write -> write.number >= recovered);
+            next = recovered;
         }
     }
 }

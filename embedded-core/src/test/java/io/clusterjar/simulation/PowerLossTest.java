@@ -29,13 +29,13 @@ class PowerLossTest {
         cluster.close();
     }
 
-    private void writeInVain(String message) {
+    private void assertWriteFails(String message) {
         assertThatThrownBy(() -> client.set("k", "during"))
                 .isInstanceOfAny(UnknownOutcomeException.class, NotReachedException.class)
                 .hasMessageContaining(message);
     }
 
-    private static long clients(ClusterNode node) {
+    private static long clientCount(ClusterNode node) {
         return String.valueOf(node.execute("CLIENT", "LIST", "TYPE", "normal"))
                 .lines()
                 .count();
@@ -51,12 +51,12 @@ class PowerLossTest {
     }
 
     @Test
-    void shouldAnswerNothingUntilItHasPowerAgain() {
+    void shouldNotRespondAfterAPowerLoss() {
         client.set("k", "before");
         cluster.await().replicated();
         master.crash(CrashMode.POWER_LOSS);
-        writeInVain("no reply arrived within 2s");
-        writeInVain("reached no node within 2s");
+        assertWriteFails("no reply arrived within 2s");
+        assertWriteFails("reached no node within 2s");
 
         cluster.await().masterOf("k").isNot(master);
         cluster.await().clusterOk();
@@ -67,18 +67,18 @@ class PowerLossTest {
     }
 
     @Test
-    void shouldEndItsConnectionsAtOnceWhenOnlyTheProcessDied() {
+    void shouldCloseConnectionsImmediatelyWhenOnlyTheProcessCrashes() {
         client.set("k", "before");
         cluster.await().replicated();
         master.crash(CrashMode.PROCESS);
-        writeInVain("the connection was closed");
+        assertWriteFails("the connection was closed");
         master.restart();
         cluster.await().converged();
         assertThat(client.get("k")).isNull();
     }
 
     @Test
-    void shouldForgetLinksFromASilentNodeByTheirKeepAlive() {
+    void shouldCloseLinksFromASilentNodeByKeepAlive() {
         ClusterNode other = cluster.masters().stream()
                 .filter(node -> node != master)
                 .findFirst()
@@ -95,19 +95,19 @@ class PowerLossTest {
     }
 
     @Test
-    void shouldForgetClientsThatAreSilentForTenMinutes() {
+    void shouldCloseClientsThatAreUnreachableForTenMinutes() {
         client.set("k", "v");
-        long before = clients(master);
+        long before = clientCount(master);
         cluster.network().isolate(client.view());
         cluster.clock().advance(Duration.ofSeconds(599));
-        assertThat(clients(master)).isEqualTo(before);
+        assertThat(clientCount(master)).isEqualTo(before);
         cluster.clock().advance(Duration.ofSeconds(1));
-        assertThat(clients(master)).as("tcp-keepalive is 300 s").isEqualTo(before - 1);
+        assertThat(clientCount(master)).as("tcp-keepalive is 300 s").isEqualTo(before - 1);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 256, Integer.MAX_VALUE})
-    void shouldTryAgainAsOftenAsLinuxCan(int retries) {
+    void shouldRejectTcpRetriesOutsideTheLinuxRange(int retries) {
         assertThatThrownBy(() -> cluster.network().tcpRetries(retries))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("retries=" + retries + " must be between 0 and 255");

@@ -24,7 +24,7 @@ class RunThreadsTest {
     }
 
     /** Runs two writers and a reader through a master crash, with the default node timeout of 15 s. */
-    private static void throughAFailover(Run run, List<String> told) {
+    private static void runFailover(Run run, List<String> log) {
         run.cluster().network().allLinks().on(Plane.CLIENT).latency(Duration.ofMillis(5));
         for (String name : List.of("w1", "w2")) {
             SimulatedClient client = run.client(name).recordIn(run.history());
@@ -33,7 +33,7 @@ class RunThreadsTest {
                     try {
                         client.set("k", name + i);
                     } catch (RuntimeException e) {
-                        told.add(run.nowMs() + " " + e.getMessage());
+                        log.add(run.nowMs() + " " + e.getMessage());
                     }
                     run.sleep(Duration.ofMillis(500));
                 }
@@ -42,30 +42,30 @@ class RunThreadsTest {
         SimulatedClient reader = run.client("r").recordIn(run.history());
         run.thread("r", () -> {
             run.sleep(Duration.ofSeconds(5));
-            run.await(() -> isUnderWay(run.history()), Duration.ofSeconds(1));
+            run.await(() -> hasPendingOperation(run.history()), Duration.ofSeconds(1));
             ClusterNode old = run.cluster().masterOf("k");
             old.crash();
             boolean failedOver = run.await(() -> run.cluster().masterOf("k") != old, Duration.ofSeconds(60));
-            told.add(run.nowMs() + " failed over " + failedOver);
+            log.add(run.nowMs() + " failed over " + failedOver);
             run.cluster().await().clusterOk();
-            told.add(run.nowMs() + " reads " + reader.get("k"));
+            log.add(run.nowMs() + " reads " + reader.get("k"));
         });
     }
 
-    private static boolean isUnderWay(History history) {
+    private static boolean hasPendingOperation(History history) {
         return history.operations().stream().anyMatch(operation -> operation.returnedNs() == Operation.NEVER);
     }
 
     @Test
     void shouldRunTheSameWhenTheSeedIsTheSame() {
-        List<List<String>> told = new ArrayList<>();
+        List<List<String>> log = new ArrayList<>();
         List<List<Operation>> histories = new ArrayList<>();
         List<SeedResult> results = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             List<String> lines = new ArrayList<>();
-            told.add(lines);
+            log.add(lines);
             results.add(simulation(run -> {
-                        throughAFailover(run, lines);
+                        runFailover(run, lines);
                         run.schedule(
                                 run.duration().minusMillis(1),
                                 () -> histories.add(run.history().operations()));
@@ -73,9 +73,9 @@ class RunThreadsTest {
                     .runSeed(17));
         }
         assertThat(results.get(0).violation()).isEmpty();
-        assertThat(told.get(0)).anyMatch(line -> line.contains("failed over true"));
-        assertThat(told.get(0)).anyMatch(line -> line.contains("was closed"));
-        assertThat(told.get(1)).isEqualTo(told.get(0));
+        assertThat(log.get(0)).anyMatch(line -> line.contains("failed over true"));
+        assertThat(log.get(0)).anyMatch(line -> line.contains("was closed"));
+        assertThat(log.get(1)).isEqualTo(log.get(0));
         assertThat(histories.get(1)).isEqualTo(histories.get(0)).hasSizeGreaterThan(100);
         assertThat(results.get(1).traceHash()).isEqualTo(results.get(0).traceHash());
     }

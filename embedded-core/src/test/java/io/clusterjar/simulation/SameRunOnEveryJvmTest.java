@@ -39,27 +39,28 @@ class SameRunOnEveryJvmTest {
 
     @Test
     void shouldRunTheSameWhenNothingIsCompiled() throws Exception {
-        assertThat(elsewhere(OWN_HOME, INTERPRETED_SEEDS, "-Xint")).isEqualTo(TraceHashes.lines(INTERPRETED_SEEDS));
+        assertThat(hashesInNewJvm(OWN_HOME, INTERPRETED_SEEDS, "-Xint"))
+                .isEqualTo(TraceHashes.lines(INTERPRETED_SEEDS));
     }
 
     @Test
-    void shouldRunTheSameWhenIdentityHashesAreOthers() throws Exception {
-        assertThat(elsewhere(OWN_HOME, SEEDS, "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"))
+    void shouldRunTheSameWhenIdentityHashesDiffer() throws Exception {
+        assertThat(hashesInNewJvm(OWN_HOME, SEEDS, "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"))
                 .isEqualTo(TraceHashes.lines(SEEDS));
     }
 
     @Test
-    void shouldRunTheSameWhenTheJdkIsAnother() throws Exception {
+    void shouldRunTheSameOnOtherJdks() throws Exception {
         List<Path> others = Jdks.others();
         Assumptions.assumeFalse(others.isEmpty(), "skipped: no other JDK from 17 on in " + Jdks.INSTALLED);
         List<String> here = TraceHashes.lines(SEEDS);
         for (Path other : others) {
-            assertThat(elsewhere(other.toString(), SEEDS)).as("%s", other).isEqualTo(here);
+            assertThat(hashesInNewJvm(other.toString(), SEEDS)).as("%s", other).isEqualTo(here);
         }
     }
 
     /** Runs {@link TraceHashes} in a new JVM and returns its output. */
-    private static List<String> elsewhere(String javaHome, int seeds, String... options)
+    private static List<String> hashesInNewJvm(String javaHome, int seeds, String... options)
             throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("-XX:+UseSerialGC"));
         all.addAll(Arrays.asList(options));

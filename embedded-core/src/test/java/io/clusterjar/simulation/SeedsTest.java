@@ -20,7 +20,7 @@ class SeedsTest {
     private String before;
 
     @BeforeEach
-    void remember() {
+    void clearProperty() {
         before = System.clearProperty(Seeds.PROPERTY);
     }
 
@@ -47,7 +47,7 @@ class SeedsTest {
     }
 
     @Test
-    void shouldRunTheSeedOfThePropertyAloneWhenThereIsOne() {
+    void shouldRunOnlyTheSeedOfThePropertyWhenItIsSet() {
         System.setProperty(Seeds.PROPERTY, "17");
 
         SimulationResult result =
@@ -58,28 +58,28 @@ class SeedsTest {
     }
 
     /** Runs in a new JVM, because a JVM cannot change its own environment variables. */
-    static final class Told {
-        private Told() {}
+    static final class PrintSeeds {
+        private PrintSeeds() {}
 
         public static void main(String[] args) {
-            System.out.print(Seeds.range(1, 5).orNamedByProperty().all());
+            System.out.print(Seeds.range(1, 5).orOverride().all());
         }
     }
 
     @Test
-    void shouldRunTheSeedOfTheEnvironmentWhenABuildToolKeepsPropertiesFromTests() throws IOException {
+    void shouldRunTheSeedOfTheEnvironmentVariable() throws IOException {
         Process jvm = OtherJvm.start(
                 Map.of("CLUSTERJAR_SEED", "17"),
                 System.getProperty("java.home"),
                 List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
-                Told.class);
+                PrintSeeds.class);
 
         assertThat(new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("[17]");
     }
 
     @Test
-    void shouldRunWhatItIsToldWhenThePropertyIsEmpty() {
+    void shouldRunTheConfiguredSeedsWhenThePropertyIsEmpty() {
         System.setProperty(Seeds.PROPERTY, "");
 
         simulation().seedRange(1, 2).run();
@@ -97,7 +97,7 @@ class SeedsTest {
     }
 
     @Test
-    void shouldTakeWhatAFailureSaysWhenTheSeedIsTheGreatestOrTheLeast() {
+    void shouldAcceptTheMinimumAndMaximumSeed() {
         simulation()
                 .seeds(Long.MAX_VALUE - 1 + ".." + Long.MAX_VALUE + ", " + Long.MIN_VALUE)
                 .run();
@@ -118,7 +118,7 @@ class SeedsTest {
     }
 
     @Test
-    void shouldHoldBothEndsWhenItIsARange() {
+    void shouldIncludeBothEndsOfARange() {
         assertThat(Seeds.range(100, 120).count()).isEqualTo(21);
         assertThat(Seeds.range(100, 120).all())
                 .isEqualTo(Seeds.parse("seeds", "100..120").all());
@@ -126,7 +126,7 @@ class SeedsTest {
     }
 
     @Test
-    void shouldRefuseWhenARangeHoldsNothingOrMoreThanCanBeCounted() {
+    void shouldRejectAnEmptyOrOverflowingRange() {
         assertThatThrownBy(() -> simulation().seedRange(2, 1)).hasMessage("last=1 is less than first=2");
         assertThatThrownBy(() -> simulation().seedRange(-1, Long.MAX_VALUE))
                 .isInstanceOf(IllegalArgumentException.class)

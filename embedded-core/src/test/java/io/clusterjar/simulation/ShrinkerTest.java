@@ -38,7 +38,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void shouldLeaveTheFaultsThatMatterWhenAnInvariantBreaks() {
+    void shouldKeepOnlyRelevantFaultsWhenAnInvariantFails() {
         Simulation simulation = Simulation.of(nodes(3, 1))
                 .faults(manyFaults())
                 .invariants(new NotBothDown())
@@ -62,7 +62,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void shouldReplayInTheFirstSimulationWhenItWasShrunk() {
+    void shouldReplayAShrunkFailureInTheOriginalSimulation() {
         Simulation simulation = Simulation.of(nodes(3, 1))
                 .faults(manyFaults())
                 .invariants(new NotBothDown())
@@ -84,7 +84,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void shouldMakeTheClusterSmallerWhenAFaultThatMattersNamesNodesThatDoNot() {
+    void shouldShrinkTheClusterWhenARelevantFaultSelectsIrrelevantNodes() {
         Simulation simulation = Simulation.of(nodes(3, 1))
                 .faults(FaultPlan.parse("@1000+8000 pause node-1,node-5; @2000+9000 crash node-2"))
                 .invariants(new NotBothDown())
@@ -98,7 +98,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void shouldAskForFewerOperationsWhenTheWorkloadBreaks() {
+    void shouldReduceTheLoadWhenTheWorkloadFails() {
         Simulation simulation = Simulation.of(nodes(1, 0))
                 .load(8, 100)
                 .workload(run -> run.schedule(Duration.ofSeconds(1), () -> {
@@ -118,7 +118,7 @@ class ShrinkerTest {
      * Every workload exception violates the same invariant, so the invariant name alone does not identify a failure.
      */
     @Test
-    void shouldKeepWhatFailedWhenTheTestFailsOtherwiseInASmallerCluster() {
+    void shouldKeepTheOriginalFailureWhenASmallerClusterFailsDifferently() {
         Simulation simulation = Simulation.of(nodes(3, 1))
                 .workload(run -> run.thread("t", () -> {
                     assertThat(run.cluster().masters().size()).isGreaterThan(1);
@@ -136,7 +136,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void shouldSayWhyWhenThereIsNothingToShrink() {
+    void shouldRejectShrinkingASeedThatPassed() {
         Simulation simulation = Simulation.of(nodes(1, 0)).duration(Duration.ofSeconds(1));
         SeedResult passed = simulation.runSeed(1);
 
@@ -146,7 +146,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void shouldStopWhenItHasNoRunsLeft() {
+    void shouldStopAtTheRunLimit() {
         Simulation simulation = Simulation.of(nodes(3, 1))
                 .faults(manyFaults())
                 .invariants(new NotBothDown())
@@ -164,7 +164,7 @@ class ShrinkerTest {
      * fault.
      */
     @Test
-    void shouldLeaveWhatCanBeRunWhenItHasNoRunsLeft() {
+    void shouldReturnARunnableSimulationAtTheRunLimit() {
         Simulation simulation = Simulation.of(nodes(1, 0))
                 .faults(FaultPlan.parse("@6000+1000 pause node-1"))
                 .invariants(new PausedInALongRun())

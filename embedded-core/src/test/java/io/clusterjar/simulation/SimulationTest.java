@@ -61,7 +61,7 @@ class SimulationTest {
         "slow all rest latency=1, true",
         "messages all node-2 types=PING action=HOLD, true"
     })
-    void shouldReachTheProbeOfAFaultOnlyWhenItConcernedSomebody(String fault, boolean concerned) {
+    void shouldReachTheProbeOfAFaultOnlyWhenItAffectedANode(String fault, boolean affected) {
         SeedResult result = Simulation.of(sixNodes())
                 .faults(FaultPlan.parse("@100+100 " + fault))
                 .duration(Duration.ofSeconds(1))
@@ -69,7 +69,7 @@ class SimulationTest {
 
         assertThat(result.violation()).isEmpty();
         assertThat(result.probes().contains("fault-" + fault.substring(0, fault.indexOf(' '))))
-                .isEqualTo(concerned);
+                .isEqualTo(affected);
     }
 
     @Test
@@ -86,7 +86,7 @@ class SimulationTest {
     }
 
     @Test
-    void shouldSayTheLineThatDoesItAgainWhenAnInvariantBreaks() {
+    void shouldReportAReplayLineWhenAnInvariantFails() {
         Simulation simulation = Simulation.of(sixNodes())
                 .faults(crashOfTheFirst())
                 .invariants(new NobodyIsElected())
@@ -102,7 +102,7 @@ class SimulationTest {
     }
 
     @Test
-    void shouldSayThatItIsAnotherRunWhenTheCodeUnderTestHasChanged() {
+    void shouldReportADivergentReplayWhenTheCodeUnderTestHasChanged() {
         Simulation simulation =
                 Simulation.of(sixNodes()).faults(crashOfTheFirst()).duration(Duration.ofSeconds(5));
         SeedResult first = simulation.runSeed(7);
@@ -121,8 +121,8 @@ class SimulationTest {
         Simulation simulation =
                 Simulation.of(sixNodes()).faults(crashOfTheFirst()).duration(Duration.ofSeconds(5));
         String line = simulation.runSeed(7).replayLine();
-        String older = line.replace("by=" + ReplayLine.ownVersion(), "by=0.0.9");
-        String both = "clusterjar 0.0.9 printed the line, and this is " + ReplayLine.ownVersion();
+        String older = line.replace("by=" + ReplayLine.currentVersion(), "by=0.0.9");
+        String both = "clusterjar 0.0.9 printed the line, and this is " + ReplayLine.currentVersion();
 
         assertThat(older).isNotEqualTo(line);
         assertThat(simulation.replay(older).remark())
@@ -141,7 +141,7 @@ class SimulationTest {
     }
 
     @Test
-    void shouldBreakWhenTheWorkloadThrows() {
+    void shouldFailWhenTheWorkloadThrows() {
         SeedResult result = Simulation.of(sixNodes())
                 .workload(run -> run.schedule(Duration.ofSeconds(1), () -> {
                     throw new IllegalStateException("lost it");
@@ -154,7 +154,7 @@ class SimulationTest {
     }
 
     @Test
-    void shouldTellWhatHappenedOnceAndKeepTheCauseWhenASweepFails() {
+    void shouldReportEventsOnceAndKeepTheCauseWhenASweepFails() {
         RuntimeException lost = new IllegalStateException("lost it");
         SimulationResult result = Simulation.of(sixNodes())
                 .workload(run -> run.thread("loser", () -> {

@@ -43,7 +43,7 @@ class SimulationTimelineTest {
         }
     }
 
-    private static Simulation losing() {
+    private static Simulation failingSimulation() {
         return Simulation.of(EmbeddedCluster.builder().masters(1))
                 .workload(run -> run.schedule(Duration.ofSeconds(1), () -> {
                     throw new IllegalStateException("lost it");
@@ -66,7 +66,7 @@ class SimulationTimelineTest {
 
     @Test
     void shouldLeaveTheTimelinesOfTheFirstFailingSeedsAndNameThem() throws IOException {
-        AssertionError error = failure(losing().seedRange(11, 15).run());
+        AssertionError error = failure(failingSimulation().seedRange(11, 15).run());
 
         String method = OWN_FOLDER + "/shouldLeaveTheTimelinesOfTheFirstFailingSeedsAndNameThem";
         assertThat(written())
@@ -103,16 +103,16 @@ class SimulationTimelineTest {
 
     @Test
     void shouldReplaceItsFilesWhenItFailsAgain() throws IOException {
-        failure(losing().run());
+        failure(failingSimulation().run());
         List<String> first = written();
 
-        failure(losing().run());
+        failure(failingSimulation().run());
 
         assertThat(written()).isEqualTo(first);
     }
 
     @Test
-    void shouldWriteNothingWhenNobodyWantsFiles() throws IOException {
+    void shouldWriteNothingWhenFilesAreDisabled() throws IOException {
         System.setProperty(Timeline.DIRECTORY_PROPERTY, Timeline.NOWHERE);
         AtomicInteger runs = new AtomicInteger();
 
@@ -128,11 +128,11 @@ class SimulationTimelineTest {
     }
 
     @Test
-    void shouldFailAsBeforeAndSayWhyWhenFilesCannotBeWritten() throws IOException {
+    void shouldKeepTheFailureWhenFilesCannotBeWritten() throws IOException {
         Path taken = Files.writeString(directory.resolve("file"), "not a directory");
         System.setProperty(Timeline.DIRECTORY_PROPERTY, taken.toString());
 
-        AssertionError error = failure(losing().run());
+        AssertionError error = failure(failingSimulation().run());
 
         assertThat(error)
                 .hasMessageContaining("seed 1 violates workload")
@@ -142,7 +142,7 @@ class SimulationTimelineTest {
     }
 
     @Test
-    void shouldSayThatSomethingDoesNotComeFromTheSeedWhenTheRunGoesOtherwise() throws IOException {
+    void shouldReportNondeterminismWhenTheRepeatedRunPasses() throws IOException {
         AtomicInteger runs = new AtomicInteger();
 
         AssertionError error = failure(Simulation.of(EmbeddedCluster.builder().masters(1))
@@ -161,23 +161,23 @@ class SimulationTimelineTest {
     }
 
     @Test
-    void shouldSayThatTheRunCouldNotBeDoneAgainWhenItsClusterIsAnother() {
+    void shouldReportWhenTheRunCannotBeRepeated() {
         SeedResult failure = Simulation.of(EmbeddedCluster.builder().masters(3))
                 .workload(run -> run.fail("lost", "it"))
                 .runSeed(1, FaultPlan.parse("@1+1 crash node-3"));
         SimulationSettings smaller =
                 new SimulationSettings(EmbeddedCluster.builder().masters(1).spec());
-        List<Throwable> troubles = new ArrayList<>();
+        List<Throwable> errors = new ArrayList<>();
 
-        String said = new TimelineFiles(smaller, TimelineFiles.Place.ofCaller()).write(failure, troubles);
+        String message = new TimelineFiles(smaller, TimelineFiles.CallSite.ofCaller()).write(failure, errors);
 
-        assertThat(said).contains("the run could not be repeated").contains("node-3");
-        assertThat(troubles).hasSize(1);
+        assertThat(message).contains("the run could not be repeated").contains("node-3");
+        assertThat(errors).hasSize(1);
     }
 
     @Test
-    void shouldGiveTheTimelineOfOneSeedWhenItIsAskedFor() {
-        Simulation simulation = losing();
+    void shouldReturnTheTimelineOfASeedOnRequest() {
+        Simulation simulation = failingSimulation();
         SeedResult result = simulation.runSeed(4);
 
         Timeline timeline = simulation.timelineOf(result);

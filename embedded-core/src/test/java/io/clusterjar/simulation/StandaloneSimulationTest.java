@@ -31,7 +31,7 @@ class StandaloneSimulationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    void shouldHoldEveryInvariantWhenItMeetsTheMix(int replicas) {
+    void shouldHoldEveryInvariantUnderTheStandardMix(int replicas) {
         SimulationResult result = simulation(replicas)
                 .seedRange(1, 8)
                 .probes(Probe.reached("fault-crash"), Probe.reached("fault-slow"), Probe.reached("fault-disk"))
@@ -42,7 +42,7 @@ class StandaloneSimulationTest {
     }
 
     @Test
-    void shouldFollowTheMasterAgainWhenAReplicaComesBack() {
+    void shouldResumeReplicationWhenAReplicaRestarts() {
         for (String fault : List.of("crash node-2", "wipe node-2")) {
             SeedResult result = simulation(1)
                     .faults(FaultPlan.parse("@1000+2000 " + fault))

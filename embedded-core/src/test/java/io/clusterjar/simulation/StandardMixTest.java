@@ -38,7 +38,7 @@ class StandardMixTest {
     }
 
     @Test
-    void shouldHoldEveryInvariantWhenSixNodesLiveThroughTheStandardMix() {
+    void shouldHoldEveryInvariantWithSixNodes() {
         simulation(EmbeddedCluster.builder().masters(3).replicas(1))
                 .probes(
                         Probe.reached("elected"),
@@ -52,7 +52,7 @@ class StandardMixTest {
     }
 
     @Test
-    void shouldHoldEveryInvariantWhenFifteenNodesLiveThroughTheStandardMix() {
+    void shouldHoldEveryInvariantWithFifteenNodes() {
         simulation(EmbeddedCluster.builder().masters(5).replicas(2))
                 .duration(Duration.ofSeconds(40))
                 .seedRange(FIRST_SEED + 3, FIRST_SEED + 2 + Math.max(1, SEEDS / 6))

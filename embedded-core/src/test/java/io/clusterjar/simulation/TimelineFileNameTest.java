@@ -9,6 +9,6 @@ class TimelineFileNameTest {
     @ParameterizedTest
     @CsvSource({"<init>, _init_", "is it lost?, is it lost_", "shouldKeepWrites, shouldKeepWrites"})
     void shouldReplaceCharactersThatWindowsForbidsInFileNames(String method, String expected) {
-        assertThat(new TimelineFiles.Place("OrderTest", method).method()).isEqualTo(expected);
+        assertThat(new TimelineFiles.CallSite("OrderTest", method).method()).isEqualTo(expected);
     }
 }

@@ -30,7 +30,7 @@ public final class TraceHashes {
     static Simulation simulation(EmbeddedClusterBuilder spec) {
         return Simulation.of(spec.nodeTimeout(Duration.ofSeconds(3)))
                 .faults(FaultMix.standard().perMinute(20))
-                .workload(new KeysAndValues())
+                .workload(new MixedTypesWorkload())
                 .duration(Duration.ofSeconds(40));
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class SlotSetTest {
     @Test
-    void shouldAgreeWithABitSetWhenAnythingIsDoneToIt() {
+    void shouldMatchBitSetUnderRandomOperations() {
         SeededRandom random = new SeededRandom(1);
         for (int round = 0; round < 300; round++) {
             SlotSet set = new SlotSet();

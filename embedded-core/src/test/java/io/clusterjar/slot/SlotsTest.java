@@ -30,15 +30,15 @@ class SlotsTest {
     }
 
     @Test
-    void shouldReckonCrc16() {
+    void shouldComputeCrc16() {
         assertThat(Slots.crc16(Bytes.latin1("123456789"), 0, 9)).isEqualTo(0x31c3);
     }
 
     @Test
-    void shouldShareOutAsRedisCliDoes() {
-        assertThat(Slots.shareOut(3))
+    void shouldDistributeSlotsAsRedisCliDoes() {
+        assertThat(Slots.distribute(3))
                 .containsExactly(new SlotSpan(0, 5460), new SlotSpan(5461, 10922), new SlotSpan(10923, 16383));
-        assertThat(Slots.shareOut(5))
+        assertThat(Slots.distribute(5))
                 .containsExactly(
                         new SlotSpan(0, 3276),
                         new SlotSpan(3277, 6553),
@@ -49,9 +49,9 @@ class SlotsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 6, 7, 100, 1000, 16384})
-    void shouldShareOutEverySlotOnce(int masters) {
+    void shouldAssignEverySlotOnce(int masters) {
         SlotSet all = new SlotSet();
-        List<SlotSpan> ranges = Slots.shareOut(masters);
+        List<SlotSpan> ranges = Slots.distribute(masters);
         int total = 0;
         for (SlotSpan range : ranges) {
             all.set(range.first(), range.last());

@@ -43,7 +43,7 @@ class DatabaseTest {
     }
 
     @Test
-    void shouldShowPartsOfAnIntegerThatIsLookedUpAfterAText() {
+    void shouldReturnRangeOfIntegerWhenEntryHeldStringBefore() {
         db.put(bytes("text"), StringValue.of(bytes("abc"), 0, 3), false);
         db.put(bytes("number"), StringValue.of(12345), false);
         KeyEntry entry = new KeyEntry(db);
@@ -58,7 +58,7 @@ class DatabaseTest {
     }
 
     @Test
-    void shouldForgetOrKeepTheTimeToLiveWhenAValueIsReplaced() {
+    void shouldClearOrKeepTtlWhenValueIsReplaced() {
         KeyEntry entry = put("k");
         db.setExpire(entry, 1000);
         entry = db.put(bytes("k"), StringValue.of(2), true);
@@ -77,28 +77,28 @@ class DatabaseTest {
         for (int seed = 0; seed < 12; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Database database = new Database(0, seed, seed % 2 == 0);
-            Map<String, Expected> plain = new HashMap<>();
+            Map<String, Expected> model = new HashMap<>();
             int keys = 10 << random.nextInt(10);
             for (int i = 0; i < 60_000; i++) {
                 boolean shrinks = i / 10_000 % 2 == 1;
-                change(database, plain, random, "k" + random.nextInt(keys), shrinks);
+                change(database, model, random, "k" + random.nextInt(keys), shrinks);
                 if (random.nextInt(500) == 0) {
-                    database.tidy(random.nextInt(2000));
+                    database.compact(random.nextInt(2000));
                 }
                 if (i % 5000 == 0) {
-                    check(database, plain);
+                    check(database, model);
                 }
             }
-            check(database, plain);
+            check(database, model);
             assertThat(database.memoryBytes()).isLessThan(100_000 + 12_000L * keys);
         }
     }
 
     private static void change(
-            Database db, Map<String, Expected> plain, SplittableRandom random, String name, boolean shrinks) {
+            Database db, Map<String, Expected> model, SplittableRandom random, String name, boolean shrinks) {
         byte[] request = bytes("??" + name + "!!");
         KeyEntry entry = db.find(request, 2, request.length - 4);
-        Expected expected = plain.get(name);
+        Expected expected = model.get(name);
         assertThat(entry == null).isEqualTo(expected == null);
         int choice = random.nextInt(shrinks ? 14 : 10);
         if (choice < 4 || entry == null || expected == null) {
@@ -111,35 +111,35 @@ class DatabaseTest {
             boolean list = random.nextInt(20) == 0;
             db.put(request, 2, request.length - 4, list ? new ListValue(-2) : StringValue.of(text), keepTtl);
             long expireAtMs = keepTtl && expected != null ? expected.expireAtMs : KeyEntry.NEVER;
-            plain.put(name, new Expected(list ? null : text, expireAtMs));
+            model.put(name, new Expected(list ? null : text, expireAtMs));
         } else if (choice < 6) {
             db.setExpire(entry, 5000 + choice);
-            plain.put(name, new Expected(expected.text, 5000 + choice));
+            model.put(name, new Expected(expected.text, 5000 + choice));
         } else if (choice == 6) {
             assertThat(db.clearExpire(entry)).isEqualTo(expected.expireAtMs != KeyEntry.NEVER);
-            plain.put(name, new Expected(expected.text, KeyEntry.NEVER));
+            model.put(name, new Expected(expected.text, KeyEntry.NEVER));
         } else if (choice == 7 && entry.value() instanceof StringValue value) {
             value.append(bytes("more"), 1, 3);
             byte[] longer = bytes(Bytes.text(Objects.requireNonNull(expected.text)) + "ore");
             assertThat(value.toBytes()).isEqualTo(longer);
-            plain.put(name, new Expected(longer, expected.expireAtMs));
+            model.put(name, new Expected(longer, expected.expireAtMs));
         } else if (choice == 8 && entry.value() instanceof StringValue value) {
             value.set(random.nextInt(100));
-            plain.put(name, new Expected(value.toBytes(), expected.expireAtMs));
+            model.put(name, new Expected(value.toBytes(), expected.expireAtMs));
         } else {
             assertThat(db.remove(bytes(name))).isTrue();
-            plain.remove(name);
+            model.remove(name);
         }
     }
 
-    private static void check(Database db, Map<String, Expected> plain) {
-        assertThat(db.size()).isEqualTo(plain.size());
+    private static void check(Database db, Map<String, Expected> model) {
+        assertThat(db.size()).isEqualTo(model.size());
         Set<String> seen = new HashSet<>();
         int[] expires = {0};
         db.forEachWhile(entry -> {
             String name = Bytes.text(entry.key());
             assertThat(seen.add(name)).isTrue();
-            Expected expected = Objects.requireNonNull(plain.get(name), name);
+            Expected expected = Objects.requireNonNull(model.get(name), name);
             assertThat(entry.value() instanceof StringValue text ? text.toBytes() : null)
                     .isEqualTo(expected.text);
             assertThat(entry.expireAtMs()).isEqualTo(expected.expireAtMs);
@@ -166,7 +166,7 @@ class DatabaseTest {
     }
 
     @Test
-    void shouldKnowTheMeanTimeToLive() {
+    void shouldReportAverageTtl() {
         for (int i = 0; i < 100; i++) {
             db.setExpire(put("k" + i), 1000 + i);
         }
@@ -175,7 +175,7 @@ class DatabaseTest {
     }
 
     @Test
-    void shouldMoveAValueToAnotherKeyAlthoughItsPlaceIsGivenAgain() {
+    void shouldMoveValueToAnotherKeyWhenItsBlockIsReused() {
         KeyEntry old = db.put(bytes("old"), StringValue.of(bytes("a text of some length")), false);
         Value value = old.value();
         db.remove(old);
@@ -190,7 +190,7 @@ class DatabaseTest {
     }
 
     @Test
-    void shouldReplaceAValueWithOneWhosePlaceTheKeyGetsWhenItExpiresNoMore() {
+    void shouldReplaceValueWhenClearingTtlReusesTheSourceBlock() {
         KeyEntry target = db.put(bytes("t"), StringValue.of(bytes("x".repeat(40))), false);
         db.setExpire(target, 1000);
         // with its expiry time, just long enough to keep its block
@@ -218,17 +218,17 @@ class DatabaseTest {
     }
 
     @Test
-    void shouldBringKeysNearWithoutAnyEffect() {
+    void shouldPrefetchKeysWithoutSideEffects() {
         byte[] keys = bytes("key:00001key:39999key:none.");
         int[] offsets = {0, 9, 18, 0};
         int[] lengths = {9, 9, 9, 0};
-        db.bringNear(keys, offsets, lengths, 4); // the table is still empty
+        db.prefetch(keys, offsets, lengths, 4); // the table is still empty
         for (int i = 0; i < 40_000; i++) {
             put(String.format("key:%05d", i));
         }
         assertThat(db.isLarge()).isTrue();
         List<byte[]> before = db.keysInSlot(Slots.slotOf(keys, 0, 9), 100);
-        db.bringNear(keys, offsets, lengths, 4);
+        db.prefetch(keys, offsets, lengths, 4);
         assertThat(db.find(keys, 9, 9)).isNotNull();
         assertThat(db.find(keys, 18, 9)).isNull();
         assertThat(db.keysInSlot(Slots.slotOf(keys, 0, 9), 100))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class HashValueTest {
     @Test
-    void shouldHoldWhatAMapHoldsWhetherListpackOrTable() {
+    void shouldAgreeWithAMapInBothEncodings() {
         for (int tableAt : new int[] {0, 500, Integer.MAX_VALUE}) {
             SplittableRandom random = new SplittableRandom(7);
             HashValue hash = new HashValue();
@@ -35,7 +35,7 @@ class HashValueTest {
     }
 
     @Test
-    void shouldStayATableWhenItWasOneOnce() {
+    void shouldStayHashtableAfterConversion() {
         HashValue hash = new HashValue();
         hash.set(Bytes.latin1("f"), Bytes.latin1("v"));
         assertThat(hash.encoding()).isEqualTo("listpack");

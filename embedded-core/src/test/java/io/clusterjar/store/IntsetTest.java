@@ -26,30 +26,30 @@ class IntsetTest {
     void shouldAgreeWithATreeSetWhenChangedAtRandom() {
         for (long seed = 0; seed < 50; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            TreeSet<Long> plain = new TreeSet<>();
+            TreeSet<Long> model = new TreeSet<>();
             Intset set = new Intset();
             int bits = 8 + random.nextInt(57);
             for (int i = 0; i < 300; i++) {
                 long value = random.nextLong() >> (64 - bits) >> (random.nextBoolean() ? bits / 2 : 0);
-                assertThat(set.contains(value)).isEqualTo(plain.contains(value));
+                assertThat(set.contains(value)).isEqualTo(model.contains(value));
                 if (random.nextInt(3) > 0) {
-                    assertThat(set.add(value)).isEqualTo(plain.add(value));
+                    assertThat(set.add(value)).isEqualTo(model.add(value));
                 } else {
-                    assertThat(set.remove(value)).isEqualTo(plain.remove(value));
+                    assertThat(set.remove(value)).isEqualTo(model.remove(value));
                 }
             }
             Intset again = Intset.wrap(set.bytes());
             int i = 0;
-            for (long value : plain) {
+            for (long value : model) {
                 assertThat(again.get(i)).isEqualTo(value);
                 assertThat(again.indexOf(value)).isEqualTo(i++);
             }
-            assertThat(again.size()).isEqualTo(plain.size());
+            assertThat(again.size()).isEqualTo(model.size());
         }
     }
 
     @Test
-    void shouldRefuseDamagedBytes() {
+    void shouldRejectCorruptBytes() {
         for (String hex : new String[] {
             "",
             "0200",
@@ -59,7 +59,7 @@ class IntsetTest {
             "0200000002000000050001ff",
             "08000000ffffffff"
         }) {
-            assertThatThrownBy(() -> Intset.wrap(Bytes.fromHex(hex))).isInstanceOf(CorruptEncoding.class);
+            assertThatThrownBy(() -> Intset.wrap(Bytes.fromHex(hex))).isInstanceOf(CorruptEncodingException.class);
         }
     }
 }

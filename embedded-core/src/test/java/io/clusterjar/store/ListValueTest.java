@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ListValueTest {
     private static void push(ListValue list, boolean atHead, String element) {
         byte[] bytes = Bytes.latin1(element);
-        list.willGrow(bytes.length, 1, -2);
+        list.beforeGrow(bytes.length, 1, -2);
         list.push(atHead, bytes, 0, bytes.length);
     }
 
@@ -35,7 +35,7 @@ class ListValueTest {
     }
 
     @Test
-    void shouldGiveElementBackWhenItIsLargerThanANode() {
+    void shouldPopElementWhenItIsLargerThanANode() {
         ListValue list = new ListValue(-2);
         for (boolean atHead : new boolean[] {true, false}) {
             push(list, false, "x".repeat(9000));
@@ -52,31 +52,31 @@ class ListValueTest {
         ListValue list = new ListValue(4);
         for (int i = 0; i < 5; i++) {
             byte[] bytes = Bytes.decimal(i);
-            list.willGrow(1, 1, 4);
+            list.beforeGrow(1, 1, 4);
             list.push(false, bytes, 0, 1);
         }
         assertThat(list.encoding()).isEqualTo("quicklist");
         list.pop(false);
-        list.hasShrunk(4);
+        list.afterShrink(4);
         list.pop(false);
-        list.hasShrunk(4);
+        list.afterShrink(4);
         assertThat(list.encoding()).isEqualTo("quicklist");
         list.pop(false);
-        list.hasShrunk(4);
+        list.afterShrink(4);
         assertThat(list.encoding()).isEqualTo("listpack");
         assertThat(elements(list)).containsExactly("0", "1");
     }
 
     @Test
-    void shouldTakeAnyLimitThatCanBeSet() {
+    void shouldAcceptLowestConfigurableLimit() {
         ListValue list = new ListValue(Integer.MIN_VALUE);
-        list.willGrow(1, 1, Integer.MIN_VALUE);
+        list.beforeGrow(1, 1, Integer.MIN_VALUE);
         list.push(false, Bytes.latin1("a"), 0, 1);
         assertThat(list.encoding()).isEqualTo("listpack");
     }
 
     @Test
-    void shouldMakeANodeWhereAnotherWouldGetTooLongByWhatIsReplaced() {
+    void shouldAddNodeWhenReplacementWouldExceedNodeSize() {
         ListValue list = new ListValue(128);
         List<String> model = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
@@ -85,7 +85,7 @@ class ListValueTest {
         }
         byte[] large = Bytes.latin1("x".repeat(3000));
         for (int index : new int[] {0, 99, 50, -50, -1, 7, 8, 9, 10, 11, -100}) {
-            list.willGrow(large.length, 1, 128);
+            list.beforeGrow(large.length, 1, 128);
             assertThat(list.set(index, large, 0, large.length, 10_000)).isTrue();
             model.set(index < 0 ? index + 100 : index, Bytes.text(large));
             assertThat(elements(list)).isEqualTo(model);
@@ -98,7 +98,7 @@ class ListValueTest {
     void shouldSplitNodeWhenInsertedInItsMiddle() {
         ListValue list = new ListValue(3);
         for (String element : List.of("a", "b", "c", "d", "e", "f")) {
-            list.willGrow(1, 1, 3);
+            list.beforeGrow(1, 1, 3);
             list.push(false, Bytes.latin1(element), 0, 1);
         }
         list.cursor(1, false).insert(true, Bytes.latin1("x"), 0, 1);
@@ -108,9 +108,9 @@ class ListValueTest {
 
     /** Unlinks the head node, so that a traversal from the head would fail. */
     @Test
-    void shouldRemoveNearTheEndWithoutPassingTheWholeList() {
+    void shouldRemoveNearTailWithoutTraversingFromHead() {
         ListValue list = new ListValue(3);
-        list.willGrow(0, 4, 3);
+        list.beforeGrow(0, 4, 3);
         for (int i = 0; i < 100; i++) {
             list.push(false, Bytes.latin1("x"), 0, 1);
         }
@@ -120,10 +120,10 @@ class ListValueTest {
     }
 
     @Test
-    void shouldBeTheSameWhenMadeOfItsNodes() {
+    void shouldBeEqualWhenRebuiltFromItsNodes() {
         ListValue list = new ListValue(3);
         for (int i = 0; i < 100; i++) {
-            list.willGrow(2, 1, 3);
+            list.beforeGrow(2, 1, 3);
             list.push(i % 2 == 0, Bytes.decimal(i), 0, Bytes.decimal(i).length);
         }
         ListValue again = ListValue.of(list.copy().nodes(), 3);
@@ -132,12 +132,12 @@ class ListValueTest {
     }
 
     @Test
-    void shouldTakeLessThanItsElementsWhenTheyBeginAlike() {
+    void shouldSaveMemoryWhenElementsSharePrefix() {
         ListValue list = new ListValue(-2);
         List<String> model = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
             String element = i % 10 == 0 ? "" + i : "invoice:2026:" + i;
-            list.willGrow(element.length(), 1, -2);
+            list.beforeGrow(element.length(), 1, -2);
             push(list, false, element);
             model.add(element);
         }
@@ -156,7 +156,7 @@ class ListValueTest {
 
     @ParameterizedTest
     @CsvSource({"3, 1", "1, 2", "-1, 3", "5, 4", "-2, 5"})
-    void shouldHoldWhatAnArrayListHoldsWhenChangedAtRandom(int limit, long seed) {
+    void shouldAgreeWithAnArrayListWhenChangedAtRandom(int limit, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         ListValue list = new ListValue(limit);
         List<String> model = new ArrayList<>();
@@ -177,14 +177,14 @@ class ListValueTest {
         switch (random.nextInt(8)) {
             case 0, 1 -> {
                 boolean atHead = random.nextBoolean();
-                list.willGrow(bytes.length, 1, limit);
+                list.beforeGrow(bytes.length, 1, limit);
                 list.push(atHead, bytes, 0, bytes.length);
                 model.add(atHead ? 0 : model.size(), element);
             }
             case 2, 3 -> {
                 if (!model.isEmpty()) {
                     boolean after = random.nextBoolean();
-                    list.willGrow(bytes.length, 1, limit);
+                    list.beforeGrow(bytes.length, 1, limit);
                     list.cursor(index, false).insert(after, bytes, 0, bytes.length);
                     model.add(after ? index + 1 : index, element);
                 }
@@ -194,7 +194,7 @@ class ListValueTest {
                 byte[] popped = list.pop(atHead);
                 String expected = model.isEmpty() ? null : model.remove(atHead ? 0 : model.size() - 1);
                 assertThat(popped == null ? null : Bytes.text(popped)).isEqualTo(expected);
-                list.hasShrunk(limit);
+                list.afterShrink(limit);
             }
             case 5 -> {
                 if (!model.isEmpty()) {
@@ -207,7 +207,7 @@ class ListValueTest {
                 int count = Math.min(random.nextInt(4), model.size() - index);
                 list.removeRange(index, count);
                 model.subList(index, index + count).clear();
-                list.hasShrunk(limit);
+                list.afterShrink(limit);
             }
             default -> removeEqual(random, list, model);
         }

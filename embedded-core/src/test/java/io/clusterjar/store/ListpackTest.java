@@ -74,58 +74,58 @@ class ListpackTest {
     void shouldAgreeWithAnArrayListWhenChangedAtRandom() {
         for (long seed = 0; seed < 40; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            List<String> plain = new ArrayList<>();
+            List<String> model = new ArrayList<>();
             Listpack list = new Listpack();
             for (int i = 0; i < 120; i++) {
-                change(random, plain, list);
-                assertThat(list.count()).isEqualTo(plain.size());
+                change(random, model, list);
+                assertThat(list.count()).isEqualTo(model.size());
             }
-            assertThat(forward(list)).as("seed=" + seed).isEqualTo(plain);
-            assertThat(backward(list)).as("seed=" + seed).isEqualTo(plain);
-            assertThat(forward(Listpack.wrap(list.bytes()))).isEqualTo(plain);
+            assertThat(forward(list)).as("seed=" + seed).isEqualTo(model);
+            assertThat(backward(list)).as("seed=" + seed).isEqualTo(model);
+            assertThat(forward(Listpack.wrap(list.bytes()))).isEqualTo(model);
         }
     }
 
-    private static void change(SplittableRandom random, List<String> plain, Listpack list) {
+    private static void change(SplittableRandom random, List<String> model, Listpack list) {
         String entry = random.nextBoolean()
                 ? Long.toString(random.nextLong() >> random.nextInt(64))
                 : "x".repeat(LENGTHS[random.nextInt(LENGTHS.length)]);
         byte[] bytes = Bytes.latin1("<" + entry + ">");
         int length = bytes.length - 2;
-        int index = plain.isEmpty() ? 0 : random.nextInt(plain.size());
+        int index = model.isEmpty() ? 0 : random.nextInt(model.size());
         int at = list.seek(index);
-        switch (plain.isEmpty() ? 0 : random.nextInt(7)) {
+        switch (model.isEmpty() ? 0 : random.nextInt(7)) {
             case 0 -> {
                 list.append(bytes, 1, length);
-                plain.add(entry);
+                model.add(entry);
             }
             case 1 -> {
                 list.prepend(bytes, 1, length);
-                plain.add(0, entry);
+                model.add(0, entry);
             }
             case 2 -> {
                 assertThat(list.get(list.insertBefore(at, bytes, 1, length))).isEqualTo(Bytes.latin1(entry));
-                plain.add(index, entry);
+                model.add(index, entry);
             }
             case 3 -> {
                 assertThat(list.get(list.insertAfter(at, bytes, 1, length))).isEqualTo(Bytes.latin1(entry));
-                plain.add(index + 1, entry);
+                model.add(index + 1, entry);
             }
             case 4 -> {
                 list.replace(at, bytes, 1, length);
-                plain.set(index, entry);
+                model.set(index, entry);
                 assertThat(list.matches(at, bytes, 1, length)).isTrue();
                 assertThat(list.length(at)).isEqualTo(length);
             }
             case 5 -> {
                 int next = list.delete(at);
-                plain.remove(index);
+                model.remove(index);
                 assertThat(next).isEqualTo(list.seek(index));
             }
             default -> {
                 int count = random.nextInt(5);
-                list.deleteRange(index - plain.size(), count);
-                plain.subList(index, Math.min(plain.size(), index + count)).clear();
+                list.deleteRange(index - model.size(), count);
+                model.subList(index, Math.min(model.size(), index + count)).clear();
             }
         }
     }
@@ -151,25 +151,25 @@ class ListpackTest {
     }
 
     @Test
-    void shouldRefuseOrReadWhateverBytesWhenTheyAreDamaged() {
+    void shouldRejectOrReadCorruptBytes() {
         SplittableRandom random = new SplittableRandom(11);
-        byte[] sound =
+        byte[] valid =
                 of("a", "12", "x".repeat(100), "y".repeat(5000), "-70000", "").bytes();
         int refused = 0;
         for (int i = 0; i < 20_000; i++) {
             byte[] damaged =
-                    random.nextInt(4) == 0 ? Arrays.copyOf(sound, random.nextInt(sound.length)) : sound.clone();
+                    random.nextInt(4) == 0 ? Arrays.copyOf(valid, random.nextInt(valid.length)) : valid.clone();
             for (int j = 0; j < 1 + random.nextInt(3) && damaged.length > 0; j++) {
                 damaged[random.nextInt(Math.min(damaged.length, 150))] = (byte) random.nextInt(256);
             }
             try {
                 Listpack list = Listpack.wrap(damaged);
                 assertThat(forward(list)).isEqualTo(backward(list)).hasSize(list.count());
-            } catch (CorruptEncoding expected) {
+            } catch (CorruptEncodingException expected) {
                 refused++;
             }
         }
         assertThat(refused).isGreaterThan(5_000);
-        assertThatThrownBy(() -> Listpack.wrap(new byte[0])).isInstanceOf(CorruptEncoding.class);
+        assertThatThrownBy(() -> Listpack.wrap(new byte[0])).isInstanceOf(CorruptEncodingException.class);
     }
 }

@@ -81,7 +81,7 @@ class MemoryBytesTest {
 
     private static Value list(int elements) {
         ListValue list = new ListValue(-2);
-        list.willGrow(20L * elements, elements, -2);
+        list.beforeGrow(20L * elements, elements, -2);
         for (int i = 0; i < elements; i++) {
             list.push(false, name(i), 0, name(i).length);
         }
@@ -107,7 +107,7 @@ class MemoryBytesTest {
         Database db = new Database(0, 1, true);
         for (int i = 0; i < data.count; i++) {
             db.put(Bytes.latin1("key:" + i), data.value.apply(i), false);
-            db.settle();
+            db.inlineValues();
         }
         return db;
     }
@@ -122,14 +122,14 @@ class MemoryBytesTest {
         /**
          * Prints one line per kind: its name, the ratio of reported to actual bytes, and the reported bytes when empty.
          */
-        public static void main(String[] words) {
+        public static void main(String[] args) {
             usedBytes(); // collects the garbage of JVM start-up
             for (Data data : Data.values()) {
                 Database db = filled(data); // in a separate frame, so that no local variable retains the data
                 long full = usedBytes();
-                long said = db.memoryBytes();
+                long reported = db.memoryBytes();
                 db.clear();
-                System.out.println(data + " " + (double) said / (full - usedBytes()) + " " + db.memoryBytes());
+                System.out.println(data + " " + (double) reported / (full - usedBytes()) + " " + db.memoryBytes());
             }
         }
     }
@@ -151,7 +151,7 @@ class MemoryBytesTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldBeWhatTheJvmHolds(Data data) {
+    void shouldMatchActualHeapUsage(Data data) {
         assertThat(Double.parseDouble(MEASURED.get(data)[1])).isBetween(0.8, 1.2);
         assertThat(Long.parseLong(MEASURED.get(data)[2])).isLessThan(1000);
     }

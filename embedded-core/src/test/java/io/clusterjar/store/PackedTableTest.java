@@ -63,60 +63,60 @@ class PackedTableTest {
     @Test
     void shouldAgreeWithAHashMapWhenChangedAtRandom() {
         SplittableRandom random = new SplittableRandom(5);
-        Map<Integer, Integer> plain = new HashMap<>();
+        Map<Integer, Integer> model = new HashMap<>();
         for (int i = 0; i < 300_000; i++) {
             int k = random.nextInt(i < 100_000 ? 5000 : 50_000);
             boolean grow = i < 60_000 || i > 120_000 && i < 160_000;
             int position = find(k);
-            assertThat(position == Buckets.NONE ? null : value(position)).isEqualTo(plain.get(k));
-            if (position == Buckets.NONE && grow) {
+            assertThat(position == BucketTable.NONE ? null : value(position)).isEqualTo(model.get(k));
+            if (position == BucketTable.NONE && grow) {
                 add(k);
-                plain.put(k, k);
-            } else if (position != Buckets.NONE && !grow) {
+                model.put(k, k);
+            } else if (position != BucketTable.NONE && !grow) {
                 table.remove(position);
-                plain.remove(k);
+                model.remove(k);
             }
             if (i % 100 == 0) {
-                table.tidy(50);
+                table.compact(50);
             }
         }
-        assertThat(table.size()).isEqualTo(plain.size());
+        assertThat(table.size()).isEqualTo(model.size());
         Set<Integer> seen = new HashSet<>();
         table.forEachWhile(position -> seen.add(value(position)));
-        assertThat(seen).isEqualTo(plain.keySet());
+        assertThat(seen).isEqualTo(model.keySet());
     }
 
     @Test
-    void shouldFindEntriesWhoseHashesAreAlike() {
-        Buckets alike = new Buckets() {
+    void shouldFindEntriesWhenHashesCollide() {
+        BucketTable colliding = new BucketTable() {
             @Override
             int hashOf(int position) {
                 return 7;
             }
 
             @Override
-            boolean isOf(int position, int hash, byte[] buffer, int offset, int length) {
+            boolean matches(int position, int hash, byte[] buffer, int offset, int length) {
                 return position == buffer[0];
             }
         };
         for (int i = 1; i <= 100; i++) {
-            alike.link(7, i);
+            colliding.link(7, i);
             for (int n = 1; n <= i; n++) {
-                assertThat(alike.find(7, new byte[] {(byte) n}, 0, 1)).isEqualTo(n);
+                assertThat(colliding.find(7, new byte[] {(byte) n}, 0, 1)).isEqualTo(n);
             }
         }
         for (int i = 1; i <= 100; i++) {
-            alike.unlink(i);
-            assertThat(alike.find(7, new byte[] {(byte) i}, 0, 1)).isEqualTo(Buckets.NONE);
+            colliding.unlink(i);
+            assertThat(colliding.find(7, new byte[] {(byte) i}, 0, 1)).isEqualTo(BucketTable.NONE);
         }
-        assertThat(alike.size()).isZero();
+        assertThat(colliding.size()).isZero();
     }
 
     @Test
     void shouldHoldKeysOfAnyLength() {
         for (int length = 0; length < 70_000; length = length < 600 ? length + 1 : length * 3) {
             byte[] key = "k".repeat(length).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
-            assertThat(table.find(key, 0, length)).isEqualTo(Buckets.NONE);
+            assertThat(table.find(key, 0, length)).isEqualTo(BucketTable.NONE);
             int position = table.add(key, 0, length, 1);
             table.page(position)[table.valueOffset(position)] = 7;
             assertThat(table.find(key, 0, length)).isEqualTo(position);
@@ -125,11 +125,11 @@ class PackedTableTest {
         while (table.size() > 0) {
             table.remove(table.random(random(1)));
         }
-        assertThat(table.find(new byte[0], 0, 0)).isEqualTo(Buckets.NONE);
+        assertThat(table.find(new byte[0], 0, 0)).isEqualTo(BucketTable.NONE);
     }
 
     @Test
-    void shouldGiveBackWhatIsNotNeededAnyMore() {
+    void shouldReleaseUnusedCapacity() {
         for (int i = 0; i < 100_000; i++) {
             add(i);
         }
@@ -138,7 +138,7 @@ class PackedTableTest {
         for (int i = 0; i < 99_990; i++) {
             table.remove(find(i));
         }
-        while (table.tidy(1000)) {
+        while (table.compact(1000)) {
             assertThat(table.size()).isEqualTo(10);
         }
         assertThat(table.capacityBytes()).isLessThan(full / 5);
@@ -147,7 +147,7 @@ class PackedTableTest {
     }
 
     @Test
-    void shouldGiveBackPagesWithoutEntriesInFewSteps() {
+    void shouldReleaseEmptyPagesInFewSteps() {
         int entries = 100_000;
         for (int i = 0; i < entries; i++) {
             add(i);
@@ -156,7 +156,7 @@ class PackedTableTest {
             table.remove(find(i));
         }
         int steps = 0;
-        while (table.tidy(1000)) {
+        while (table.compact(1000)) {
             steps += 1000;
         }
         assertThat(steps).isLessThan(entries / 3);
@@ -164,55 +164,55 @@ class PackedTableTest {
     }
 
     @Test
-    void shouldEmptyLongPagesWhileEntriesComeAndGo() {
+    void shouldCompactLargePagesDuringInsertsAndRemovals() {
         SplittableRandom random = new SplittableRandom(7);
         int keys = 450_000; // several bucket arrays, and pages of up to 2 MB
         for (int i = 0; i < keys; i++) {
             table.resize(add(i), 40 + random.nextInt(60), false);
         }
         long full = table.capacityBytes();
-        BitSet there = new BitSet();
-        there.set(0, keys);
-        for (int i = 0; i < 400_000 || table.tidy(1000); i++) {
+        BitSet present = new BitSet();
+        present.set(0, keys);
+        for (int i = 0; i < 400_000 || table.compact(1000); i++) {
             int k = random.nextInt(keys);
             int position = find(k);
-            assertThat(position != Buckets.NONE).isEqualTo(there.get(k));
-            if (position != Buckets.NONE) {
+            assertThat(position != BucketTable.NONE).isEqualTo(present.get(k));
+            if (position != BucketTable.NONE) {
                 assertThat(value(position)).isEqualTo(k);
                 if (i % 8 == 0) {
                     table.resize(position, 40 + random.nextInt(60), false);
                 } else {
                     table.remove(position);
-                    there.clear(k);
+                    present.clear(k);
                 }
             } else if (i % 4 == 0) {
                 add(k);
-                there.set(k);
+                present.set(k);
             }
             if (i % 100 == 0) {
-                table.tidy(50);
+                table.compact(50);
             }
         }
-        assertThat(table.size()).isEqualTo(there.cardinality());
-        there.stream().forEach(k -> assertThat(value(find(k))).isEqualTo(k));
+        assertThat(table.size()).isEqualTo(present.cardinality());
+        present.stream().forEach(k -> assertThat(value(find(k))).isEqualTo(k));
         assertThat(table.capacityBytes()).isLessThan(full * 3 / 4);
     }
 
     @Test
-    void shouldUseTheRoomOfOtherLengthsAgain() {
+    void shouldReuseFreeSpaceOfOtherSizes() {
         byte[] key = new byte[4];
         for (int round = 0; round < 20; round++) {
             int valueBytes = 20 + 37 * round % 200;
             for (int i = 0; i < 20_000; i++) {
                 Bytes.putIntLe(key, 0, i);
                 int position = table.find(key, 0, 4);
-                if (position == Buckets.NONE) {
+                if (position == BucketTable.NONE) {
                     table.add(key, 0, 4, valueBytes);
                 } else {
                     table.resize(position, valueBytes, false);
                 }
                 if (i % 1000 == 0) {
-                    table.tidy(1000);
+                    table.compact(1000);
                 }
             }
         }
@@ -224,12 +224,12 @@ class PackedTableTest {
         for (long seed = 0; seed < 30; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             table = new PackedTable(seed, 0, 0);
-            int staying = 1 + random.nextInt(500);
-            for (int i = 0; i < staying; i++) {
+            int permanent = 1 + random.nextInt(500);
+            for (int i = 0; i < permanent; i++) {
                 add(i);
             }
             Set<Integer> seen = new HashSet<>();
-            int passing = 0;
+            int temporary = 0;
             int first = 0;
             long cursor = 0;
             int calls = 0;
@@ -237,24 +237,24 @@ class PackedTableTest {
                 cursor = TableScan.page(table, cursor, 3, position -> seen.add(value(position)));
                 int adding = random.nextInt(60);
                 if (random.nextInt(40) == 0) {
-                    while (first < passing) {
+                    while (first < temporary) {
                         table.remove(find(1_000_000 + first++));
                     }
-                } else if (passing < 20_000) {
+                } else if (temporary < 20_000) {
                     for (int i = 0; i < adding; i++) {
-                        add(1_000_000 + passing++);
+                        add(1_000_000 + temporary++);
                     }
                 }
                 assertThat(++calls).isLessThan(1_000_000);
             } while (cursor != 0);
-            for (int i = 0; i < staying; i++) {
+            for (int i = 0; i < permanent; i++) {
                 assertThat(seen).as("seed=" + seed).contains(i);
             }
         }
     }
 
     @Test
-    void shouldScanWhileTheVisitRemoves() {
+    void shouldScanWhileVisitorRemovesEntries() {
         for (int i = 0; i < 1000; i++) {
             add(i);
         }
@@ -272,23 +272,23 @@ class PackedTableTest {
     }
 
     @Test
-    void shouldDrawEntriesAboutEquallyOften() {
+    void shouldSampleEntriesUniformly() {
         RandomSource random = random(1);
         int entries = 50;
         for (int i = 0; i < entries; i++) {
             add(i);
         }
-        int[] drawn = new int[entries];
+        int[] sampled = new int[entries];
         for (int i = 0; i < entries * 1000; i++) {
-            drawn[value(table.random(random))]++;
+            sampled[value(table.random(random))]++;
         }
-        for (int count : drawn) {
+        for (int count : sampled) {
             assertThat(count).isBetween(800, 1200);
         }
     }
 
     @Test
-    void shouldDrawFromATableThatIsNearlyEmpty() {
+    void shouldSampleWhenTableIsNearlyEmpty() {
         for (int i = 0; i < 10_000; i++) {
             add(i);
         }
@@ -303,9 +303,9 @@ class PackedTableTest {
 
     @Test
     void shouldHaveNothingWhenEmpty() {
-        assertThat(table.random(random(1))).isEqualTo(Buckets.NONE);
+        assertThat(table.random(random(1))).isEqualTo(BucketTable.NONE);
         assertThat(TableScan.page(table, 0, 1, position -> {})).isZero();
-        assertThat(find(1)).isEqualTo(Buckets.NONE);
+        assertThat(find(1)).isEqualTo(BucketTable.NONE);
         assertThat(table.capacityBytes()).isLessThan(500);
     }
 

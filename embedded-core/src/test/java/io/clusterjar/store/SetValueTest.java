@@ -39,7 +39,7 @@ class SetValueTest {
     }
 
     @Test
-    void shouldBecomeListpackWhenFewIntegersMeetAString() {
+    void shouldBecomeListpackWhenStringIsAddedToSmallIntset() {
         SetValue set = new SetValue();
         add(set, "5");
         add(set, "x");
@@ -67,22 +67,22 @@ class SetValueTest {
     }
 
     @Test
-    void shouldSuitItsFirstMemberAndExpectedSizeWhenNew() {
-        assertThat(suiting("1", 512)).isEqualTo("intset");
-        assertThat(suiting("1", 513)).isEqualTo("hashtable");
-        assertThat(suiting("x", 128)).isEqualTo("listpack");
-        assertThat(suiting("x", 129)).isEqualTo("hashtable");
+    void shouldChooseEncodingByFirstMemberAndExpectedSize() {
+        assertThat(initialEncoding("1", 512)).isEqualTo("intset");
+        assertThat(initialEncoding("1", 513)).isEqualTo("hashtable");
+        assertThat(initialEncoding("x", 128)).isEqualTo("listpack");
+        assertThat(initialEncoding("x", 129)).isEqualTo("hashtable");
     }
 
-    private static String suiting(String member, int count) {
+    private static String initialEncoding(String member, int count) {
         byte[] bytes = Bytes.latin1(member);
-        return SetValue.suiting(bytes, 0, bytes.length, count, EncodingLimits.DEFAULT)
+        return SetValue.create(bytes, 0, bytes.length, count, EncodingLimits.DEFAULT)
                 .encoding();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {50, 200, 2000})
-    void shouldHoldWhatATreeSetHoldsWhenChangedAtRandom(int range) {
+    void shouldAgreeWithATreeSetWhenChangedAtRandom(int range) {
         SplittableRandom random = new SplittableRandom(range);
         SetValue set = new SetValue();
         Set<String> model = new TreeSet<>();

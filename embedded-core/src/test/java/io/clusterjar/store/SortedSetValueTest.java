@@ -56,7 +56,7 @@ class SortedSetValueTest {
     @Test
     void shouldBecomeListpackWhenCompactedWithinLimits() {
         SortedSetValue set = new SortedSetValue();
-        set.expand();
+        set.toTable();
         put(set, "b", 2.5);
         put(set, "a", Double.NEGATIVE_INFINITY);
         set.compact(LIMITS);
@@ -66,11 +66,11 @@ class SortedSetValueTest {
 
     @ParameterizedTest
     @CsvSource({"40, 1, false", "40, 2, true", "1000, 3, false", "1000, 4, true"})
-    void shouldHoldWhatASortedListHoldsWhenChangedAtRandom(int members, long seed, boolean large) {
+    void shouldAgreeWithASortedListWhenChangedAtRandom(int members, long seed, boolean large) {
         SplittableRandom random = new SplittableRandom(seed);
         SortedSetValue set = new SortedSetValue();
         if (large) {
-            set.expand();
+            set.toTable();
         }
         Map<String, Double> model = new HashMap<>();
         for (int i = 0; i < 4000; i++) {
@@ -86,11 +86,11 @@ class SortedSetValueTest {
     private static void change(SplittableRandom random, SortedSetValue set, Map<String, Double> model, int members) {
         String member = "" + random.nextInt(members);
         byte[] bytes = Bytes.latin1(member);
-        int what = random.nextInt(10);
-        if (what < 7) {
+        int choice = random.nextInt(10);
+        if (choice < 7) {
             double score = random.nextInt(20) / 4.0;
             assertThat(put(set, member, score)).isEqualTo(model.put(member, score) == null);
-        } else if (what < 9) {
+        } else if (choice < 9) {
             assertThat(set.remove(bytes, 0, bytes.length)).isEqualTo(model.remove(member) != null);
         } else if (!model.isEmpty()) {
             List<Map.Entry<String, Double>> order = sorted(model);
@@ -110,21 +110,23 @@ class SortedSetValueTest {
     }
 
     private static void compare(
-            SplittableRandom random, SortedSetValue set, List<Map.Entry<String, Double>> order, String when) {
+            SplittableRandom random, SortedSetValue set, List<Map.Entry<String, Double>> order, String description) {
         List<String> expected = order.stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
-        assertThat(range(set, 0, Long.MAX_VALUE, false)).as(when).isEqualTo(expected);
+        assertThat(range(set, 0, Long.MAX_VALUE, false)).as(description).isEqualTo(expected);
         List<String> backwards = new ArrayList<>(expected);
         java.util.Collections.reverse(backwards);
-        assertThat(range(set, set.size() - 1, Long.MAX_VALUE, true)).as(when).isEqualTo(backwards);
+        assertThat(range(set, set.size() - 1, Long.MAX_VALUE, true))
+                .as(description)
+                .isEqualTo(backwards);
         for (int rank = 0; rank < order.size(); rank += 1 + random.nextInt(7)) {
             byte[] member = Bytes.latin1(order.get(rank).getKey());
-            assertThat(set.rank(member, 0, member.length)).as(when).isEqualTo(rank);
+            assertThat(set.rank(member, 0, member.length)).as(description).isEqualTo(rank);
             assertThat(set.score(member, 0, member.length))
-                    .as(when)
+                    .as(description)
                     .isEqualTo(order.get(rank).getValue());
-            assertThat(range(set, rank, 1, false)).as(when).containsExactly(expected.get(rank));
+            assertThat(range(set, rank, 1, false)).as(description).containsExactly(expected.get(rank));
         }
         for (double score = -0.25; score < 5.5; score += 0.25) {
             double at = score;
@@ -140,7 +142,7 @@ class SortedSetValueTest {
         for (boolean large : new boolean[] {false, true}) {
             SortedSetValue set = new SortedSetValue();
             if (large) {
-                set.expand();
+                set.toTable();
             }
             for (String member : List.of("a", "b", "bb", "c")) {
                 put(set, member, 0);

@@ -22,10 +22,10 @@ class StreamValueTest {
 
     private final StreamValue stream = new StreamValue();
 
-    private static Args words(String... words) {
-        byte[][] bytes = new byte[words.length][];
-        for (int i = 0; i < words.length; i++) {
-            bytes[i] = Bytes.latin1(words[i]);
+    private static Args args(String... args) {
+        byte[][] bytes = new byte[args.length][];
+        for (int i = 0; i < args.length; i++) {
+            bytes[i] = Bytes.latin1(args[i]);
         }
         return Args.of(bytes);
     }
@@ -35,7 +35,7 @@ class StreamValueTest {
     }
 
     private void add(long ms) {
-        stream.append(id(ms, 0), words("field", "" + ms), 0, MAX_BYTES, MAX_ENTRIES);
+        stream.append(id(ms, 0), args("field", "" + ms), 0, MAX_BYTES, MAX_ENTRIES);
     }
 
     private static List<String> entries(StreamCursor cursor) {
@@ -52,7 +52,7 @@ class StreamValueTest {
     }
 
     @Test
-    void shouldOrderIdsWithoutSign() {
+    void shouldCompareIdsAsUnsigned() {
         assertThat(id(-1, 0)).isGreaterThan(id(Long.MAX_VALUE, -1));
         assertThat(id(1, -1)).isGreaterThan(id(1, 5));
         assertThat(id(1, -1).next()).isEqualTo(id(2, 0));
@@ -68,21 +68,21 @@ class StreamValueTest {
         }
         assertThat(stream.nodeCount()).isEqualTo(3);
         assertThat(stream.nodeId(1)).isEqualTo(id(6, 0));
-        stream.append(id(20, 0), words("f", "x".repeat(5000)), 0, MAX_BYTES, MAX_ENTRIES);
+        stream.append(id(20, 0), args("f", "x".repeat(5000)), 0, MAX_BYTES, MAX_ENTRIES);
         assertThat(stream.nodeCount()).isEqualTo(4);
-        stream.append(id(21, 0), words("f", "x"), 0, MAX_BYTES, MAX_ENTRIES);
+        stream.append(id(21, 0), args("f", "x"), 0, MAX_BYTES, MAX_ENTRIES);
         assertThat(stream.nodeCount()).isEqualTo(5);
-        stream.append(id(22, 0), words("f", "x".repeat(5000)), 0, 0, 0);
+        stream.append(id(22, 0), args("f", "x".repeat(5000)), 0, 0, 0);
         assertThat(stream.nodeCount()).isEqualTo(5);
     }
 
     @Test
-    void shouldLeaveOutFieldNamesThatAreThoseOfTheFirstEntry() {
-        stream.append(id(1, 0), words("a long name of a field", "1"), 0, MAX_BYTES, 0);
+    void shouldOmitFieldNamesWhenTheyMatchMasterEntry() {
+        stream.append(id(1, 0), args("a long name of a field", "1"), 0, MAX_BYTES, 0);
         int one = stream.nodePack(0).lengthBytes();
-        stream.append(id(2, 0), words("a long name of a field", "2"), 0, MAX_BYTES, 0);
+        stream.append(id(2, 0), args("a long name of a field", "2"), 0, MAX_BYTES, 0);
         assertThat(stream.nodePack(0).lengthBytes() - one).isEqualTo(10); // five small integers
-        stream.append(id(3, 0), words("another long name", "3"), 0, MAX_BYTES, 0);
+        stream.append(id(3, 0), args("another long name", "3"), 0, MAX_BYTES, 0);
         assertThat(entries(stream.cursor(StreamId.MIN, StreamId.MAX, false)))
                 .containsExactly(
                         "1-0 a long name of a field 1", "2-0 a long name of a field 2", "3-0 another long name 3");
@@ -90,7 +90,7 @@ class StreamValueTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void shouldHoldWhatAMapWouldHold(long seed) {
+    void shouldAgreeWithAMapWhenChangedAtRandom(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         TreeMap<StreamId, String> model = new TreeMap<>();
         StreamId last = StreamId.MIN;
@@ -102,18 +102,18 @@ class StreamValueTest {
                 }
                 case 2 -> {
                     int keep = random.nextInt(60);
-                    long gone = stream.trimToLength(keep, false, 0);
-                    assertThat(gone).isEqualTo(Math.max(0, model.size() - keep));
+                    long removed = stream.trimToLength(keep, false, 0);
+                    assertThat(removed).isEqualTo(Math.max(0, model.size() - keep));
                     while (model.size() > keep) {
                         model.pollFirstEntry();
                     }
                 }
                 case 3 -> {
                     StreamId least = id(random.nextInt(20 + i / 10), 1);
-                    long gone = stream.trimToId(least, false, 0);
-                    NavigableMap<StreamId, String> going = model.headMap(least, false);
-                    assertThat(gone).isEqualTo(going.size());
-                    going.clear();
+                    long removed = stream.trimToId(least, false, 0);
+                    NavigableMap<StreamId, String> trimmed = model.headMap(least, false);
+                    assertThat(removed).isEqualTo(trimmed.size());
+                    trimmed.clear();
                 }
                 default -> {
                     last = random.nextBoolean() ? last.next() : id(last.ms() + 1, random.nextInt(3));
@@ -121,7 +121,7 @@ class StreamValueTest {
                     for (int j = 0; j < fields.length; j++) {
                         fields[j] = "w" + random.nextInt(2 + j);
                     }
-                    stream.append(last, words(fields), 0, MAX_BYTES, MAX_ENTRIES);
+                    stream.append(last, args(fields), 0, MAX_BYTES, MAX_ENTRIES);
                     model.put(last, last + " " + String.join(" ", fields));
                 }
             }
@@ -164,7 +164,7 @@ class StreamValueTest {
     }
 
     @Test
-    void shouldTellTheLagOnlyWhereItIsKnown() {
+    void shouldReportLagOnlyWhenKnown() {
         for (int i = 1; i <= 10; i++) {
             add(i);
         }
@@ -185,13 +185,13 @@ class StreamValueTest {
     }
 
     @Test
-    void shouldKeepBothListsOfPendingEntriesAlike() {
+    void shouldKeepGroupAndConsumerPelsConsistent() {
         StreamGroup group = stream.addGroup(Bytes.latin1("g"), StreamId.MIN, 0);
         StreamConsumer a = group.addConsumer(Bytes.latin1("a"), 1, StreamConsumer.NEVER);
         StreamConsumer b = group.addConsumer(Bytes.latin1("b"), 1, StreamConsumer.NEVER);
         StreamDelivery first = group.deliver(id(1, 0), a, 10, 1);
         group.deliver(id(2, 0), a, 10, 1);
-        group.give(id(1, 0), first, b);
+        group.assign(id(1, 0), first, b);
         assertThat(a.pending()).containsOnlyKeys(id(2, 0));
         assertThat(b.pending()).containsOnlyKeys(id(1, 0));
         StreamGroup copy = ((StreamValue) stream.copy()).group(Bytes.latin1("g"));
@@ -205,7 +205,7 @@ class StreamValueTest {
     }
 
     @Test
-    void shouldTakeNoMoreMemoryWhenNothingIsPendingAnyMoreHoweverThatCame() {
+    void shouldReleaseMemoryWhenPendingEntriesAreRemoved() {
         long before = stream.memoryBytes();
         StreamGroup group = stream.addGroup(Bytes.latin1("g"), StreamId.MIN, 0);
         long without = stream.memoryBytes();
@@ -224,16 +224,16 @@ class StreamValueTest {
     }
 
     @Test
-    void shouldRefuseNodesThatAreNone() {
+    void shouldRejectInvalidNodes() {
         add(5);
         Listpack pack = stream.nodePack(0).copy();
-        assertThatThrownBy(() -> stream.addNode(id(5, 0), pack)).isInstanceOf(CorruptEncoding.class);
+        assertThatThrownBy(() -> stream.addNode(id(5, 0), pack)).isInstanceOf(CorruptEncodingException.class);
         Listpack shorter = pack.copy();
         shorter.delete(shorter.last());
-        assertThatThrownBy(() -> stream.addNode(id(6, 0), shorter)).isInstanceOf(CorruptEncoding.class);
+        assertThatThrownBy(() -> stream.addNode(id(6, 0), shorter)).isInstanceOf(CorruptEncodingException.class);
         Listpack wrong = pack.copy();
         wrong.replace(wrong.first(), 2);
-        assertThatThrownBy(() -> stream.addNode(id(6, 0), wrong)).isInstanceOf(CorruptEncoding.class);
-        assertThatThrownBy(() -> stream.addNode(id(6, 0), new Listpack())).isInstanceOf(CorruptEncoding.class);
+        assertThatThrownBy(() -> stream.addNode(id(6, 0), wrong)).isInstanceOf(CorruptEncodingException.class);
+        assertThatThrownBy(() -> stream.addNode(id(6, 0), new Listpack())).isInstanceOf(CorruptEncodingException.class);
     }
 }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.NotANumber;
+import io.clusterjar.base.InvalidNumberException;
 import org.junit.jupiter.api.Test;
 
 class StringValueTest {
     @Test
-    void shouldKeepAnIntegerWhenBytesShowOneInCanonicalForm() {
+    void shouldUseIntEncodingWhenIntegerIsCanonical() {
         for (String text : new String[] {"0", "7", "-7", "10", "9223372036854775807", "-9223372036854775808"}) {
             StringValue value = value(text);
             assertThat(value.encoding()).as(text).isEqualTo("int");
@@ -25,12 +25,13 @@ class StringValueTest {
             assertThat(value.encoding()).as(text).isEqualTo("embstr");
             assertThat(Bytes.text(value.toBytes())).isEqualTo(text);
         }
-        assertThatThrownBy(() -> value("9223372036854775808").parseInteger()).isInstanceOf(NotANumber.class);
-        assertThatThrownBy(() -> value("").parseInteger()).isInstanceOf(NotANumber.class);
+        assertThatThrownBy(() -> value("9223372036854775808").parseInteger())
+                .isInstanceOf(InvalidNumberException.class);
+        assertThatThrownBy(() -> value("").parseInteger()).isInstanceOf(InvalidNumberException.class);
     }
 
     @Test
-    void shouldTellTheLengthOfEveryIntegerWithoutWritingIt() {
+    void shouldComputeIntegerLengthWithoutFormatting() {
         long power = 1;
         for (int digits = 1; digits <= 19; digits++, power *= 10) {
             for (long number : new long[] {power - 1, power, power + 1, -power, 1 - power, -power - 1}) {
@@ -61,7 +62,7 @@ class StringValueTest {
     }
 
     @Test
-    void shouldFillTheGapWithZerosWhenWrittenBehindItsEnd() {
+    void shouldPadWithZerosWhenWrittenPastTheEnd() {
         StringValue value = value("abc");
         value.append(Bytes.latin1("def"), 0, 3);
         value.overwrite(8, Bytes.latin1("XY"), 0, 2);
@@ -70,7 +71,7 @@ class StringValueTest {
     }
 
     @Test
-    void shouldMoveWhatFollowsWhenAPartIsReplaced() {
+    void shouldShiftTailWhenRangeIsReplaced() {
         StringValue value = value("abcdef");
         value.splice(1, 2, Bytes.latin1("12345"), 1, 3);
         assertThat(Bytes.text(value.toBytes())).isEqualTo("a234def");
@@ -91,7 +92,7 @@ class StringValueTest {
     }
 
     @Test
-    void shouldForgetItsBytesWhenItBecomesAnInteger() {
+    void shouldDiscardBufferWhenSetToInteger() {
         StringValue value = value("1");
         value.append(Bytes.latin1("1"), 0, 1);
         value.set(12);

@@ -30,14 +30,14 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
 
     @Override
     public Stream<ClassTemplateInvocationContext> provideClassTemplateInvocationContexts(ExtensionContext context) {
-        BesideRedis beside = annotation(context);
-        if (beside == null) {
+        BesideRedis annotation = annotation(context);
+        if (annotation == null) {
             throw new IllegalStateException(context.getRequiredTestClass() + " is not beside a server");
         }
-        return Stream.of(beside.servers()).map(server -> new Beside(server, beside.value()));
+        return Stream.of(annotation.servers()).map(server -> new ServerRun(server, annotation.value()));
     }
 
-    private record Beside(RealServer server, String options) implements ClassTemplateInvocationContext {
+    private record ServerRun(RealServer server, String options) implements ClassTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocationIndex) {
             return "beside " + server;
@@ -85,7 +85,7 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
 
         private RealRedis redis() {
             if (redis == null) {
-                redis = RealRedis.start(server, words());
+                redis = RealRedis.start(server, optionArgs());
             }
             return redis;
         }
@@ -93,16 +93,16 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
         private EmbeddedRedis embedded() {
             if (embedded == null) {
                 EmbeddedRedisBuilder builder = EmbeddedRedis.builder();
-                String[] words = words();
-                for (int i = 0; i < words.length; i += 2) {
-                    builder.config(words[i].substring("--".length()), words[i + 1]);
+                String[] args = optionArgs();
+                for (int i = 0; i < args.length; i += 2) {
+                    builder.config(args[i].substring("--".length()), args[i + 1]);
                 }
                 embedded = builder.start();
             }
             return embedded;
         }
 
-        private String[] words() {
+        private String[] optionArgs() {
             return options.isEmpty() ? new String[0] : options.split(" ");
         }
 

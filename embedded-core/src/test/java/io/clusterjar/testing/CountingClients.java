@@ -24,7 +24,7 @@ public final class CountingClients implements AutoCloseable {
 
     private final RedisClusterClient client;
     private final AtomicBoolean stopped = new AtomicBoolean();
-    private final AtomicIntegerArray told = new AtomicIntegerArray(THREADS * COUNTERS_EACH);
+    private final AtomicIntegerArray acknowledged = new AtomicIntegerArray(THREADS * COUNTERS_EACH);
     private final AtomicLong writes = new AtomicLong();
     private final ConcurrentLinkedQueue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
     private final List<CompletableFuture<Void>> threads = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class CountingClients implements AutoCloseable {
                 .clientConfig(
                         DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())
                 .build();
-        for (int counter = 0; counter < told.length(); counter++) {
+        for (int counter = 0; counter < acknowledged.length(); counter++) {
             count(counter);
         }
         for (int i = 0; i < THREADS; i++) {
@@ -52,7 +52,7 @@ public final class CountingClients implements AutoCloseable {
 
     private void count(int counter) {
         try {
-            told.set(counter, (int) client.incr("counter" + counter));
+            acknowledged.set(counter, (int) client.incr("counter" + counter));
             writes.incrementAndGet();
         } catch (RuntimeException e) {
             failures.add(e);
@@ -61,7 +61,7 @@ public final class CountingClients implements AutoCloseable {
 
     /** Returns the number of counter keys. */
     public int counters() {
-        return told.length();
+        return acknowledged.length();
     }
 
     /** Returns the number of acknowledged writes. */
@@ -74,10 +74,10 @@ public final class CountingClients implements AutoCloseable {
         stopped.set(true);
         threads.forEach(CompletableFuture::join);
         assertThat(failures).as("errors that clients have seen").isEmpty();
-        for (int counter = 0; counter < told.length(); counter++) {
+        for (int counter = 0; counter < acknowledged.length(); counter++) {
             assertThat(client.get("counter" + counter))
                     .as("counter" + counter)
-                    .isEqualTo(Integer.toString(told.get(counter)));
+                    .isEqualTo(Integer.toString(acknowledged.get(counter)));
         }
     }
 

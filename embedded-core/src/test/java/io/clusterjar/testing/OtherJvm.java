@@ -41,17 +41,17 @@ public final class OtherJvm {
 
     /** Returns the class path. A test runner may load tests with its own class loader. */
     private static String classPath(ClassLoader loader) {
-        if (!(loader instanceof URLClassLoader own)) {
+        if (!(loader instanceof URLClassLoader urlLoader)) {
             return System.getProperty("java.class.path");
         }
-        List<String> places = new ArrayList<>();
-        for (URL place : own.getURLs()) {
+        List<String> entries = new ArrayList<>();
+        for (URL url : urlLoader.getURLs()) {
             try {
-                places.add(Path.of(place.toURI()).toString());
+                entries.add(Path.of(url.toURI()).toString());
             } catch (URISyntaxException e) {
-                throw new IllegalStateException("place=" + place + " is no file", e);
+                throw new IllegalStateException("place=" + url + " is no file", e);
             }
         }
-        return String.join(File.pathSeparator, places);
+        return String.join(File.pathSeparator, entries);
     }
 }

@@ -33,15 +33,15 @@ public final class PublicTypes {
                         .stream()
                         .filter(type -> PACKAGES.contains(type.getPackageName()))
                         .map(JavaClass::reflect)
-                        .filter(PublicTypes::isSeen)
+                        .filter(PublicTypes::isAccessible)
                         .sorted(Comparator.comparing(Class::getName))
                         .forEach(all::add);
         return all;
     }
 
-    private static boolean isSeen(Class<?> type) {
+    private static boolean isAccessible(Class<?> type) {
         return Modifier.isPublic(type.getModifiers())
-                && (type.getEnclosingClass() == null || isSeen(type.getEnclosingClass()));
+                && (type.getEnclosingClass() == null || isAccessible(type.getEnclosingClass()));
     }
 
     /** Returns a type's public constructors and methods, except those inherited from outside the project. */

@@ -85,7 +85,7 @@ public final class RealNutcracker implements AutoCloseable {
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         RealNutcracker nutcracker = new RealNutcracker(process, directory, ports, statsPort);
-        nutcracker.awaitDoors(pools.size());
+        nutcracker.awaitListening(pools.size());
         return nutcracker;
     }
 
@@ -112,7 +112,7 @@ public final class RealNutcracker implements AutoCloseable {
         }
     }
 
-    private void awaitDoors(int pools) throws IOException {
+    private void awaitListening(int pools) throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_TIMEOUT_MS);
         for (int pool = 0; pool < pools; ) {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ports[pool])) {

@@ -32,11 +32,11 @@ public final class RealRedis implements AutoCloseable {
         this.command = command;
         this.directory = directory;
         this.port = port;
-        this.process = run();
+        this.process = spawn();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> process.destroyForcibly()));
     }
 
-    private Process run() throws IOException {
+    private Process spawn() throws IOException {
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -74,13 +74,13 @@ public final class RealRedis implements AutoCloseable {
     private static RealRedis tryStart(RealServer server, Path binary, String... options) throws IOException {
         int port = freePort();
         Path directory = Files.createTempDirectory("real-redis");
-        List<String> words = new ArrayList<>(List.of(binary.toString(), "--port", Integer.toString(port)));
-        words.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", directory.toString()));
-        words.addAll(List.of("--logfile", directory.resolve("redis.log").toString()));
-        words.addAll(List.of(options));
-        RealRedis redis = new RealRedis(server, words, directory, port);
+        List<String> args = new ArrayList<>(List.of(binary.toString(), "--port", Integer.toString(port)));
+        args.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", directory.toString()));
+        args.addAll(List.of("--logfile", directory.resolve("redis.log").toString()));
+        args.addAll(List.of(options));
+        RealRedis redis = new RealRedis(server, args, directory, port);
         try {
-            redis.awaitAnswer();
+            redis.awaitReady();
         } catch (IOException e) {
             try {
                 redis.close();
@@ -106,11 +106,11 @@ public final class RealRedis implements AutoCloseable {
         }
     }
 
-    private void awaitAnswer() throws IOException {
+    private void awaitReady() throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_TIMEOUT_MS);
         while (true) {
             try (RespClient client = connect()) {
-                requireOwn(process, client, port);
+                requireSameProcess(process, client, port);
                 return;
             } catch (UncheckedIOException notYet) {
                 if (!process.isAlive() || System.nanoTime() > deadlineNs) {
@@ -122,7 +122,7 @@ public final class RealRedis implements AutoCloseable {
     }
 
     /** Fails if another server bound the port before {@code process} did. */
-    static void requireOwn(Process process, RespClient client, int port) throws IOException {
+    static void requireSameProcess(Process process, RespClient client, int port) throws IOException {
         String info = client.call("INFO", "server");
         if (info.contains("process_id:") && !info.contains("process_id:" + process.pid() + "\r\n")) {
             throw new IOException("port=" + port + " is another's by now");
@@ -165,9 +165,9 @@ public final class RealRedis implements AutoCloseable {
     /** Restarts a crashed server with the same command line and files, and waits until it responds. */
     public void restart() {
         try {
-            process = run();
+            process = spawn();
             crashed = false;
-            awaitAnswer();
+            awaitReady();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -191,13 +191,13 @@ public final class RealRedis implements AutoCloseable {
         }
         boolean ended = !crashed && !process.isAlive();
         // A forked child would otherwise keep writing to the directory while it is deleted.
-        List<ProcessHandle> family = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+        List<ProcessHandle> processes = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .toList();
-        family.forEach(ProcessHandle::destroyForcibly);
+        processes.forEach(ProcessHandle::destroyForcibly);
         try {
             String log = ended ? log() : "";
-            for (ProcessHandle member : family) {
-                member.onExit()
+            for (ProcessHandle handle : processes) {
+                handle.onExit()
                         .orTimeout(START_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                         .join();
             }

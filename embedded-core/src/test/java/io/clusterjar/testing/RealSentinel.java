@@ -60,7 +60,7 @@ public final class RealSentinel implements AutoCloseable {
         RealSentinel sentinel = new RealSentinel(process, directory, port);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         try {
-            sentinel.awaitAnswer();
+            sentinel.awaitReady();
         } catch (IOException e) { // the port was taken; the next attempt uses another
             sentinel.close();
             throw e;
@@ -68,11 +68,11 @@ public final class RealSentinel implements AutoCloseable {
         return sentinel;
     }
 
-    private void awaitAnswer() throws IOException {
+    private void awaitReady() throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_TIMEOUT_MS);
         while (true) {
             try (RespClient client = connect()) {
-                RealRedis.requireOwn(process, client, port);
+                RealRedis.requireSameProcess(process, client, port);
                 return;
             } catch (UncheckedIOException notYet) {
                 if (!process.isAlive() || System.nanoTime() > deadlineNs) {

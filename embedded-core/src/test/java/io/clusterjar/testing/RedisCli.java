@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs {@code redis-cli}. */
 public final class RedisCli {
-    private static final int PATIENCE_SECONDS = 60;
-    private static final int MOST_QUESTIONS = 4;
+    private static final int TIMEOUT_SECONDS = 60;
+    private static final int MAX_PROMPTS = 4;
 
     private RedisCli() {}
 
@@ -28,20 +28,20 @@ public final class RedisCli {
     }
 
     /** Returns the output, followed by a line such as {@code exit 0}. */
-    public static String run(String... words) {
-        return run("", words);
+    public static String run(String... args) {
+        return run("", args);
     }
 
-    private static String run(String answers, String... words) {
+    private static String run(String answers, String... args) {
         List<String> line = new ArrayList<>(List.of(binary()));
-        line.addAll(List.of(words));
+        line.addAll(List.of(args));
         try {
             Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
             try (OutputStream in = process.getOutputStream()) {
                 in.write(answers.getBytes(StandardCharsets.US_ASCII));
             }
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-            assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             return output + "exit " + process.exitValue();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -52,9 +52,9 @@ public final class RedisCli {
     }
 
     /** Runs {@code redis-cli --cluster verb address args} and confirms every prompt. */
-    public static String cluster(String verb, String address, String... words) {
+    public static String cluster(String verb, String address, String... args) {
         List<String> line = new ArrayList<>(List.of("--cluster", verb, address));
-        line.addAll(List.of(words));
-        return run("yes\n".repeat(MOST_QUESTIONS), line.toArray(String[]::new));
+        line.addAll(List.of(args));
+        return run("yes\n".repeat(MAX_PROMPTS), line.toArray(String[]::new));
     }
 }

@@ -28,28 +28,28 @@ public final class RespClient implements AutoCloseable {
     }
 
     /** Sends a request and returns its raw reply, both as Latin-1 text. */
-    public String call(String... words) {
-        byte[][] bytes = new byte[words.length][];
-        for (int i = 0; i < words.length; i++) {
-            bytes[i] = words[i].getBytes(StandardCharsets.ISO_8859_1);
+    public String call(String... args) {
+        byte[][] bytes = new byte[args.length][];
+        for (int i = 0; i < args.length; i++) {
+            bytes[i] = args[i].getBytes(StandardCharsets.ISO_8859_1);
         }
         return new String(call(bytes), StandardCharsets.ISO_8859_1);
     }
 
     /** Sends a request and returns its raw reply. */
-    public byte[] call(byte[]... words) {
-        send(words);
+    public byte[] call(byte[]... args) {
+        send(args);
         return read();
     }
 
     /** Sends a request without waiting for the reply. */
-    public void send(byte[]... words) {
+    public void send(byte[]... args) {
         try {
             ByteArrayOutputStream request = new ByteArrayOutputStream();
-            request.writeBytes(("*" + words.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
-            for (byte[] word : words) {
-                request.writeBytes(("$" + word.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
-                request.writeBytes(word);
+            request.writeBytes(("*" + args.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+            for (byte[] arg : args) {
+                request.writeBytes(("$" + arg.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+                request.writeBytes(arg);
                 request.writeBytes(new byte[] {'\r', '\n'});
             }
             out.write(request.toByteArray());

@@ -43,21 +43,21 @@ public final class RespText {
     }
 
     /** Returns the bulk strings of an array and ignores its other elements. */
-    public static byte[][] wordsOf(byte[] array) {
+    public static byte[][] bulkStrings(byte[] array) {
         String text = latin(array);
-        List<byte[]> words = new ArrayList<>();
+        List<byte[]> args = new ArrayList<>();
         int at = text.indexOf("\r\n") + 2;
         while (at < text.length()) {
             int lineEnd = text.indexOf("\r\n", at);
             if (text.charAt(at) == '$') {
                 int length = Integer.parseInt(text.substring(at + 1, lineEnd));
-                words.add(text.substring(lineEnd + 2, lineEnd + 2 + length).getBytes(StandardCharsets.ISO_8859_1));
+                args.add(text.substring(lineEnd + 2, lineEnd + 2 + length).getBytes(StandardCharsets.ISO_8859_1));
                 at = lineEnd + 2 + length + 2;
             } else {
                 at = lineEnd + 2;
             }
         }
-        return words.toArray(byte[][]::new);
+        return args.toArray(byte[][]::new);
     }
 
     private String sorted() {
@@ -87,51 +87,51 @@ public final class RespText {
     }
 
     /** Splits a line like {@code redis-cli}, with quotes and, within double quotes, {@code \n \r \t \xHH}. */
-    public static byte[][] words(String line) {
-        List<byte[]> words = new ArrayList<>();
+    public static byte[][] splitArgs(String line) {
+        List<byte[]> args = new ArrayList<>();
         int at = 0;
         while (true) {
             while (at < line.length() && line.charAt(at) == ' ') {
                 at++;
             }
             if (at == line.length()) {
-                return words.toArray(byte[][]::new);
+                return args.toArray(byte[][]::new);
             }
-            ByteArrayOutputStream word = new ByteArrayOutputStream();
+            ByteArrayOutputStream arg = new ByteArrayOutputStream();
             char quote = line.charAt(at);
             if (quote != '"' && quote != '\'') {
                 int end = line.indexOf(' ', at) < 0 ? line.length() : line.indexOf(' ', at);
-                word.writeBytes(line.substring(at, end).getBytes(StandardCharsets.ISO_8859_1));
+                arg.writeBytes(line.substring(at, end).getBytes(StandardCharsets.ISO_8859_1));
                 at = end;
             } else {
                 for (at++; line.charAt(at) != quote; at++) {
                     if (quote == '\'' || line.charAt(at) != '\\') {
-                        word.write(line.charAt(at));
+                        arg.write(line.charAt(at));
                         continue;
                     }
                     char escaped = line.charAt(++at);
                     switch (escaped) {
-                        case 'n' -> word.write('\n');
-                        case 'r' -> word.write('\r');
-                        case 't' -> word.write('\t');
+                        case 'n' -> arg.write('\n');
+                        case 'r' -> arg.write('\r');
+                        case 't' -> arg.write('\t');
                         case 'x' -> {
-                            word.write(Integer.parseInt(line.substring(at + 1, at + 3), 16));
+                            arg.write(Integer.parseInt(line.substring(at + 1, at + 3), 16));
                             at += 2;
                         }
-                        default -> word.write(escaped);
+                        default -> arg.write(escaped);
                     }
                 }
                 at++;
             }
-            words.add(word.toByteArray());
+            args.add(arg.toByteArray());
         }
     }
 
-    /** Joins arguments into a line that {@link #words} can parse. */
-    public static String line(byte[]... words) {
+    /** Joins arguments into a line that {@link #splitArgs} can parse. */
+    public static String line(byte[]... args) {
         List<String> shown = new ArrayList<>();
-        for (byte[] word : words) {
-            String text = show(word);
+        for (byte[] arg : args) {
+            String text = show(arg);
             shown.add(
                     text.isEmpty() || text.indexOf(' ') >= 0 || text.indexOf('\\') >= 0 || text.indexOf('"') >= 0
                             ? '"' + text.replace("\"", "\\\"") + '"'

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class SeededRandomTest {
     @Test
-    void shouldForkTheSameStreamHoweverMuchWasDrawn() {
+    void shouldForkTheSameStreamRegardlessOfPriorUse() {
         SeededRandom fresh = new SeededRandom(99);
         SeededRandom used = new SeededRandom(99);
         used.nextLong();

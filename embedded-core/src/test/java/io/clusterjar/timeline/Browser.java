@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** A headless browser that returns the DOM of a page after its scripts have run. */
 final class Browser {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
     private final Path executable;
     private final Path directory;
@@ -65,9 +65,9 @@ final class Browser {
                 .redirectOutput(dom.toFile())
                 .redirectError(directory.resolve("log").toFile())
                 .start();
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new AssertionError(executable + " did not end within " + PATIENCE_SECONDS + " s");
+            throw new AssertionError(executable + " did not end within " + TIMEOUT_SECONDS + " s");
         }
         return Files.readString(dom, StandardCharsets.UTF_8);
     }

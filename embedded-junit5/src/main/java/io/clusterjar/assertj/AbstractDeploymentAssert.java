@@ -22,39 +22,39 @@ public abstract class AbstractDeploymentAssert<
 
     /** Verifies that a node is running and that every running replica of a running master has caught up with it. */
     public SELF hasReplicated() {
-        holds(
-                checked().nodes().stream().anyMatch(ClusterNode::isRunning),
+        verify(
+                nonNullActual().nodes().stream().anyMatch(ClusterNode::isRunning),
                 "a running node, but all are down or paused");
-        return holds(checked().isReplicated(), "every running replica to have caught up with its master");
+        return verify(nonNullActual().isReplicated(), "every running replica to have caught up with its master");
     }
 
     /** Verifies that no network, node, disk, clock or request fault is active. */
     public SELF hasNoFaults() {
-        List<String> faults = checked().faults();
-        return holds(faults.isEmpty(), "no faults, but there are " + faults);
+        List<String> faults = nonNullActual().faults();
+        return verify(faults.isEmpty(), "no faults, but there are " + faults);
     }
 
     /** Verifies that exactly {@code count} running nodes have the master role. */
     public SELF hasMasters(int count) {
-        List<ClusterNode> masters = checked().masters();
-        return holds(masters.size() == count, count + " masters, but there are " + masters);
+        List<ClusterNode> masters = nonNullActual().masters();
+        return verify(masters.size() == count, count + " masters, but there are " + masters);
     }
 
     /** Verifies that exactly {@code count} running nodes have the replica role. */
     public SELF hasReplicas(int count) {
-        List<ClusterNode> replicas = checked().replicas();
-        return holds(replicas.size() == count, count + " replicas, but there are " + replicas);
+        List<ClusterNode> replicas = nonNullActual().replicas();
+        return verify(replicas.size() == count, count + " replicas, but there are " + replicas);
     }
 
-    final ACTUAL checked() {
+    final ACTUAL nonNullActual() {
         isNotNull();
         return actual;
     }
 
     /** Fails with the message "Expecting" and {@code expected} unless {@code condition} is true. */
-    final SELF holds(boolean condition, String expected) {
+    final SELF verify(boolean condition, String expected) {
         if (!condition) {
-            failWithMessage("%s", FailureMessage.expecting(expected, checked()));
+            failWithMessage("%s", FailureMessage.expecting(expected, nonNullActual()));
         }
         return myself;
     }

@@ -24,10 +24,10 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
     /** Verifies that at least one node is running and that every running node reports {@code cluster_state:ok}. */
     public ClusterAssert isClusterOk() {
         List<ClusterNode> running =
-                checked().nodes().stream().filter(ClusterNode::isRunning).toList();
+                nonNullActual().nodes().stream().filter(ClusterNode::isRunning).toList();
         List<ClusterNode> others =
                 running.stream().filter(node -> !node.isClusterOk()).toList();
-        return holds(
+        return verify(
                 !running.isEmpty() && others.isEmpty(),
                 "cluster_state:ok on every running node, but "
                         + (running.isEmpty() ? "no node is running" : "it is fail on " + others));
@@ -39,7 +39,8 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
      * replicas must have caught up.
      */
     public ClusterAssert hasConverged() {
-        return holds(checked().isConverged(), "all nodes to agree, and replicas to have caught up with their masters");
+        return verify(
+                nonNullActual().isConverged(), "all nodes to agree, and replicas to have caught up with their masters");
     }
 
     /**
@@ -49,7 +50,7 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
      * @see EmbeddedCluster#masterOf
      */
     public NodeAssert masterOf(String key) {
-        return found("master of \"" + key + "\"", () -> checked().masterOf(key));
+        return assertNode("master of \"" + key + "\"", () -> nonNullActual().masterOf(key));
     }
 
     /**
@@ -58,17 +59,17 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
      * @param slot 0 to 16383
      */
     public NodeAssert masterOfSlot(int slot) {
-        return found("master of slot " + slot, () -> checked().masterOfSlot(slot));
+        return assertNode("master of slot " + slot, () -> nonNullActual().masterOfSlot(slot));
     }
 
-    private NodeAssert found(String what, Supplier<ClusterNode> search) {
+    private NodeAssert assertNode(String label, Supplier<ClusterNode> lookup) {
         ClusterNode node;
         try {
-            node = search.get();
+            node = lookup.get();
         } catch (IllegalStateException e) {
             node = null;
         }
-        String described = descriptionText();
-        return nodes.apply(node).as("%s", described.isEmpty() ? what : described + ": " + what);
+        String description = descriptionText();
+        return nodes.apply(node).as("%s", description.isEmpty() ? label : description + ": " + label);
     }
 }

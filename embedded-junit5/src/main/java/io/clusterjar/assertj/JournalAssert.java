@@ -33,7 +33,7 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
     Function<@Nullable Journal, RequestsAssert> requests = RequestsAssert::new;
 
     private Predicate<JournalEntry> scope = entry -> true;
-    private String who = ALL_NODES;
+    private String subject = ALL_NODES;
 
     /** Creates assertions on {@code actual}. */
     public JournalAssert(@Nullable Journal actual) {
@@ -46,11 +46,11 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
      * @throws IllegalArgumentException if the node belongs to another deployment
      */
     public JournalAssert node(ClusterNode node) {
-        if (node.deployment() != checked().deployment()) {
+        if (node.deployment() != nonNullActual().deployment()) {
             throw new IllegalArgumentException("node=" + node.name() + " belongs to another deployment");
         }
         scope = entry -> entry.node() == node;
-        who = node.name();
+        subject = node.name();
         return this;
     }
 
@@ -61,12 +61,12 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
 
     /** Verifies that a matching request was received, and returns assertions on the matching requests. */
     public RequestsAssert received(RequestPattern pattern) {
-        return about(pattern, false, scope, "to have received");
+        return select(pattern, false, scope, "to have received");
     }
 
     /** Verifies that a transaction or script ran any of these commands, and returns assertions on those calls. */
     public RequestsAssert ran(String command, String... others) {
-        return about(RequestPattern.command(command, others), true, scope, "to have run in a transaction or script");
+        return select(RequestPattern.command(command, others), true, scope, "to have run in a transaction or script");
     }
 
     /**
@@ -74,23 +74,23 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
      * redirected requests.
      */
     public RequestsAssert redirects() {
-        return about(RequestPattern.anyRequest(), false, scope.and(JournalEntry::isRedirect), "to have redirected");
+        return select(RequestPattern.anyRequest(), false, scope.and(JournalEntry::isRedirect), "to have redirected");
     }
 
     /** Verifies that a replica served a read successfully, and returns assertions on those reads. */
     public RequestsAssert readsServedByReplicas() {
-        return about(
+        return select(
                 RequestPattern.reads(),
                 false,
                 scope.and(entry -> entry.isServedByReplica() && !entry.isError() && !entry.isWaiting()),
                 "to have served replica reads for");
     }
 
-    private RequestsAssert about(RequestPattern pattern, boolean calls, Predicate<JournalEntry> which, String verb) {
+    private RequestsAssert select(RequestPattern pattern, boolean calls, Predicate<JournalEntry> filter, String verb) {
         RequestsAssert found = requests.apply(actual);
         String description = descriptionText();
         return (description.isEmpty() ? found : found.as("%s", description))
-                .about(pattern, calls, which, who + " " + verb);
+                .select(pattern, calls, filter, subject + " " + verb);
     }
 
     /** Verifies that none of these commands was received. */
@@ -101,37 +101,38 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
     /** Verifies that no matching request was received. */
     public JournalAssert didNotReceive(RequestPattern pattern) {
         return hasNone(
-                checked().received(pattern).stream().filter(scope).toList(), who + " not to have received " + pattern);
+                nonNullActual().received(pattern).stream().filter(scope).toList(),
+                subject + " not to have received " + pattern);
     }
 
     /** Verifies that no request was redirected. */
     public JournalAssert hasNoRedirects() {
-        return hasNone(found(JournalEntry::isRedirect), who + " to have sent no redirects");
+        return hasNone(find(JournalEntry::isRedirect), subject + " to have sent no redirects");
     }
 
     /** Verifies that no request got an error reply. Redirects count as errors. */
     public JournalAssert hasNoErrors() {
-        return hasNone(found(JournalEntry::isError), who + " to have replied without errors");
+        return hasNone(find(JournalEntry::isError), subject + " to have replied without errors");
     }
 
-    private List<JournalEntry> found(Predicate<JournalEntry> which) {
-        return checked().received(RequestPattern.anyRequest()).stream()
+    private List<JournalEntry> find(Predicate<JournalEntry> filter) {
+        return nonNullActual().received(RequestPattern.anyRequest()).stream()
                 .filter(scope)
-                .filter(which)
+                .filter(filter)
                 .toList();
     }
 
     private JournalAssert hasNone(List<JournalEntry> found, String expected) {
         if (!found.isEmpty()) {
-            failWithMessage("%s", JournalMessage.of(checked(), expected, found));
+            failWithMessage("%s", JournalMessage.of(nonNullActual(), expected, found));
         }
-        return requireAll();
+        return requireComplete();
     }
 
-    private JournalAssert requireAll() {
-        String forgotten = JournalMessage.forgotten(checked());
-        if (!forgotten.isEmpty()) {
-            failWithMessage("%s", forgotten);
+    private JournalAssert requireComplete() {
+        String problem = JournalMessage.droppedEntries(nonNullActual());
+        if (!problem.isEmpty()) {
+            failWithMessage("%s", problem);
         }
         return this;
     }
@@ -146,30 +147,31 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
      * {@link RequestPattern#nth} and {@link RequestPattern#first} count from the first recorded request.
      */
     public JournalAssert inOrder(RequestPattern... patterns) {
-        List<JournalEntry> all = found(entry -> true);
-        List<JournalEntry> left = all;
-        List<JournalEntry> met = new ArrayList<>();
+        List<JournalEntry> all = find(entry -> true);
+        List<JournalEntry> remaining = all;
+        List<JournalEntry> matched = new ArrayList<>();
         for (RequestPattern pattern : patterns) {
-            Set<JournalEntry> meant = new HashSet<>(pattern.among(all));
+            Set<JournalEntry> candidates = new HashSet<>(pattern.among(all));
             JournalEntry next =
-                    left.stream().filter(meant::contains).findFirst().orElse(null);
+                    remaining.stream().filter(candidates::contains).findFirst().orElse(null);
             if (next == null) {
                 failWithMessage(
                         "%s",
                         JournalMessage.of(
-                                checked(),
-                                who + " to have received " + Arrays.toString(patterns) + " in this order, but after "
-                                        + met.size() + " matches there was no " + pattern,
-                                met));
+                                nonNullActual(),
+                                subject + " to have received " + Arrays.toString(patterns)
+                                        + " in this order, but after " + matched.size() + " matches there was no "
+                                        + pattern,
+                                matched));
                 return this;
             }
-            met.add(next);
-            left = left.subList(left.indexOf(next) + 1, left.size());
+            matched.add(next);
+            remaining = remaining.subList(remaining.indexOf(next) + 1, remaining.size());
         }
         return this;
     }
 
-    private Journal checked() {
+    private Journal nonNullActual() {
         isNotNull();
         return actual;
     }

@@ -14,31 +14,31 @@ final class JournalMessage {
         StringBuilder out = new StringBuilder(expected);
         append(out, found);
         List<JournalEntry> all = journal.entries();
-        List<JournalEntry> waiting = journal.waiting();
-        if (all.isEmpty() && waiting.isEmpty()) {
+        List<JournalEntry> pending = journal.waiting();
+        if (all.isEmpty() && pending.isEmpty()) {
             out.append("\nno requests were recorded");
         }
         if (!all.isEmpty()) {
             out.append("\nrecorded requests");
             append(out, all);
         }
-        if (!waiting.isEmpty()) {
+        if (!pending.isEmpty()) {
             out.append("\npending requests");
-            append(out, waiting);
+            append(out, pending);
         }
         return FailureMessage.expecting(out.toString(), journal.deployment());
     }
 
     private static void append(StringBuilder out, List<JournalEntry> entries) {
-        int left = Math.max(0, entries.size() - MAX_LINES);
-        out.append(left == 0 ? "" : ", the last " + MAX_LINES + " of " + entries.size());
+        int omitted = Math.max(0, entries.size() - MAX_LINES);
+        out.append(omitted == 0 ? "" : ", the last " + MAX_LINES + " of " + entries.size());
         out.append(entries.isEmpty() ? "" : ":");
-        entries.subList(left, entries.size())
+        entries.subList(omitted, entries.size())
                 .forEach(entry -> out.append("\n  ").append(entry));
     }
 
     /** Returns a failure message if the journal has dropped entries, or else an empty string. */
-    static String forgotten(Journal journal) {
+    static String droppedEntries(Journal journal) {
         return journal.droppedCount() == 0
                 ? ""
                 : "\nExpecting a complete journal, but it dropped the first " + journal.droppedCount()

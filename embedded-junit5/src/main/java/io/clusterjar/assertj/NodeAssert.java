@@ -27,32 +27,32 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
 
     /** Verifies that the node is {@code expected}. */
     public NodeAssert is(ClusterNode expected) {
-        return holds(checked() == expected, expected + ", but it is " + actual);
+        return verify(nonNullActual() == expected, expected + ", but it is " + actual);
     }
 
     /** Verifies that the node is not {@code other}. */
     public NodeAssert isNot(ClusterNode other) {
-        return holds(checked() != other, "a node other than " + other);
+        return verify(nonNullActual() != other, "a node other than " + other);
     }
 
     /** Verifies that the node is running, that is, neither paused nor down. */
     public NodeAssert isRunning() {
-        return isIn(NodeState.RUNNING);
+        return hasState(NodeState.RUNNING);
     }
 
     /** Verifies that the node is paused. */
     public NodeAssert isPaused() {
-        return isIn(NodeState.PAUSED);
+        return hasState(NodeState.PAUSED);
     }
 
     /** Verifies that the node has stopped or crashed. */
     public NodeAssert isDown() {
-        return isIn(NodeState.DOWN);
+        return hasState(NodeState.DOWN);
     }
 
-    private NodeAssert isIn(NodeState expected) {
-        NodeState state = checked().state();
-        return holds(state == expected, actual + " to be " + text(expected) + ", but it is " + text(state));
+    private NodeAssert hasState(NodeState expected) {
+        NodeState state = nonNullActual().state();
+        return verify(state == expected, actual + " to be " + text(expected) + ", but it is " + text(state));
     }
 
     private static String text(NodeState state) {
@@ -62,20 +62,20 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
     /** Verifies that the node is running and has the master role. */
     public NodeAssert isMaster() {
         isRunning();
-        return holds(actual.isMaster(), actual + " to be a master, but it is " + role());
+        return verify(actual.isMaster(), actual + " to be a master, but it is " + role());
     }
 
     /** Verifies that the node is running and has the replica role. */
     public NodeAssert isReplica() {
         isRunning();
-        return holds(!actual.isMaster(), actual + " to be a replica, but it is a master");
+        return verify(!actual.isMaster(), actual + " to be a replica, but it is a master");
     }
 
     /** Verifies that the node is running and that its replication link to {@code master} is up. */
     public NodeAssert isReplicaOf(ClusterNode master) {
         isRunning();
         String link = actual.master().filter(found -> found == master).isPresent() ? " without a link" : "";
-        return holds(
+        return verify(
                 actual.isLinkedTo(master), actual + " to be a replica of " + master + ", but it is " + role() + link);
     }
 
@@ -88,19 +88,19 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
     /** Verifies that the node is running and reports {@code cluster_state:ok}. */
     public NodeAssert isClusterOk() {
         isRunning();
-        return holds(actual.isClusterOk(), actual + " to report cluster_state:ok, but it reports fail");
+        return verify(actual.isClusterOk(), actual + " to report cluster_state:ok, but it reports fail");
     }
 
     /** Verifies that the node is running and reports {@code cluster_state:fail}. */
     public NodeAssert isClusterDown() {
         isRunning();
-        return holds(!actual.isClusterOk(), actual + " to report cluster_state:fail, but it reports ok");
+        return verify(!actual.isClusterOk(), actual + " to report cluster_state:fail, but it reports ok");
     }
 
     /** Verifies that the node is running and has marked {@code other} as {@code FAIL}. */
     public NodeAssert seesFailed(ClusterNode other) {
         isRunning();
-        return holds(actual.seesFailed(other), actual + " to have marked " + other + " as FAIL, but it has not");
+        return verify(actual.seesFailed(other), actual + " to have marked " + other + " as FAIL, but it has not");
     }
 
     /**
@@ -110,7 +110,7 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
      */
     public NodeAssert owns(int slot) {
         isRunning();
-        return holds(actual.owns(slot), actual + " to own slot " + slot + ", but it owns " + actual.slots());
+        return verify(actual.owns(slot), actual + " to own slot " + slot + ", but it owns " + actual.slots());
     }
 
     /** Verifies that the node is running and owns the slot of {@code key} according to its own configuration. */
@@ -123,15 +123,15 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
      * and network faults.
      */
     public NodeAssert hasKey(String key) {
-        return holds(has(key), actual + " to have the key \"" + key + "\", but it is missing");
+        return verify(containsKey(key), actual + " to have the key \"" + key + "\", but it is missing");
     }
 
     /** Verifies that the node is running and does not store {@code key} in database 0. */
     public NodeAssert doesNotHaveKey(String key) {
-        return holds(!has(key), actual + " not to have the key \"" + key + "\", but it exists");
+        return verify(!containsKey(key), actual + " not to have the key \"" + key + "\", but it exists");
     }
 
-    private boolean has(String key) {
+    private boolean containsKey(String key) {
         isRunning();
         try {
             return Long.valueOf(1).equals(Backstage.administer(actual, "EXISTS", key));
@@ -139,16 +139,16 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
             if (!NOT_SERVED.contains(e.code())) {
                 throw e;
             }
-            return isAmongAll(key);
+            return scanFor(key);
         }
     }
 
     /** Searches with SCAN, which ignores slot ownership. */
-    private boolean isAmongAll(String key) {
-        String itself = key.replaceAll("[\\\\*?\\[\\]]", "\\\\$0");
+    private boolean scanFor(String key) {
+        String escaped = key.replaceAll("[\\\\*?\\[\\]]", "\\\\$0");
         String cursor = "0";
         do {
-            if (!(Backstage.administer(actual, "SCAN", cursor, "MATCH", itself, "COUNT", "10000")
+            if (!(Backstage.administer(actual, "SCAN", cursor, "MATCH", escaped, "COUNT", "10000")
                     instanceof List<?> page)) {
                 throw new IllegalStateException(actual + " returned a SCAN reply that is not an array");
             }
@@ -162,19 +162,20 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
 
     /** Verifies that the node is not down and holds {@code count} keys in all databases. */
     public NodeAssert hasKeyCount(long count) {
-        holds(checked().state() != NodeState.DOWN, actual + " to hold " + count + " keys, but it is down");
+        verify(nonNullActual().state() != NodeState.DOWN, actual + " to hold " + count + " keys, but it is down");
         long keys = actual.keyCount();
-        return holds(keys == count, actual + " to hold " + count + " keys, but it holds " + keys);
+        return verify(keys == count, actual + " to hold " + count + " keys, but it holds " + keys);
     }
 
-    private ClusterNode checked() {
+    private ClusterNode nonNullActual() {
         isNotNull();
         return actual;
     }
 
-    private NodeAssert holds(boolean condition, String expected) {
+    private NodeAssert verify(boolean condition, String expected) {
         if (!condition) {
-            failWithMessage("%s", FailureMessage.expecting(expected, checked().deployment()));
+            failWithMessage(
+                    "%s", FailureMessage.expecting(expected, nonNullActual().deployment()));
         }
         return this;
     }

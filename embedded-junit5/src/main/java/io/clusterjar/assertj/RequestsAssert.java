@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
     private RequestPattern pattern = RequestPattern.anyRequest();
     /** The narrowed pattern, for messages only. Ordinals in {@link #pattern} count within the original selection. */
-    private RequestPattern told = pattern;
+    private RequestPattern displayPattern = pattern;
 
     private Predicate<JournalEntry> scope = entry -> true;
     private String expected = "the nodes to have received";
@@ -31,28 +31,29 @@ public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
     }
 
     /** Selects requests or, if {@code selectCalls} is true, calls made by transactions and scripts. */
-    RequestsAssert about(RequestPattern which, boolean ofCalls, Predicate<JournalEntry> within, String whoDidWhat) {
-        pattern = which;
-        told = which;
-        calls = ofCalls;
-        scope = within;
-        expected = whoDidWhat;
-        return some();
+    RequestsAssert select(
+            RequestPattern selection, boolean selectCalls, Predicate<JournalEntry> filter, String description) {
+        pattern = selection;
+        displayPattern = selection;
+        calls = selectCalls;
+        scope = filter;
+        expected = description;
+        return requireNonEmpty();
     }
 
     /** Narrows the selection to requests with a key that matches {@code pattern}, a glob as in {@code KEYS}. */
     public RequestsAssert onKey(String pattern) {
-        return those(which -> which.key(pattern));
+        return narrow(current -> current.key(pattern));
     }
 
     /** Narrows the selection to requests with this argument, such as {@code NX}, ignoring case. */
     public RequestsAssert with(String word) {
-        return those(which -> which.with(word));
+        return narrow(current -> current.with(word));
     }
 
     /** Narrows the selection to requests from connections with this client name. */
     public RequestsAssert fromClient(String name) {
-        return those(which -> which.fromClient(name));
+        return narrow(current -> current.fromClient(name));
     }
 
     /**
@@ -65,24 +66,24 @@ public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
         if (view.deployment() != actual.deployment()) {
             throw new IllegalArgumentException("view=" + view.name() + " belongs to another deployment");
         }
-        return those(which -> which.from(view));
+        return narrow(current -> current.from(view));
     }
 
-    private RequestsAssert those(UnaryOperator<RequestPattern> narrower) {
-        told = narrower.apply(told);
+    private RequestsAssert narrow(UnaryOperator<RequestPattern> narrower) {
+        displayPattern = narrower.apply(displayPattern);
         scope = scope.and(narrower.apply(RequestPattern.anyRequest())::matches);
-        return some();
+        return requireNonEmpty();
     }
 
     /** Narrows the selection to requests whose {@link JournalEntry#reply} equals {@code reply}. */
     public RequestsAssert answered(String reply) {
         scope = scope.and(entry -> entry.reply().equals(reply));
-        return some();
+        return requireNonEmpty();
     }
 
     /** Verifies that exactly {@code count} requests are selected. */
     public RequestsAssert times(int count) {
-        return holds(found().size() == count, count == 1 ? "once" : count + " times");
+        return verify(find().size() == count, count == 1 ? "once" : count + " times");
     }
 
     /** Verifies that exactly one request is selected. */
@@ -92,39 +93,39 @@ public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
 
     /** Verifies that at least {@code count} requests are selected. */
     public RequestsAssert atLeast(int count) {
-        return holds(found().size() >= count, "at least " + count + " times");
+        return verify(find().size() >= count, "at least " + count + " times");
     }
 
     /** Verifies that at most {@code count} requests are selected. */
     public RequestsAssert atMost(int count) {
-        return holds(found().size() <= count, "at most " + count + " times");
+        return verify(find().size() <= count, "at most " + count + " times");
     }
 
-    private RequestsAssert some() {
-        if (found().isEmpty()) {
-            failWithMessage("%s", JournalMessage.of(actual, expected + " " + told, List.of()));
+    private RequestsAssert requireNonEmpty() {
+        if (find().isEmpty()) {
+            failWithMessage("%s", JournalMessage.of(actual, expected + " " + displayPattern, List.of()));
         }
         return this;
     }
 
-    private RequestsAssert holds(boolean condition, String howOften) {
-        String forgotten = JournalMessage.forgotten(actual);
-        if (!forgotten.isEmpty()) {
-            failWithMessage("%s", forgotten);
+    private RequestsAssert verify(boolean condition, String expectedCount) {
+        String problem = JournalMessage.droppedEntries(actual);
+        if (!problem.isEmpty()) {
+            failWithMessage("%s", problem);
         } else if (!condition) {
-            List<JournalEntry> found = found();
+            List<JournalEntry> found = find();
             failWithMessage(
                     "%s",
                     JournalMessage.of(
                             actual,
-                            expected + " " + told + " " + howOften + ", but it was "
+                            expected + " " + displayPattern + " " + expectedCount + ", but it was "
                                     + (found.size() == 1 ? "once" : found.size() + " times"),
                             found));
         }
         return this;
     }
 
-    private List<JournalEntry> found() {
+    private List<JournalEntry> find() {
         isNotNull();
         List<JournalEntry> all = calls ? actual.calls(pattern) : actual.received(pattern);
         return all.stream().filter(scope).toList();

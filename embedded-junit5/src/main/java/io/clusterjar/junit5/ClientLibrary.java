@@ -11,9 +11,9 @@ interface ClientLibrary {
      * A client and its cleanup action.
      *
      * @param value the injected object
-     * @param end closes the client and its resources
+     * @param cleanup closes the client and its resources
      */
-    record Client(Object value, AutoCloseable end) {
+    record Client(Object value, AutoCloseable cleanup) {
         static Client of(AutoCloseable value) {
             return new Client(value, value);
         }

@@ -24,7 +24,7 @@ final class ClientParameters {
     private static final String LETTUCE = "io.lettuce.core.";
 
     /** The kind of deployment that a client type supports. */
-    private enum Side {
+    private enum ClientKind {
         CLUSTER,
         STANDALONE,
         SENTINEL,
@@ -41,48 +41,52 @@ final class ClientParameters {
         REDISSON
     }
 
-    private record Known(Side side, Library library) {}
+    private record ClientType(ClientKind kind, Library library) {}
 
-    private static final Map<String, Known> KNOWN = Map.ofEntries(
-            Map.entry(JEDIS + "JedisCluster", new Known(Side.CLUSTER, Library.JEDIS)),
-            Map.entry(JEDIS + "RedisClusterClient", new Known(Side.CLUSTER, Library.JEDIS)),
-            Map.entry(JEDIS + "UnifiedJedis", new Known(Side.BOTH, Library.JEDIS)),
-            Map.entry(JEDIS + "RedisClient", new Known(Side.STANDALONE, Library.JEDIS)),
-            Map.entry(JEDIS + "JedisPooled", new Known(Side.STANDALONE, Library.JEDIS)),
-            Map.entry(JEDIS + "JedisSentineled", new Known(Side.SENTINEL, Library.JEDIS)),
-            Map.entry(JEDIS + "RedisSentinelClient", new Known(Side.SENTINEL, Library.JEDIS)),
-            Map.entry(JEDIS + "Jedis", new Known(Side.STANDALONE, Library.JEDIS)),
-            Map.entry(LETTUCE + "cluster.RedisClusterClient", new Known(Side.CLUSTER, Library.LETTUCE)),
-            Map.entry(LETTUCE + "cluster.api.StatefulRedisClusterConnection", new Known(Side.CLUSTER, Library.LETTUCE)),
+    private static final Map<String, ClientType> CLIENT_TYPES = Map.ofEntries(
+            Map.entry(JEDIS + "JedisCluster", new ClientType(ClientKind.CLUSTER, Library.JEDIS)),
+            Map.entry(JEDIS + "RedisClusterClient", new ClientType(ClientKind.CLUSTER, Library.JEDIS)),
+            Map.entry(JEDIS + "UnifiedJedis", new ClientType(ClientKind.BOTH, Library.JEDIS)),
+            Map.entry(JEDIS + "RedisClient", new ClientType(ClientKind.STANDALONE, Library.JEDIS)),
+            Map.entry(JEDIS + "JedisPooled", new ClientType(ClientKind.STANDALONE, Library.JEDIS)),
+            Map.entry(JEDIS + "JedisSentineled", new ClientType(ClientKind.SENTINEL, Library.JEDIS)),
+            Map.entry(JEDIS + "RedisSentinelClient", new ClientType(ClientKind.SENTINEL, Library.JEDIS)),
+            Map.entry(JEDIS + "Jedis", new ClientType(ClientKind.STANDALONE, Library.JEDIS)),
+            Map.entry(LETTUCE + "cluster.RedisClusterClient", new ClientType(ClientKind.CLUSTER, Library.LETTUCE)),
+            Map.entry(
+                    LETTUCE + "cluster.api.StatefulRedisClusterConnection",
+                    new ClientType(ClientKind.CLUSTER, Library.LETTUCE)),
             Map.entry(
                     LETTUCE + "cluster.api.sync.RedisAdvancedClusterCommands",
-                    new Known(Side.CLUSTER, Library.LETTUCE)),
-            Map.entry(LETTUCE + "RedisClient", new Known(Side.MASTER, Library.LETTUCE)),
-            Map.entry(LETTUCE + "api.StatefulRedisConnection", new Known(Side.MASTER, Library.LETTUCE)),
-            Map.entry(LETTUCE + "api.sync.RedisCommands", new Known(Side.MASTER, Library.LETTUCE)),
+                    new ClientType(ClientKind.CLUSTER, Library.LETTUCE)),
+            Map.entry(LETTUCE + "RedisClient", new ClientType(ClientKind.MASTER, Library.LETTUCE)),
+            Map.entry(LETTUCE + "api.StatefulRedisConnection", new ClientType(ClientKind.MASTER, Library.LETTUCE)),
+            Map.entry(LETTUCE + "api.sync.RedisCommands", new ClientType(ClientKind.MASTER, Library.LETTUCE)),
             Map.entry(
                     LETTUCE + "masterreplica.StatefulRedisMasterReplicaConnection",
-                    new Known(Side.SENTINEL, Library.LETTUCE)),
-            Map.entry("org.redisson.api.RedissonClient", new Known(Side.BOTH, Library.REDISSON)));
+                    new ClientType(ClientKind.SENTINEL, Library.LETTUCE)),
+            Map.entry("org.redisson.api.RedissonClient", new ClientType(ClientKind.BOTH, Library.REDISSON)));
 
     private ClientParameters() {}
 
     static boolean isClient(ParameterContext parameter) {
-        return KNOWN.containsKey(parameter.getParameter().getType().getName());
+        return CLIENT_TYPES.containsKey(parameter.getParameter().getType().getName());
     }
 
     /** Resolves one client per type and view in each context. */
     static Object resolve(ParameterRequest request) {
-        Known known = KNOWN.get(request.type().getName());
-        if (known == null) {
-            throw request.wrong("is not a supported client type");
+        ClientType clientType = CLIENT_TYPES.get(request.type().getName());
+        if (clientType == null) {
+            throw request.error("is not a supported client type");
         }
-        String master = master(request, known.side());
-        List<String> addresses = master.isEmpty() ? addresses(request, known.side()) : sentinels(request);
+        String master = master(request, clientType.kind());
+        List<String> addresses = master.isEmpty() ? addresses(request, clientType.kind()) : sentinels(request);
         checkCodec(request);
-        ClientRequest wanted = new ClientRequest(
+        ClientRequest clientRequest = new ClientRequest(
                 request.type(),
-                request.isCluster() && known.side() != Side.STANDALONE && known.side() != Side.MASTER,
+                request.isCluster()
+                        && clientType.kind() != ClientKind.STANDALONE
+                        && clientType.kind() != ClientKind.MASTER,
                 addresses,
                 request.deployment().password(),
                 master,
@@ -91,8 +95,9 @@ final class ClientParameters {
                 successor(request, master),
                 unreachablePorts(request));
         ExtensionContext context = request.context();
-        String key = Deployments.key(request.type().getName() + " of " + master + " at " + addresses, context);
-        return Deployments.computed(context, key, Running.class, () -> create(request, known, wanted))
+        String key = DeploymentStore.key(request.type().getName() + " of " + master + " at " + addresses, context);
+        return DeploymentStore.getOrCompute(
+                        context, key, ClientResource.class, () -> create(request, clientType, clientRequest))
                 .value();
     }
 
@@ -114,21 +119,21 @@ final class ClientParameters {
     }
 
     /** Returns the Sentinel master name for the client, or an empty string if it does not use Sentinel. */
-    private static String master(ParameterRequest request, Side side) {
+    private static String master(ParameterRequest request, ClientKind kind) {
         if (!(request.deployment() instanceof EmbeddedSentinel redis)) {
-            if (side == Side.SENTINEL) {
-                throw request.wrong("requires sentinels, but " + request.source() + " starts none; use @RedisSentinel");
+            if (kind == ClientKind.SENTINEL) {
+                throw request.error("requires sentinels, but " + request.source() + " starts none; use @RedisSentinel");
             }
             return "";
         }
-        if (side == Side.CLUSTER) {
-            throw request.wrong("requires a cluster, but " + request.source() + " starts a Sentinel deployment");
+        if (kind == ClientKind.CLUSTER) {
+            throw request.error("requires a cluster, but " + request.source() + " starts a Sentinel deployment");
         }
-        boolean toANode = side == Side.STANDALONE || request.isOfANode();
-        if (toANode && side == Side.SENTINEL) {
-            throw request.wrong("is a Sentinel client; remove @Node or @Replica");
+        boolean singleNode = kind == ClientKind.STANDALONE || request.selectsFixedNode();
+        if (singleNode && kind == ClientKind.SENTINEL) {
+            throw request.error("is a Sentinel client; remove @Node or @Replica");
         }
-        return toANode ? "" : request.masterName().orElse(redis.masterNames().get(0));
+        return singleNode ? "" : request.masterName().orElse(redis.masterNames().get(0));
     }
 
     private static List<String> sentinels(ParameterRequest request) {
@@ -138,21 +143,21 @@ final class ClientParameters {
                 .orElseGet(redis::sentinelAddresses);
     }
 
-    private static List<String> addresses(ParameterRequest request, Side side) {
-        boolean toANode = side == Side.STANDALONE || side == Side.MASTER;
-        if (request.isCluster() && toANode) {
+    private static List<String> addresses(ParameterRequest request, ClientKind kind) {
+        boolean singleNode = kind == ClientKind.STANDALONE || kind == ClientKind.MASTER;
+        if (request.isCluster() && singleNode) {
             // A single-node client of a cluster needs a node qualifier.
             return List.of(request.node()
-                    .orElseThrow(() -> request.wrong("is a single-node client, but " + request.source()
+                    .orElseThrow(() -> request.error("is a single-node client, but " + request.source()
                             + " starts a cluster; select a node with @Master(\"key\"), @Replica(\"key\") or"
                             + " @Node(\"node-1\"), or use a cluster client"))
                     .address());
         }
-        if (side == Side.CLUSTER) {
+        if (kind == ClientKind.CLUSTER) {
             request.cluster(request.type().getSimpleName(), "use a standalone client");
         }
         if (request.isCluster() && request.node().isPresent()) {
-            throw request.wrong("is a cluster client; remove @Master, @Replica or @Node");
+            throw request.error("is a cluster client; remove @Master, @Replica or @Node");
         }
         return request.view()
                 .map(view -> view.addresses())
@@ -163,20 +168,21 @@ final class ClientParameters {
     /** Rejects Lettuce connections with a codec other than {@code String}. */
     private static void checkCodec(ParameterRequest request) {
         if (request.parameter().getParameterizedType() instanceof ParameterizedType type) {
-            boolean texts = Arrays.stream(type.getActualTypeArguments()).allMatch(ClientParameters::isText);
-            if (!texts) {
-                throw request.wrong("supports only String keys and values; inject the client to use another codec");
+            boolean allStrings =
+                    Arrays.stream(type.getActualTypeArguments()).allMatch(ClientParameters::isStringCompatible);
+            if (!allStrings) {
+                throw request.error("supports only String keys and values; inject the client to use another codec");
             }
         }
     }
 
-    private static boolean isText(Type type) {
+    private static boolean isStringCompatible(Type type) {
         return type == String.class || type == Object.class || !(type instanceof Class<?>);
     }
 
-    private static Running create(ParameterRequest request, Known known, ClientRequest wanted) {
+    private static ClientResource create(ParameterRequest request, ClientType clientType, ClientRequest clientRequest) {
         try {
-            return new Running(library(known.library()).create(wanted));
+            return new ClientResource(library(clientType.library()).create(clientRequest));
         } catch (LinkageError e) {
             throw new ParameterResolutionException(
                     "parameter " + request.parameter()
@@ -196,7 +202,7 @@ final class ClientParameters {
 
     /** A stored resource that JUnit closes with its context. */
     @SuppressWarnings("deprecation")
-    private record Running(ClientLibrary.Client client)
+    private record ClientResource(ClientLibrary.Client client)
             implements ExtensionContext.Store.CloseableResource, AutoCloseable {
         Object value() {
             return client.value();
@@ -205,7 +211,7 @@ final class ClientParameters {
         @Override
         public void close() {
             try {
-                client.end().close();
+                client.cleanup().close();
             } catch (Exception e) {
                 throw new IllegalStateException("Failed to close the injected client " + client.value(), e);
             }

@@ -30,7 +30,7 @@ record ClientRequest(
         @Nullable Tls tls,
         @Nullable MasterSuccessor successor,
         Supplier<Set<Integer>> unreachablePorts) {
-    boolean asksSentinels() {
+    boolean usesSentinel() {
         return !master.isEmpty();
     }
 

@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.junit5.Declarations.Declared;
+import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -15,13 +15,13 @@ public final class ClusterjarExtension extends DeploymentExtension {
     public ClusterjarExtension() {}
 
     @Override
-    Optional<Declared> declared(ExtensionContext context) {
-        return Declarations.in(context);
+    Optional<Declaration> declared(ExtensionContext context) {
+        return DeploymentAnnotations.find(context);
     }
 
     /** Also true if nothing is declared, so that this extension reports the error. */
     @Override
-    boolean counts(ExtensionContext context) {
-        return Registrations.counting(context).isEmpty();
+    boolean resolvesParameters(ExtensionContext context) {
+        return Registrations.resolvers(context).isEmpty();
     }
 }

@@ -7,29 +7,29 @@ import redis.clients.jedis.CommandArguments;
 
 /** Determines the slots of a Jedis command. Before Jedis 8, only cluster command arguments expose them. */
 final class CommandSlots {
-    private static final String OLDER = "redis.clients.jedis.ClusterCommandArguments";
-    private static final @Nullable Method SLOT_OF_OLDER = find();
+    private static final String LEGACY_TYPE = "redis.clients.jedis.ClusterCommandArguments";
+    private static final @Nullable Method LEGACY_SLOT_METHOD = findLegacyMethod();
 
     private CommandSlots() {}
 
-    private static @Nullable Method find() {
+    private static @Nullable Method findLegacyMethod() {
         try {
-            return Class.forName(OLDER, true, CommandArguments.class.getClassLoader())
+            return Class.forName(LEGACY_TYPE, true, CommandArguments.class.getClassLoader())
                     .getMethod("getCommandHashSlot");
         } catch (ClassNotFoundException e) {
             return null;
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("Unsupported Jedis version: " + OLDER + " has no slot accessor", e);
+            throw new IllegalStateException("Unsupported Jedis version: " + LEGACY_TYPE + " has no slot accessor", e);
         }
     }
 
     static Set<Integer> of(CommandArguments args) {
-        Method older = SLOT_OF_OLDER;
-        if (older == null) {
+        Method legacy = LEGACY_SLOT_METHOD;
+        if (legacy == null) {
             return args.getKeyHashSlots();
         }
         try {
-            int slot = (Integer) older.invoke(args);
+            int slot = (Integer) legacy.invoke(args);
             return slot < 0 ? Set.of() : Set.of(slot);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Failed to determine the slot of " + args, e);

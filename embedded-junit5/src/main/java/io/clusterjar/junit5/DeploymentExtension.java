@@ -4,7 +4,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Journal;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.junit5.Declarations.Declared;
+import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.reflect.Parameter;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,10 +35,10 @@ abstract sealed class DeploymentExtension
                 InvocationInterceptor
         permits ClusterjarExtension, RegisteredExtension {
     /** Returns the deployment that this extension manages in a context. */
-    abstract Optional<Declared> declared(ExtensionContext context);
+    abstract Optional<Declaration> declared(ExtensionContext context);
 
     /** Returns true if this extension, rather than a nearer one, resolves the parameters of a context. */
-    abstract boolean counts(ExtensionContext context);
+    abstract boolean resolvesParameters(ExtensionContext context);
 
     /** Creates per-test instances in the test's context, so that constructors can receive its deployment. */
     @Override
@@ -50,16 +50,16 @@ abstract sealed class DeploymentExtension
     public void beforeAll(ExtensionContext context) {
         declared(context)
                 .filter(declared -> declared.isShared() && declared.context() == context)
-                .ifPresent(declared -> Deployments.startedFor(declared));
+                .ifPresent(declared -> DeploymentStore.start(declared));
     }
 
     /** Starts the deployment early, so that an engine limit aborts the test instead of failing parameter resolution. */
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context) {
-        boolean takes = Stream.of(instance.getTestClass().getDeclaredConstructors())
+        boolean hasParameters = Stream.of(instance.getTestClass().getDeclaredConstructors())
                 .anyMatch(constructor -> constructor.getParameterCount() > 0);
-        if (takes && context.getTestMethod().isPresent() && !SimulatedClusterExtension.isSimulated(context)) {
-            declared(context).ifPresent(declared -> Deployments.of(context, declared));
+        if (hasParameters && context.getTestMethod().isPresent() && !SimulatedClusterExtension.isSimulated(context)) {
+            declared(context).ifPresent(declared -> DeploymentStore.of(context, declared));
         }
     }
 
@@ -67,13 +67,13 @@ abstract sealed class DeploymentExtension
     public void beforeEach(ExtensionContext context) {
         if (!SimulatedClusterExtension.isSimulated(context)) {
             declared(context)
-                    .flatMap(declared -> Deployments.of(context, declared))
-                    .ifPresent(holder -> requireEngineOf(context, holder.deployment()));
+                    .flatMap(declared -> DeploymentStore.of(context, declared))
+                    .ifPresent(holder -> requireEngineSupport(context, holder.deployment()));
         }
     }
 
     /** Aborts a test whose parameters the engine does not support. JUnit would otherwise fail it. */
-    private static void requireEngineOf(ExtensionContext context, RedisDeployment deployment) {
+    private static void requireEngineSupport(ExtensionContext context, RedisDeployment deployment) {
         if (deployment.engine() == NodeEngine.EMBEDDED) {
             return;
         }
@@ -88,20 +88,20 @@ abstract sealed class DeploymentExtension
     /** Adds the report to failures from other sources, such as another extension. */
     @Override
     public void afterEach(ExtensionContext context) {
-        context.getExecutionException().ifPresent(failure -> FailureReport.explain(failure, context));
+        context.getExecutionException().ifPresent(failure -> FailureReport.attachReport(failure, context));
     }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return !SimulatedClusterExtension.isSimulated(context)
-                && (Handles.isHandle(parameter) || ClientParameters.isClient(parameter))
-                && counts(context)
-                && !TestArguments.fill(parameter, () -> hasCluster(context));
+                && (DeploymentParameters.supports(parameter) || ClientParameters.isClient(parameter))
+                && resolvesParameters(context)
+                && !TestArguments.supplies(parameter, () -> hasCluster(context));
     }
 
     private boolean hasCluster(ExtensionContext context) {
         return declared(context)
-                .flatMap(declared -> Deployments.of(context, declared))
+                .flatMap(declared -> DeploymentStore.of(context, declared))
                 .filter(holder -> holder.deployment() instanceof EmbeddedCluster)
                 .isPresent();
     }
@@ -109,32 +109,34 @@ abstract sealed class DeploymentExtension
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ParameterRequest request = new ParameterRequest(parameter, context, declared(context));
-        return Handles.isHandle(parameter) ? Handles.resolve(request) : ClientParameters.resolve(request);
+        return DeploymentParameters.supports(parameter)
+                ? DeploymentParameters.resolve(request)
+                : ClientParameters.resolve(request);
     }
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.explained(failure, context);
+        throw FailureReport.withReport(failure, context);
     }
 
     @Override
     public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.explained(failure, context);
+        throw FailureReport.withReport(failure, context);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.explained(failure, context);
+        throw FailureReport.withReport(failure, context);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.explained(failure, context);
+        throw FailureReport.withReport(failure, context);
     }
 
     @Override
     public void handleAfterAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.explained(failure, context);
+        throw FailureReport.withReport(failure, context);
     }
 
     @Override
@@ -144,7 +146,7 @@ abstract sealed class DeploymentExtension
         try {
             invocation.proceed();
         } catch (Throwable failure) {
-            throw FailureReport.explained(failure, context);
+            throw FailureReport.withReport(failure, context);
         }
     }
 }

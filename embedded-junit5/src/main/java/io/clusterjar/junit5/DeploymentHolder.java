@@ -16,14 +16,14 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     private final DeploymentRequest request;
     private final RedisDeployment deployment;
     /** Whether the deployment may have changed since it started. */
-    private boolean used;
+    private boolean dirty;
 
-    private String user = "";
+    private String currentTest = "";
 
     DeploymentHolder(DeploymentRequest request) {
         this.request = request;
         this.deployment = request.start();
-        this.used = !request.isHidden() || deployment.engine() == NodeEngine.EXTERNAL;
+        this.dirty = !request.isIsolated() || deployment.engine() == NodeEngine.EXTERNAL;
     }
 
     DeploymentRequest request() {
@@ -35,26 +35,26 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     }
 
     /** Records an access outside a test, which requires a reset before the next test. */
-    synchronized void touch() {
-        used = true;
+    synchronized void markDirty() {
+        dirty = true;
     }
 
     /**
      * Reserves the deployment for a test and resets it if the lifecycle requires that.
      *
-     * @param by the request of the test's class; another class may have started the deployment
+     * @param requester the request of the test's class; another class may have started the deployment
      */
-    synchronized Use begin(String test, DeploymentRequest by) {
-        if (!user.isEmpty()) {
-            throw new ExtensionConfigurationException(by + " is used by " + user + " and by " + test
+    synchronized Reservation reserve(String test, DeploymentRequest requester) {
+        if (!currentTest.isEmpty()) {
+            throw new ExtensionConfigurationException(requester + " is used by " + currentTest + " and by " + test
                     + " concurrently; use lifecycle PER_METHOD for parallel tests");
         }
-        if (used && request.lifecycle() != DeploymentLifecycle.PER_CLASS_WITHOUT_RESET) {
+        if (dirty && request.lifecycle() != DeploymentLifecycle.PER_CLASS_WITHOUT_RESET) {
             reset();
         }
-        used = true;
-        user = test;
-        return new Use();
+        dirty = true;
+        currentTest = test;
+        return new Reservation();
     }
 
     private void reset() {
@@ -65,24 +65,24 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         }
     }
 
-    private synchronized void end() {
-        user = "";
+    private synchronized void release() {
+        currentTest = "";
     }
 
     @Override
     public void close() {
-        request.end(deployment);
+        request.close(deployment);
     }
 
     /** A test's reservation, released when JUnit closes the test's store. */
-    final class Use implements ExtensionContext.Store.CloseableResource, AutoCloseable {
+    final class Reservation implements ExtensionContext.Store.CloseableResource, AutoCloseable {
         DeploymentHolder holder() {
             return DeploymentHolder.this;
         }
 
         @Override
         public void close() {
-            end();
+            release();
         }
     }
 }

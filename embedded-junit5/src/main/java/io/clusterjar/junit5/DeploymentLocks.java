@@ -25,21 +25,21 @@ final class DeploymentLocks implements ResourceLocksProvider {
         return locks(testMethod, "");
     }
 
-    private static Set<Lock> locks(AnnotatedElement element, String shared) {
+    private static Set<Lock> locks(AnnotatedElement element, String owner) {
         try {
-            return found(element, shared);
+            return collectLocks(element, owner);
         } catch (ExtensionConfigurationException e) {
             return Set.of(); // The extension reports it for this class; throwing here would end the run.
         }
     }
 
-    private static Set<Lock> found(AnnotatedElement element, String shared) {
+    private static Set<Lock> collectLocks(AnnotatedElement element, String owner) {
         Set<Lock> locks = new LinkedHashSet<>();
-        Declarations.on(element).ifPresent(request -> {
-            if (!shared.isEmpty() && request.isForTheRun()) {
+        DeploymentAnnotations.findOn(element).ifPresent(request -> {
+            if (!owner.isEmpty() && request.isPerRun()) {
                 locks.add(new Lock("clusterjar deployment " + request.declared().hashCode()));
-            } else if (!shared.isEmpty() && request.lifecycle() != DeploymentLifecycle.PER_METHOD) {
-                locks.add(new Lock("clusterjar deployment of " + shared));
+            } else if (!owner.isEmpty() && request.lifecycle() != DeploymentLifecycle.PER_METHOD) {
+                locks.add(new Lock("clusterjar deployment of " + owner));
             }
             for (int port : request.ports()) {
                 locks.add(new Lock("clusterjar port " + port));

@@ -22,22 +22,22 @@ final class DeploymentRequest {
     private final DeploymentLifecycle lifecycle;
     private final int[] ports;
     private final Supplier<? extends RedisDeployment> starter;
-    private final Consumer<RedisDeployment> ender;
+    private final Consumer<RedisDeployment> beforeClose;
     private final @Nullable Supplier<DeclaredDeployment> declared;
-    private final boolean hidden;
+    private final boolean isolated;
 
     /**
      * @param name the declaration site, for messages; unique within a context
      * @param ports the fixed ports
-     * @param ender called before the deployment closes
+     * @param beforeClose called before the deployment closes
      */
     DeploymentRequest(
             String name,
             DeploymentLifecycle lifecycle,
             int[] ports,
             Supplier<? extends RedisDeployment> starter,
-            Consumer<RedisDeployment> ender) {
-        this(name, lifecycle, ports, starter, ender, null, false);
+            Consumer<RedisDeployment> beforeClose) {
+        this(name, lifecycle, ports, starter, beforeClose, null, false);
     }
 
     private DeploymentRequest(
@@ -45,102 +45,114 @@ final class DeploymentRequest {
             DeploymentLifecycle lifecycle,
             int[] ports,
             Supplier<? extends RedisDeployment> starter,
-            Consumer<RedisDeployment> ender,
+            Consumer<RedisDeployment> beforeClose,
             @Nullable Supplier<DeclaredDeployment> declared,
-            boolean hidden) {
+            boolean isolated) {
         this.name = name;
         this.lifecycle = lifecycle;
         this.ports = ports;
         this.starter = starter;
-        this.ender = ender;
+        this.beforeClose = beforeClose;
         this.declared = declared;
-        this.hidden = hidden;
+        this.isolated = isolated;
     }
 
     private static DeploymentRequest annotated(
             String name,
             DeploymentLifecycle lifecycle,
             int[] ports,
-            boolean open,
+            boolean exposed,
             Supplier<DeclaredDeployment> declared) {
         return new DeploymentRequest(
                 name,
                 lifecycle,
                 ports,
-                () -> declared.get().start(Instances::make),
+                () -> declared.get().start(ReflectiveFactory::newInstance),
                 deployment -> {},
                 declared,
-                !open && ports.length == 0);
+                !exposed && ports.length == 0);
     }
 
     /** Expands a single port into consecutive ports for all nodes. */
-    private static int[] taken(int[] told, int masters, int replicas) {
-        return told.length == 1 ? following(told[0], masters * (1L + replicas)).toArray() : told;
+    private static int[] expandPorts(int[] ports, int masters, int replicas) {
+        return ports.length == 1
+                ? consecutivePorts(ports[0], masters * (1L + replicas)).toArray()
+                : ports;
     }
 
-    private static IntStream following(int first, long count) {
+    private static IntStream consecutivePorts(int first, long count) {
         return IntStream.rangeClosed(first, (int) Math.min(first + count - 1, MAX_PORT));
     }
 
-    static DeploymentRequest of(RedisCluster wanted, String place) {
+    static DeploymentRequest of(RedisCluster annotation, String site) {
         return annotated(
-                "@RedisCluster on " + place,
-                wanted.lifecycle(),
-                taken(wanted.ports(), wanted.masters(), wanted.replicas()),
-                wanted.customizer().length > 0,
+                "@RedisCluster on " + site,
+                annotation.lifecycle(),
+                expandPorts(annotation.ports(), annotation.masters(), annotation.replicas()),
+                annotation.customizer().length > 0,
                 () -> DeclaredDeployment.Cluster.of(
-                        wanted.masters(),
-                        wanted.replicas(),
-                        wanted.nodeTimeout(),
+                        annotation.masters(),
+                        annotation.replicas(),
+                        annotation.nodeTimeout(),
                         DeclaredNodes.of(
-                                        wanted.minReplicasToWrite(), wanted.config(), wanted.password(), wanted.ports())
-                                .journal(wanted.journal())
-                                .tls(wanted.tls())
-                                .engine(wanted.engine()),
-                        wanted.customizer()));
+                                        annotation.minReplicasToWrite(),
+                                        annotation.config(),
+                                        annotation.password(),
+                                        annotation.ports())
+                                .journal(annotation.journal())
+                                .tls(annotation.tls())
+                                .engine(annotation.engine()),
+                        annotation.customizer()));
     }
 
-    static DeploymentRequest of(RedisStandalone wanted, String place) {
+    static DeploymentRequest of(RedisStandalone annotation, String site) {
         return annotated(
-                "@RedisStandalone on " + place,
-                wanted.lifecycle(),
-                taken(wanted.ports(), 1, wanted.replicas()),
-                wanted.customizer().length > 0,
+                "@RedisStandalone on " + site,
+                annotation.lifecycle(),
+                expandPorts(annotation.ports(), 1, annotation.replicas()),
+                annotation.customizer().length > 0,
                 () -> DeclaredDeployment.Standalone.of(
-                        wanted.replicas(),
+                        annotation.replicas(),
                         DeclaredNodes.of(
-                                        wanted.minReplicasToWrite(), wanted.config(), wanted.password(), wanted.ports())
-                                .journal(wanted.journal())
-                                .tls(wanted.tls())
-                                .engine(wanted.engine()),
-                        wanted.customizer()));
+                                        annotation.minReplicasToWrite(),
+                                        annotation.config(),
+                                        annotation.password(),
+                                        annotation.ports())
+                                .journal(annotation.journal())
+                                .tls(annotation.tls())
+                                .engine(annotation.engine()),
+                        annotation.customizer()));
     }
 
-    static DeploymentRequest of(RedisSentinel wanted, String place) {
+    static DeploymentRequest of(RedisSentinel annotation, String site) {
         return annotated(
-                "@RedisSentinel on " + place,
-                wanted.lifecycle(),
+                "@RedisSentinel on " + site,
+                annotation.lifecycle(),
                 IntStream.concat(
-                                Arrays.stream(taken(wanted.ports(), wanted.masters().length, wanted.replicas())),
-                                wanted.sentinelPort() == 0
+                                Arrays.stream(expandPorts(
+                                        annotation.ports(), annotation.masters().length, annotation.replicas())),
+                                annotation.sentinelPort() == 0
                                         ? IntStream.empty()
-                                        : following(wanted.sentinelPort(), wanted.sentinels()))
+                                        : consecutivePorts(annotation.sentinelPort(), annotation.sentinels()))
                         .toArray(),
-                wanted.customizer().length > 0 || wanted.sentinelPort() != 0,
+                annotation.customizer().length > 0 || annotation.sentinelPort() != 0,
                 () -> DeclaredDeployment.Sentinels.of(
                         DeclaredSentinels.of(
-                                wanted.masters(),
-                                wanted.replicas(),
-                                wanted.sentinels(),
-                                wanted.quorum(),
-                                wanted.downAfter(),
-                                wanted.sentinelConfig(),
-                                wanted.sentinelPort()),
+                                annotation.masters(),
+                                annotation.replicas(),
+                                annotation.sentinels(),
+                                annotation.quorum(),
+                                annotation.downAfter(),
+                                annotation.sentinelConfig(),
+                                annotation.sentinelPort()),
                         DeclaredNodes.of(
-                                        wanted.minReplicasToWrite(), wanted.config(), wanted.password(), wanted.ports())
-                                .journal(wanted.journal())
-                                .tls(wanted.tls()),
-                        wanted.customizer()));
+                                        annotation.minReplicasToWrite(),
+                                        annotation.config(),
+                                        annotation.password(),
+                                        annotation.ports())
+                                .journal(annotation.journal())
+                                .tls(annotation.tls()),
+                        annotation.customizer()));
     }
 
     DeploymentLifecycle lifecycle() {
@@ -148,15 +160,15 @@ final class DeploymentRequest {
     }
 
     /** Returns true if the deployment is unchanged until it is injected: it has no field, fixed ports or customizer. */
-    boolean isHidden() {
-        return hidden;
+    boolean isIsolated() {
+        return isolated;
     }
 
     int[] ports() {
         return ports.clone();
     }
 
-    boolean isForTheRun() {
+    boolean isPerRun() {
         return declared != null && lifecycle == DeploymentLifecycle.PER_RUN;
     }
 
@@ -181,8 +193,8 @@ final class DeploymentRequest {
         }
     }
 
-    void end(RedisDeployment deployment) {
-        ender.accept(deployment);
+    void close(RedisDeployment deployment) {
+        beforeClose.accept(deployment);
         deployment.close();
     }
 

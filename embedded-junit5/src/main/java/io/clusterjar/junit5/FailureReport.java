@@ -16,34 +16,34 @@ final class FailureReport {
      * Returns {@code failure} with the deployment state. A plain assertion error is copied with an extended message;
      * any other exception gets a suppressed exception. An engine limit aborts the test.
      */
-    static Throwable explained(Throwable failure, ExtensionContext context) {
+    static Throwable withReport(Throwable failure, ExtensionContext context) {
         if (failure instanceof EngineLimitException limit) {
             return new TestAbortedException(String.valueOf(limit.getMessage()), limit);
         }
-        String untold = untold(failure, context);
-        return untold.isEmpty() ? failure : explained(failure, untold, context);
+        String report = newReport(failure, context);
+        return report.isEmpty() ? failure : withReport(failure, report, context);
     }
 
     /** Attaches the state to a failure that can no longer be replaced. */
-    static void explain(Throwable failure, ExtensionContext context) {
-        String untold = untold(failure, context);
-        if (!untold.isEmpty()) {
-            suppress(failure, untold, context);
+    static void attachReport(Throwable failure, ExtensionContext context) {
+        String report = newReport(failure, context);
+        if (!report.isEmpty()) {
+            suppress(failure, report, context);
         }
     }
 
     /** Returns the report, or an empty string if the test was aborted or the failure already has one. */
-    private static String untold(Throwable failure, ExtensionContext context) {
-        if (failure instanceof TestAbortedException || DeploymentState.isToldBy(failure)) {
+    private static String newReport(Throwable failure, ExtensionContext context) {
+        if (failure instanceof TestAbortedException || DeploymentState.isIncludedIn(failure)) {
             return "";
         }
-        List<DeploymentHolder> running = Deployments.running(context);
+        List<DeploymentHolder> running = DeploymentStore.running(context);
         return running.isEmpty() ? "" : describe(running, failure, context);
     }
 
-    static Throwable explained(Throwable failure, String description, ExtensionContext context) {
+    static Throwable withReport(Throwable failure, String description, ExtensionContext context) {
         if (failure instanceof AssertionError assertion && isPlain(assertion)) {
-            return retold(assertion, description);
+            return copyWithReport(assertion, description);
         }
         suppress(failure, description, context);
         return failure;
@@ -52,7 +52,7 @@ final class FailureReport {
     private static void suppress(Throwable failure, String description, ExtensionContext context) {
         DeploymentState state = new DeploymentState(description);
         failure.addSuppressed(state);
-        if (!DeploymentState.isToldBy(failure)) { // Suppression can be disabled.
+        if (!DeploymentState.isIncludedIn(failure)) { // Suppression can be disabled.
             context.publishReportEntry("redis", String.valueOf(state.getMessage()));
         }
     }
@@ -62,21 +62,21 @@ final class FailureReport {
         return failure.getClass() == AssertionFailedError.class || failure.getClass() == AssertionError.class;
     }
 
-    private static AssertionError retold(AssertionError failure, String description) {
+    private static AssertionError copyWithReport(AssertionError failure, String description) {
         String first = failure.getMessage() == null ? "" : failure.getMessage() + "\n";
         String message = first + DeploymentState.text(description);
-        AssertionError retold = failure instanceof AssertionFailedError compared
+        AssertionError copy = failure instanceof AssertionFailedError compared
                         && compared.isExpectedDefined()
                         && compared.isActualDefined()
                 ? new AssertionFailedError(message, compared.getExpected(), compared.getActual(), failure.getCause())
                 : failure instanceof AssertionFailedError
                         ? new AssertionFailedError(message, failure.getCause())
                         : new AssertionError(message, failure.getCause());
-        retold.setStackTrace(failure.getStackTrace());
+        copy.setStackTrace(failure.getStackTrace());
         for (Throwable suppressed : failure.getSuppressed()) {
-            retold.addSuppressed(suppressed);
+            copy.addSuppressed(suppressed);
         }
-        return retold;
+        return copy;
     }
 
     private static String describe(List<DeploymentHolder> running, Throwable failure, ExtensionContext context) {
@@ -86,7 +86,7 @@ final class FailureReport {
             if (running.size() > 1) {
                 out.append("--- ").append(holder.request()).append('\n');
             }
-            out.append(isToldBy(failure, running) ? "see the state above\n" : state(holder))
+            out.append(containsState(failure, running) ? "see the state above\n" : state(holder))
                     .append(TimelineReport.of(holder.deployment().timeline(), i + 1, failure, context));
         }
         return out.toString();
@@ -94,7 +94,7 @@ final class FailureReport {
 
     /** Returns true if the message of an AssertJ assertion already contains the state. */
     @SuppressWarnings("deprecation") // Custom assertions may still use the released heading.
-    private static boolean isToldBy(Throwable failure, List<DeploymentHolder> running) {
+    private static boolean containsState(Throwable failure, List<DeploymentHolder> running) {
         String message = String.valueOf(failure.getMessage());
         return running.size() == 1
                 && (message.contains(DeploymentState.ASSERTION_TITLE) || message.contains(StateInMessage.TITLE));

@@ -30,7 +30,7 @@ final class JedisClients implements ClientLibrary {
     private static final int ATTEMPTS = 20;
 
     /** Also scales the backoff: a command for a crashed node without a successor fails after about 2 seconds. */
-    private static final Duration ATTEMPTS_LAST = Duration.ofSeconds(10);
+    private static final Duration MAX_RETRY_DURATION = Duration.ofSeconds(10);
 
     private static final int CONNECTIONS = 64;
     private static final String PACKAGE = "redis.clients.jedis.";
@@ -45,22 +45,22 @@ final class JedisClients implements ClientLibrary {
             case "JedisPooled" -> pooled(request);
             case "JedisSentineled" -> sentineled(request);
             case "RedisSentinelClient" -> NewSentineled.create(request);
-            case "Jedis" -> Client.of(new Jedis(first(request), config(request)));
+            case "Jedis" -> Client.of(new Jedis(firstAddress(request), config(request)));
             default -> unified(request);
         };
     }
 
     private static Client unified(ClientRequest request) {
-        if (request.asksSentinels()) {
-            return isThere("RedisSentinelClient") ? NewSentineled.create(request) : sentineled(request);
+        if (request.usesSentinel()) {
+            return isPresent("RedisSentinelClient") ? NewSentineled.create(request) : sentineled(request);
         }
         if (request.cluster()) {
-            return isThere("RedisClusterClient") ? NewCluster.create(request) : OldCluster.create(request);
+            return isPresent("RedisClusterClient") ? NewCluster.create(request) : OldCluster.create(request);
         }
-        return isThere("RedisClient") ? NewStandalone.create(request) : pooled(request);
+        return isPresent("RedisClient") ? NewStandalone.create(request) : pooled(request);
     }
 
-    private static boolean isThere(String name) {
+    private static boolean isPresent(String name) {
         try {
             Class.forName(PACKAGE + name, false, Jedis.class.getClassLoader());
             return true;
@@ -74,7 +74,7 @@ final class JedisClients implements ClientLibrary {
         try {
             Object client = Class.forName(PACKAGE + "JedisPooled", true, Jedis.class.getClassLoader())
                     .getConstructor(HostAndPort.class, JedisClientConfig.class)
-                    .newInstance(first(request), config(request));
+                    .newInstance(firstAddress(request), config(request));
             return Client.of((AutoCloseable) client);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Failed to create JedisPooled", e);
@@ -93,11 +93,11 @@ final class JedisClients implements ClientLibrary {
         }
     }
 
-    private static HostAndPort first(ClientRequest request) {
+    private static HostAndPort firstAddress(ClientRequest request) {
         return new HostAndPort(request.firstHost(), request.firstPort());
     }
 
-    private static Set<HostAndPort> all(ClientRequest request) {
+    private static Set<HostAndPort> addresses(ClientRequest request) {
         Set<HostAndPort> nodes = new LinkedHashSet<>();
         for (String address : request.addresses()) {
             nodes.add(new HostAndPort(ClientRequest.hostOf(address), ClientRequest.portOf(address)));
@@ -122,16 +122,16 @@ final class JedisClients implements ClientLibrary {
         }
         Tls tls = request.tls();
         if (tls != null) {
-            secure(builder, tls, request.verifiesHostName());
+            configureTls(builder, tls, request.verifiesHostName());
         }
         return builder;
     }
 
     @SuppressWarnings("deprecation") // Required for older Jedis versions.
-    private static void secure(DefaultJedisClientConfig.Builder builder, Tls tls, boolean verifiesHostName) {
-        SSLParameters checked = new SSLParameters();
-        checked.setEndpointIdentificationAlgorithm(verifiesHostName ? "HTTPS" : "");
-        builder.ssl(true).sslSocketFactory(tls.sslContext().getSocketFactory()).sslParameters(checked);
+    private static void configureTls(DefaultJedisClientConfig.Builder builder, Tls tls, boolean verifiesHostName) {
+        SSLParameters parameters = new SSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(verifiesHostName ? "HTTPS" : "");
+        builder.ssl(true).sslSocketFactory(tls.sslContext().getSocketFactory()).sslParameters(parameters);
     }
 
     private static ConnectionPoolConfig pool() {
@@ -145,17 +145,17 @@ final class JedisClients implements ClientLibrary {
         @SuppressWarnings("deprecation")
         static Client create(ClientRequest request) {
             return Client.of(new JedisCluster(
-                    new RotatingSet<>(all(request)), config(request), ATTEMPTS, ATTEMPTS_LAST, pool()));
+                    new RotatingSet<>(addresses(request)), config(request), ATTEMPTS, MAX_RETRY_DURATION, pool()));
         }
     }
 
     private static final class NewCluster {
         static Client create(ClientRequest request) {
             RedisClusterClient client = RedisClusterClient.builder()
-                    .nodes(new RotatingSet<>(all(request)))
+                    .nodes(new RotatingSet<>(addresses(request)))
                     .clientConfig(config(request))
                     .maxAttempts(ATTEMPTS)
-                    .maxTotalRetriesDuration(ATTEMPTS_LAST)
+                    .maxTotalRetriesDuration(MAX_RETRY_DURATION)
                     .poolConfig(pool())
                     .build();
             return Client.of(client);
@@ -171,7 +171,7 @@ final class JedisClients implements ClientLibrary {
                             address -> new HostAndPort(address.getHost(), successor.resolve(address.getPort())))
                     .build();
             return new JedisSentinelProvider(
-                    request.master(), config, pool(), all(request), sentinelConfig(request), successor);
+                    request.master(), config, pool(), addresses(request), sentinelConfig(request), successor);
         }
     }
 
@@ -179,7 +179,7 @@ final class JedisClients implements ClientLibrary {
         static Client create(ClientRequest request) {
             return Client.of(RedisSentinelClient.builder()
                     .masterName(request.master())
-                    .sentinels(all(request))
+                    .sentinels(addresses(request))
                     .clientConfig(config(request))
                     .connectionProvider(SentinelProvider.create(request))
                     .build());
@@ -189,7 +189,7 @@ final class JedisClients implements ClientLibrary {
     private static final class NewStandalone {
         static Client create(ClientRequest request) {
             RedisClient client = RedisClient.builder()
-                    .hostAndPort(first(request))
+                    .hostAndPort(firstAddress(request))
                     .clientConfig(config(request))
                     .poolConfig(pool())
                     .build();

@@ -27,7 +27,7 @@ final class LettuceChannels implements NettyCustomizer {
 
     /** Periodically closes the channels to the matching ports, until the executor shuts down. */
     @SuppressWarnings("FutureReturnValueIgnored")
-    void keepClosing(IntPredicate ports, ScheduledExecutorService executor) {
+    void closePeriodically(IntPredicate ports, ScheduledExecutorService executor) {
         executor.scheduleWithFixedDelay(
                 () -> close(ports), CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }

@@ -40,7 +40,7 @@ final class LettuceClients implements ClientLibrary {
     private static final Duration REFRESH_PERIOD = Duration.ofMillis(100);
     private static final Duration REFRESH_AFTER_TRIGGER = Duration.ofMillis(50);
     /** Reduces the refresh rate with TLS, where ten rounds of handshakes per second would saturate a core. */
-    private static final int RARER_OVER_TLS = 10;
+    private static final int TLS_REFRESH_FACTOR = 10;
 
     private static final Duration MAX_RECONNECT_DELAY = Duration.ofMillis(100);
     private static final int THREADS = 2;
@@ -61,7 +61,7 @@ final class LettuceClients implements ClientLibrary {
         }
         ClientResources resources = builder.build();
         if (successor != null) {
-            channels.keepClosing(port -> successor.resolve(port) != port, resources.eventExecutorGroup());
+            channels.closePeriodically(port -> successor.resolve(port) != port, resources.eventExecutorGroup());
         }
         return request.cluster() ? cluster(request, resources, channels) : standalone(request, resources);
     }
@@ -71,16 +71,16 @@ final class LettuceClients implements ClientLibrary {
         List<RedisURI> nodes = request.addresses().stream()
                 .map(address -> uri(address, request.password(), request))
                 .toList();
-        int rarer = request.tls() == null ? 1 : RARER_OVER_TLS;
-        QuietLettuce client = new QuietLettuce(
+        int factor = request.tls() == null ? 1 : TLS_REFRESH_FACTOR;
+        LettuceClusterClient client = new LettuceClusterClient(
                 resources,
                 nodes,
                 new LettuceTopologyLoader(request.unreachablePorts(), channels, resources.eventExecutorGroup()));
         client.setOptions(ClusterClientOptions.builder()
                 .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
-                        .enablePeriodicRefresh(REFRESH_PERIOD.multipliedBy(rarer))
+                        .enablePeriodicRefresh(REFRESH_PERIOD.multipliedBy(factor))
                         .enableAdaptiveRefreshTrigger(ClusterTopologyRefreshOptions.RefreshTrigger.values())
-                        .adaptiveRefreshTriggersTimeout(REFRESH_AFTER_TRIGGER.multipliedBy(rarer))
+                        .adaptiveRefreshTriggersTimeout(REFRESH_AFTER_TRIGGER.multipliedBy(factor))
                         .build())
                 .nodeFilter(LettuceTopologyLoader::isInTopology)
                 .socketOptions(SocketOptions.builder()
@@ -91,11 +91,11 @@ final class LettuceClients implements ClientLibrary {
                 .build());
         try {
             return new Client(clusterValue(request.type().getSimpleName(), client), () -> {
-                client.quieten();
-                end(client, resources);
+                client.prepareShutdown();
+                shutdown(client, resources);
             });
         } catch (RuntimeException e) {
-            end(client, resources);
+            shutdown(client, resources);
             throw e;
         }
     }
@@ -117,15 +117,15 @@ final class LettuceClients implements ClientLibrary {
                 .timeoutOptions(TimeoutOptions.enabled(timeout(request)))
                 .build());
         try {
-            return new Client(standaloneValue(request, client), () -> end(client, resources));
+            return new Client(standaloneValue(request, client), () -> shutdown(client, resources));
         } catch (RuntimeException e) {
-            end(client, resources);
+            shutdown(client, resources);
             throw e;
         }
     }
 
     private static RedisURI target(ClientRequest request) {
-        if (!request.asksSentinels()) {
+        if (!request.usesSentinel()) {
             return uri(request.addresses().get(0), request.password(), request);
         }
         RedisURI.Builder builder = RedisURI.builder()
@@ -186,7 +186,7 @@ final class LettuceClients implements ClientLibrary {
         return builder.build();
     }
 
-    private static void end(AbstractRedisClient client, ClientResources resources) {
+    private static void shutdown(AbstractRedisClient client, ClientResources resources) {
         client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
         resources
                 .shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)

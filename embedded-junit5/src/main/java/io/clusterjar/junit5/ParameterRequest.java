@@ -6,7 +6,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
-import io.clusterjar.junit5.Declarations.Declared;
+import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
@@ -24,11 +24,11 @@ final class ParameterRequest {
     private final RedisDeployment deployment;
     private final String source;
 
-    ParameterRequest(ParameterContext parameter, ExtensionContext context, Optional<Declared> declared) {
+    ParameterRequest(ParameterContext parameter, ExtensionContext context, Optional<Declaration> declared) {
         this.parameter = parameter;
         this.context = context;
-        DeploymentHolder holder =
-                declared.flatMap(wanted -> Deployments.of(context, wanted)).orElseThrow(() -> wrong(missing(declared)));
+        DeploymentHolder holder = declared.flatMap(declaration -> DeploymentStore.of(context, declaration))
+                .orElseThrow(() -> error(missingReason(declared)));
         this.deployment = holder.deployment();
         this.source = declared.orElseThrow().request().toString(); // the holder may have been started for another class
         checkQualifiers();
@@ -43,8 +43,8 @@ final class ParameterRequest {
         checkQualifiers();
     }
 
-    private static String missing(Optional<Declared> declared) {
-        return declared.map(wanted -> "no deployment is running, because " + wanted.request()
+    private static String missingReason(Optional<Declaration> declared) {
+        return declared.map(declaration -> "no deployment is running, because " + declaration.request()
                         + " starts one per test; declare the parameter on a test, @BeforeEach or @AfterEach")
                 .orElse("no deployment is declared; annotate the method or class with @RedisCluster, "
                         + "@RedisStandalone or @RedisSentinel, or register an extension");
@@ -58,7 +58,7 @@ final class ParameterRequest {
             }
         }
         if (names.size() > 1) {
-            throw wrong("has " + String.join(" and ", names) + "; use only one");
+            throw error("has " + String.join(" and ", names) + "; use only one");
         }
     }
 
@@ -88,37 +88,38 @@ final class ParameterRequest {
     }
 
     /** Returns the cluster, or throws an exception that names {@code feature} and {@code remedy}. */
-    EmbeddedCluster cluster(String what, String remedy) {
+    EmbeddedCluster cluster(String feature, String remedy) {
         if (deployment() instanceof EmbeddedCluster cluster) {
             return cluster;
         }
         if (deployment() instanceof EmbeddedSentinel) {
-            throw wrong(what + " requires a cluster, but " + source + " starts a Sentinel deployment; "
+            throw error(feature + " requires a cluster, but " + source + " starts a Sentinel deployment; "
                     + "use EmbeddedSentinel");
         }
-        throw wrong(what + " requires a cluster, but " + source + " starts a standalone deployment; " + remedy);
+        throw error(feature + " requires a cluster, but " + source + " starts a standalone deployment; " + remedy);
     }
 
     Optional<ClusterNode> node() {
         Optional<Master> master = parameter.findAnnotation(Master.class);
         if (master.isPresent()) {
             if (deployment() instanceof EmbeddedSentinel redis) {
-                return Optional.of(named(() -> redis.masterNamed(master.get().value())));
+                return Optional.of(lookUp(() -> redis.masterNamed(master.get().value())));
             }
-            return Optional.of(named(() -> cluster("@Master", "use @Node(\"node-1\")")
+            return Optional.of(lookUp(() -> cluster("@Master", "use @Node(\"node-1\")")
                     .masterOf(master.get().value())));
         }
         Optional<Replica> replica = parameter.findAnnotation(Replica.class);
         if (replica.isPresent()) {
             if (deployment() instanceof EmbeddedSentinel redis) {
-                return Optional.of(named(() -> firstReplica(redis, replica.get().value())));
+                return Optional.of(
+                        lookUp(() -> firstReplica(redis, replica.get().value())));
             }
-            return Optional.of(named(() -> cluster("@Replica", "use @Node(\"node-2\")")
+            return Optional.of(lookUp(() -> cluster("@Replica", "use @Node(\"node-2\")")
                     .replicaOf(replica.get().value())));
         }
         return parameter
                 .findAnnotation(Node.class)
-                .map(node -> named(() -> deployment().node(node.value())));
+                .map(node -> lookUp(() -> deployment().node(node.value())));
     }
 
     private static ClusterNode firstReplica(EmbeddedSentinel redis, String master) {
@@ -133,11 +134,11 @@ final class ParameterRequest {
         return redis.sentinels().stream()
                 .filter(sentinel -> sentinel.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> wrong("sentinel=" + name + " is not one of " + redis.sentinels()));
+                .orElseThrow(() -> error("sentinel=" + name + " is not one of " + redis.sentinels()));
     }
 
     /** Returns true if a qualifier selects a fixed node rather than a master name. */
-    boolean isOfANode() {
+    boolean selectsFixedNode() {
         return parameter.isAnnotated(Node.class) || parameter.isAnnotated(Replica.class);
     }
 
@@ -148,23 +149,23 @@ final class ParameterRequest {
     Optional<ClientView> view() {
         return parameter
                 .findAnnotation(View.class)
-                .map(view -> named(() -> deployment().clientView(view.value())));
+                .map(view -> lookUp(() -> deployment().clientView(view.value())));
     }
 
-    private <T> T named(Supplier<T> search) {
+    private <T> T lookUp(Supplier<T> lookup) {
         try {
-            return search.get();
+            return lookup.get();
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new ParameterResolutionException(text(String.valueOf(e.getMessage())), e);
+            throw new ParameterResolutionException(message(String.valueOf(e.getMessage())), e);
         }
     }
 
-    ParameterResolutionException wrong(String why) {
-        return new ParameterResolutionException(text(why));
+    ParameterResolutionException error(String reason) {
+        return new ParameterResolutionException(message(reason));
     }
 
-    private String text(String why) {
+    private String message(String reason) {
         return "parameter " + parameter.getParameter() + " of "
-                + parameter.getDeclaringExecutable().getName() + ": " + why;
+                + parameter.getDeclaringExecutable().getName() + ": " + reason;
     }
 }

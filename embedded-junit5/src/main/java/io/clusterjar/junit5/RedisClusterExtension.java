@@ -84,8 +84,8 @@ public final class RedisClusterExtension extends RegisteredExtension<EmbeddedClu
 
         /** Creates the extension. Assign it to a {@code @RegisterExtension} field. */
         public RedisClusterExtension build() {
-            Supplier<EmbeddedClusterBuilder> complete = complete();
-            return new RedisClusterExtension(lifecycle, () -> complete.get().start());
+            Supplier<EmbeddedClusterBuilder> factory = builderFactory();
+            return new RedisClusterExtension(lifecycle, () -> factory.get().start());
         }
     }
 }

@@ -78,8 +78,8 @@ public final class RedisSentinelExtension extends RegisteredExtension<EmbeddedSe
 
         /** Creates the extension. Assign it to a {@code @RegisterExtension} field. */
         public RedisSentinelExtension build() {
-            Supplier<EmbeddedSentinelBuilder> complete = complete();
-            return new RedisSentinelExtension(lifecycle, () -> complete.get().start());
+            Supplier<EmbeddedSentinelBuilder> factory = builderFactory();
+            return new RedisSentinelExtension(lifecycle, () -> factory.get().start());
         }
     }
 }

@@ -56,8 +56,8 @@ public final class RedisStandaloneExtension extends RegisteredExtension<Embedded
 
         /** Creates the extension. Assign it to a {@code @RegisterExtension} field. */
         public RedisStandaloneExtension build() {
-            Supplier<EmbeddedRedisBuilder> complete = complete();
-            return new RedisStandaloneExtension(lifecycle, () -> complete.get().start());
+            Supplier<EmbeddedRedisBuilder> factory = builderFactory();
+            return new RedisStandaloneExtension(lifecycle, () -> factory.get().start());
         }
     }
 }

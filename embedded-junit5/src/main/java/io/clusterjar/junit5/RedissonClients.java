@@ -36,7 +36,7 @@ final class RedissonClients implements ClientLibrary {
                 .map(address -> (request.tls() == null ? "redis://" : "rediss://") + address)
                 .toArray(String[]::new);
         if (request.cluster()) {
-            patient(config.useClusterServers(), request)
+            configure(config.useClusterServers(), request)
                     .setScanInterval(SCAN_INTERVAL_MS)
                     .setMasterConnectionMinimumIdleSize(1)
                     .setMasterConnectionPoolSize(CONNECTIONS)
@@ -45,12 +45,12 @@ final class RedissonClients implements ClientLibrary {
                     .setSubscriptionConnectionMinimumIdleSize(1)
                     .setSubscriptionConnectionPoolSize(CONNECTIONS)
                     .addNodeAddress(urls);
-        } else if (request.asksSentinels()) {
+        } else if (request.usesSentinel()) {
             SentinelServersConfig servers = config.useSentinelServers();
             if (!request.sentinelPassword().isEmpty()) {
                 servers.setSentinelPassword(request.sentinelPassword());
             }
-            patient(servers, request)
+            configure(servers, request)
                     .setMasterName(request.master())
                     .setScanInterval(SCAN_INTERVAL_MS)
                     .setCheckSentinelsList(urls.length > 1) // The check requires two sentinels.
@@ -62,7 +62,7 @@ final class RedissonClients implements ClientLibrary {
                     .setSubscriptionConnectionPoolSize(CONNECTIONS)
                     .addSentinelAddress(urls);
         } else {
-            patient(config.useSingleServer(), request)
+            configure(config.useSingleServer(), request)
                     .setConnectionMinimumIdleSize(1)
                     .setConnectionPoolSize(CONNECTIONS)
                     .setAddress(urls[0]);
@@ -80,7 +80,7 @@ final class RedissonClients implements ClientLibrary {
     }
 
     @SuppressWarnings("deprecation") // Required for older Redisson versions.
-    private static <T extends BaseConfig<T>> T patient(T servers, ClientRequest request) {
+    private static <T extends BaseConfig<T>> T configure(T servers, ClientRequest request) {
         servers.setTimeout(TIMEOUT_MS).setConnectTimeout(CONNECT_TIMEOUT_MS).setRetryAttempts(ATTEMPTS);
         if (!request.password().isEmpty()) {
             servers.setPassword(request.password());

@@ -3,7 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.junit5.Declarations.Declared;
+import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import io.clusterjar.junit5.Registrations.Registration;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -69,23 +69,25 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     }
 
     @Override
-    Optional<Declared> declared(ExtensionContext context) {
+    Optional<Declaration> declared(ExtensionContext context) {
         return Registrations.of(this, context);
     }
 
     /** The first of several extensions handles all parameters. */
     @Override
-    boolean counts(ExtensionContext context) {
-        List<Registration> counting = Registrations.counting(context);
-        return !counting.isEmpty() && counting.get(0).extension() == this;
+    boolean resolvesParameters(ExtensionContext context) {
+        List<Registration> resolvers = Registrations.resolvers(context);
+        return !resolvers.isEmpty() && resolvers.get(0).extension() == this;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        List<Registration> counting = Registrations.counting(context);
-        if (counting.size() > 1) {
+        List<Registration> resolvers = Registrations.resolvers(context);
+        if (resolvers.size() > 1) {
             throw new ParameterResolutionException("parameter " + parameter.getParameter() + ": ambiguous between "
-                    + counting.stream().map(found -> found.declared().request()).toList()
+                    + resolvers.stream()
+                            .map(found -> found.declared().request())
+                            .toList()
                     + "; get the deployment from the extension field");
         }
         return super.resolveParameter(parameter, context);
@@ -109,13 +111,13 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
                         type -> ReflectionSupport.findFields(
                                 type, field -> field.getType() == getClass(), HierarchyTraversalMode.BOTTOM_UP)
                                 .stream())
-                .filter(field -> holdsThis(field, context))
+                .filter(field -> isAssignedTo(field, context))
                 .map(field -> field.getDeclaringClass().getSimpleName() + "." + field.getName())
                 .findFirst()
-                .orElseGet(() -> "number " + (Registrations.in(context).size() + 1));
+                .orElseGet(() -> "number " + (Registrations.active(context).size() + 1));
     }
 
-    private boolean holdsThis(Field field, ExtensionContext context) {
+    private boolean isAssignedTo(Field field, ExtensionContext context) {
         Object instance = context.getTestInstance().orElse(null);
         if (instance == null && !ModifierSupport.isStatic(field)) {
             return false;
@@ -134,19 +136,19 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
      */
     abstract static sealed class Builder<B extends DeploymentBuilder<B>, S extends Builder<B, S>>
             permits RedisClusterExtension.Builder, RedisStandaloneExtension.Builder, RedisSentinelExtension.Builder {
-        private final Supplier<B> fresh;
+        private final Supplier<B> factory;
         private final List<DeploymentCustomizer<B>> customizers = new ArrayList<>();
         DeploymentLifecycle lifecycle = DeploymentLifecycle.PER_CLASS;
 
-        Builder(Supplier<B> fresh) {
-            this.fresh = fresh;
+        Builder(Supplier<B> factory) {
+            this.factory = factory;
         }
 
         abstract S self();
 
         /** Validates a setting on a throwaway builder, then records it. */
         final S with(DeploymentCustomizer<B> setting) {
-            setting.customize(fresh.get());
+            setting.customize(factory.get());
             return customize(setting);
         }
 
@@ -194,10 +196,10 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         }
 
         /** Returns a supplier of fully configured builders, one per start. */
-        final Supplier<B> complete() {
+        final Supplier<B> builderFactory() {
             List<DeploymentCustomizer<B>> all = List.copyOf(customizers);
             return () -> {
-                B builder = fresh.get();
+                B builder = factory.get();
                 all.forEach(customizer -> customizer.customize(builder));
                 return builder;
             };

@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.junit5.Declarations.Declared;
+import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,29 +13,29 @@ final class Registrations {
 
     private Registrations() {}
 
-    record Registration(RegisteredExtension<?> extension, Declared declared) {}
+    record Registration(RegisteredExtension<?> extension, Declaration declared) {}
 
     /** Registers an extension for a context, unless it is already active there. */
     static void add(RegisteredExtension<?> extension, ExtensionContext context) {
         if (of(extension, context).isEmpty()) {
-            Declared declared = new Declared(extension.request(context), context);
-            Deployments.computed(context, Deployments.key(KEY, context), Registered.class, Registered::new)
+            Declaration declared = new Declaration(extension.request(context), context);
+            DeploymentStore.getOrCompute(context, DeploymentStore.key(KEY, context), Registered.class, Registered::new)
                     .all()
                     .add(new Registration(extension, declared));
         }
     }
 
-    static Optional<Declared> of(RegisteredExtension<?> extension, ExtensionContext context) {
-        return in(context).stream()
+    static Optional<Declaration> of(RegisteredExtension<?> extension, ExtensionContext context) {
+        return active(context).stream()
                 .filter(found -> found.extension() == extension)
                 .map(Registration::declared)
                 .findFirst();
     }
 
     /** Returns the active extensions, nearest first. */
-    static List<Registration> in(ExtensionContext context) {
-        List<Registration> all = new ArrayList<>(at(context));
-        context.getParent().ifPresent(parent -> all.addAll(in(parent)));
+    static List<Registration> active(ExtensionContext context) {
+        List<Registration> all = new ArrayList<>(registeredAt(context));
+        context.getParent().ifPresent(parent -> all.addAll(active(parent)));
         return all;
     }
 
@@ -43,16 +43,18 @@ final class Registrations {
      * Returns the extensions that resolve parameters: those of the nearest declaring context, or none if an annotation
      * declares a deployment there.
      */
-    static List<Registration> counting(ExtensionContext context) {
-        if (context.getElement().flatMap(Declarations::on).isPresent()) {
+    static List<Registration> resolvers(ExtensionContext context) {
+        if (context.getElement().flatMap(DeploymentAnnotations::findOn).isPresent()) {
             return List.of();
         }
-        List<Registration> here = at(context);
-        return here.isEmpty() ? context.getParent().map(Registrations::counting).orElse(List.of()) : here;
+        List<Registration> local = registeredAt(context);
+        return local.isEmpty()
+                ? context.getParent().map(Registrations::resolvers).orElse(List.of())
+                : local;
     }
 
-    private static List<Registration> at(ExtensionContext context) {
-        return Deployments.found(context, Deployments.key(KEY, context), Registered.class)
+    private static List<Registration> registeredAt(ExtensionContext context) {
+        return DeploymentStore.find(context, DeploymentStore.key(KEY, context), Registered.class)
                 .map(Registered::all)
                 .orElse(List.of());
     }

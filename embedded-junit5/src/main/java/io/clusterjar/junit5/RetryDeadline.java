@@ -15,13 +15,13 @@ final class RetryDeadline {
     private static final String EXCEEDED = "Cluster retry deadline exceeded.";
 
     private final Supplier<Instant> clock;
-    private final Duration longest;
+    private final Duration timeout;
     private final int maxAttempts;
 
     @SuppressWarnings("ThreadLocalUsage") // One per client, discarded with its run.
-    private final ThreadLocal<@Nullable Tried> current = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable CommandState> current = new ThreadLocal<>();
 
-    private static final class Tried {
+    private static final class CommandState {
         /** Null for a keyless command until it is sent. */
         @Nullable
         CommandArguments command;
@@ -32,88 +32,89 @@ final class RetryDeadline {
         boolean forAnyNode;
         boolean paused;
 
-        Tried(@Nullable CommandArguments command, Instant deadline) {
+        CommandState(@Nullable CommandArguments command, Instant deadline) {
             this.command = command;
             this.deadline = deadline;
         }
     }
 
-    RetryDeadline(Supplier<Instant> clock, Duration longest, int maxAttempts) {
+    RetryDeadline(Supplier<Instant> clock, Duration timeout, int maxAttempts) {
         this.clock = clock;
-        this.longest = longest;
+        this.timeout = timeout;
         this.maxAttempts = maxAttempts;
     }
 
     /** Records an attempt that requests a connection. */
-    void connecting(CommandArguments command) {
-        begin(command).connected = true;
+    void onConnect(CommandArguments command) {
+        beginAttempt(command).connected = true;
     }
 
     /**
      * Records a possible attempt of a keyless command. Other callers also list the nodes and never report completion,
      * so the deadline runs from the last attempt before the first pause.
      */
-    void connectingToAny() {
-        Tried tried = current.get();
-        if (tried == null || !tried.forAnyNode || tried.attempts == maxAttempts) {
-            tried = new Tried(null, clock.get().plus(longest));
-            tried.forAnyNode = true;
-            current.set(tried);
-        } else if (tried.paused) {
-            left(tried);
+    void onConnectToAny() {
+        CommandState state = current.get();
+        if (state == null || !state.forAnyNode || state.attempts == maxAttempts) {
+            state = new CommandState(null, clock.get().plus(timeout));
+            state.forAnyNode = true;
+            current.set(state);
+        } else if (state.paused) {
+            remaining(state);
         } else {
-            tried.deadline = clock.get().plus(longest);
+            state.deadline = clock.get().plus(timeout);
         }
-        tried.attempts++;
-        tried.connected = true;
+        state.attempts++;
+        state.connected = true;
     }
 
-    /** Records a send. Without a preceding {@link #connecting}, it follows a redirect or is part of a broadcast. */
-    void sending(CommandArguments command) {
-        Tried tried = current.get();
-        if (tried != null && tried.command == null) {
-            tried.command = command;
+    /** Records a send. Without a preceding {@link #onConnect}, it follows a redirect or is part of a broadcast. */
+    void onSend(CommandArguments command) {
+        CommandState state = current.get();
+        if (state != null && state.command == null) {
+            state.command = command;
         }
-        if (tried == null || tried.command != command || !tried.connected) {
-            tried = begin(command);
+        if (state == null || state.command != command || !state.connected) {
+            state = beginAttempt(command);
         }
-        tried.connected = false;
+        state.connected = false;
     }
 
-    private Tried begin(CommandArguments command) {
-        Tried tried = current.get();
-        if (tried == null || tried.command != command || tried.attempts == maxAttempts) {
-            tried = new Tried(command, clock.get().plus(longest));
-            current.set(tried);
+    private CommandState beginAttempt(CommandArguments command) {
+        CommandState state = current.get();
+        if (state == null || state.command != command || state.attempts == maxAttempts) {
+            state = new CommandState(command, clock.get().plus(timeout));
+            current.set(state);
         } else {
-            left(tried);
+            remaining(state);
         }
-        tried.attempts++;
-        return tried;
+        state.attempts++;
+        return state;
     }
 
     /** Records that the command completed or will not be retried. */
-    void ended() {
+    void onComplete() {
         current.remove();
     }
 
     /** Returns {@code pause}, capped at the remaining time. */
-    Duration atMost(Duration pause) {
-        Tried tried = current.get();
-        if (tried == null) {
+    Duration cap(Duration pause) {
+        CommandState state = current.get();
+        if (state == null) {
             return pause;
         }
-        tried.paused = true;
-        Duration left = left(tried);
-        return pause.compareTo(left) < 0 ? pause : left;
+        state.paused = true;
+        Duration remaining = remaining(state);
+        return pause.compareTo(remaining) < 0 ? pause : remaining;
     }
 
-    private Duration left(Tried tried) {
-        Duration left = Duration.between(clock.get(), tried.deadline);
-        if (left.isNegative() || left.isZero()) { // Includes zero, or virtual time would never pass the deadline.
-            ended();
+    private Duration remaining(CommandState state) {
+        Duration remaining = Duration.between(clock.get(), state.deadline);
+        if (remaining.isNegative()
+                || remaining.isZero()) { // Includes zero, or virtual time would never pass the deadline.
+            onComplete();
             throw new JedisClusterOperationException(EXCEEDED);
         }
-        return left;
+        return remaining;
     }
 }

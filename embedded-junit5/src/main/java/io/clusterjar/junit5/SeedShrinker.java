@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.integration.AttributeText;
+import io.clusterjar.integration.AnnotationAttributes;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
@@ -33,8 +33,8 @@ final class SeedShrinker {
         this.method = method;
     }
 
-    static boolean isWanted(ExtensionContext context) {
-        return SimulatedSeeds.told(context, PARAMETER)
+    static boolean isEnabled(ExtensionContext context) {
+        return SimulatedSeeds.setting(context, PARAMETER)
                 .map(Boolean::parseBoolean)
                 .orElse(false);
     }
@@ -50,19 +50,19 @@ final class SeedShrinker {
     }
 
     /** Shrinks the failure, writes its timeline and returns the report. */
-    String least(Simulation simulation, SeedResult result, Throwable failure) {
+    String shrink(Simulation simulation, SeedResult result, Throwable failure) {
         try {
             Shrunk shrunk = simulation
                     .workload(run -> {
                         SimulatedParameters.close(closeables); // Resources of the previous run.
-                        run.thread(method.getName(), () -> playAgain(run, failure));
+                        run.thread(method.getName(), () -> rerun(run, failure));
                     })
                     .shrink(result);
             return describe(shrunk)
-                    + TimelineReport.ofLeast(
+                    + TimelineReport.ofShrunk(
                             shrunk.simulation().timelineOf(shrunk.after()),
                             result.seed(),
-                            SeedPlayer.cause(shrunk.after().violation().orElseThrow()),
+                            SeedRunner.cause(shrunk.after().violation().orElseThrow()),
                             context);
         } catch (IllegalArgumentException e) {
             return "cannot shrink, because the failure does not recur when only the test method is rerun: "
@@ -74,32 +74,34 @@ final class SeedShrinker {
     }
 
     private static String describe(Shrunk shrunk) {
-        SeedResult least = shrunk.after();
+        SeedResult minimal = shrunk.after();
         StringBuilder out = new StringBuilder();
         out.append("shrunk in ").append(shrunk.runs()).append(" runs from ");
         out.append(shrunk.before().plan().steps().size()).append(" faults to those below; fails after ");
-        out.append(AttributeText.format(least.violatedAt())).append("; reproduce with -D");
+        out.append(AnnotationAttributes.format(minimal.violatedAt())).append("; reproduce with -D");
         out.append(SimulatedSeeds.REPLAY_PARAMETER)
                 .append(" set to\n")
-                .append(least.replayLine())
+                .append(minimal.replayLine())
                 .append('\n');
-        least.plan().steps().forEach(step -> out.append("  fault ").append(step).append('\n'));
+        minimal.plan()
+                .steps()
+                .forEach(step -> out.append("  fault ").append(step).append('\n'));
         return out.toString();
     }
 
-    private void playAgain(Run run, Throwable first) {
+    private void rerun(Run run, Throwable original) {
         current = run;
         try {
             context.getExecutableInvoker().invoke(method, context.getRequiredTestInstance());
         } catch (Exception | AssertionError e) {
-            if (e.getClass() == first.getClass() && place(e).equals(place(first))) {
+            if (e.getClass() == original.getClass() && location(e).equals(location(original))) {
                 throw e;
             } // A different failure does not count.
         }
     }
 
     /** Returns the topmost stack frame in the test class. */
-    private Optional<StackTraceElement> place(Throwable failure) {
+    private Optional<StackTraceElement> location(Throwable failure) {
         String test = method.getDeclaringClass().getName();
         return Arrays.stream(failure.getStackTrace())
                 .filter(frame -> frame.getClassName().equals(test))

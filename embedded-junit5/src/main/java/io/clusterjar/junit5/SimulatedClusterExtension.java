@@ -28,23 +28,23 @@ public final class SimulatedClusterExtension implements TestTemplateInvocationCo
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         Method method = context.getRequiredTestMethod();
-        SimulatedCluster annotation = on(method).orElseThrow();
+        SimulatedCluster annotation = findAnnotation(method).orElseThrow();
         SimulationRequest request = new SimulationRequest(
                 annotation, method.getDeclaringClass().getSimpleName() + "." + method.getName() + "()");
-        Optional<String> line = SimulatedSeeds.told(context, SimulatedSeeds.REPLAY_PARAMETER);
+        Optional<String> line = SimulatedSeeds.setting(context, SimulatedSeeds.REPLAY_PARAMETER);
         if (line.isPresent()) {
-            String asked = line.get();
-            return Stream.of(
-                    new SeedInvocation("replay", new SeedPlayer(request, simulation -> simulation.prepare(asked))));
+            String replayLine = line.get();
+            return Stream.of(new SeedInvocation(
+                    "replay", new SeedRunner(request, simulation -> simulation.prepare(replayLine))));
         }
         return seeds(annotation, request, context).stream()
                 .map(seed -> new SeedInvocation(
-                        "seed " + seed, new SeedPlayer(request, simulation -> simulation.prepare(seed))));
+                        "seed " + seed, new SeedRunner(request, simulation -> simulation.prepare(seed))));
     }
 
     private static List<Long> seeds(SimulatedCluster annotation, SimulationRequest request, ExtensionContext context) {
         try {
-            return SimulatedSeeds.told(context, SimulatedSeeds.SEED_PARAMETER)
+            return SimulatedSeeds.setting(context, SimulatedSeeds.SEED_PARAMETER)
                     .map(text -> SimulatedSeeds.parse(SimulatedSeeds.SEED_PARAMETER, text))
                     .orElseGet(() -> SimulatedSeeds.parse("seeds", annotation.seeds()));
         } catch (IllegalArgumentException e) {
@@ -53,14 +53,16 @@ public final class SimulatedClusterExtension implements TestTemplateInvocationCo
     }
 
     static boolean isSimulated(ExtensionContext context) {
-        return context.getTestMethod().flatMap(SimulatedClusterExtension::on).isPresent();
+        return context.getTestMethod()
+                .flatMap(SimulatedClusterExtension::findAnnotation)
+                .isPresent();
     }
 
-    private static Optional<SimulatedCluster> on(Method method) {
+    private static Optional<SimulatedCluster> findAnnotation(Method method) {
         return AnnotationSupport.findAnnotation(method, SimulatedCluster.class);
     }
 
-    private record SeedInvocation(String name, SeedPlayer player) implements TestTemplateInvocationContext {
+    private record SeedInvocation(String name, SeedRunner runner) implements TestTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocationIndex) {
             return name;
@@ -68,7 +70,7 @@ public final class SimulatedClusterExtension implements TestTemplateInvocationCo
 
         @Override
         public List<Extension> getAdditionalExtensions() {
-            return List.of(player);
+            return List.of(runner);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.integration.AttributeText;
+import io.clusterjar.integration.AnnotationAttributes;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
 import java.time.Duration;
@@ -52,9 +52,9 @@ public final class SimulatedJedis {
     /** The default pause between attempts. */
     public static final Duration DEFAULT_PAUSE = Duration.ofMillis(500);
 
-    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+    private static final Duration NO_LIMIT = Duration.ofDays(36_500);
 
-    private static final Duration LONGEST = Duration.ofDays(50 * 365);
+    private static final Duration MAX_DURATION = Duration.ofDays(50 * 365);
 
     private static final String DEFAULT_NAME = "jedis";
 
@@ -92,12 +92,12 @@ public final class SimulatedJedis {
 
     /** Returns a factory for a virtual-time cluster, with Jedis' defaults and the cluster's password. */
     public static SimulatedJedis in(EmbeddedCluster cluster) {
-        DefaultJedisClientConfig.Builder presets = DefaultJedisClientConfig.builder();
+        DefaultJedisClientConfig.Builder defaults = DefaultJedisClientConfig.builder();
         if (!cluster.password().isEmpty()) {
-            presets.password(cluster.password());
+            defaults.password(cluster.password());
         }
         return new SimulatedJedis(
-                cluster, cluster.clientView(DEFAULT_NAME), presets.build(), DEFAULT_ATTEMPTS, DEFAULT_PAUSE, FOR_EVER);
+                cluster, cluster.clientView(DEFAULT_NAME), defaults.build(), DEFAULT_ATTEMPTS, DEFAULT_PAUSE, NO_LIMIT);
     }
 
     /**
@@ -155,10 +155,12 @@ public final class SimulatedJedis {
 
     private static void check(String name, Duration value) {
         if (value.isNegative()) {
-            throw new IllegalArgumentException(name + "=" + AttributeText.format(value) + " must not be negative");
+            throw new IllegalArgumentException(
+                    name + "=" + AnnotationAttributes.format(value) + " must not be negative");
         }
-        if (value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(name + "=" + AttributeText.format(value) + " must be at most 50 years");
+        if (value.compareTo(MAX_DURATION) > 0) {
+            throw new IllegalArgumentException(
+                    name + "=" + AnnotationAttributes.format(value) + " must be at most 50 years");
         }
     }
 
@@ -196,7 +198,7 @@ public final class SimulatedJedis {
     }
 
     private VirtualClusterProvider provider() {
-        return VirtualClusterProvider.connected(
+        return VirtualClusterProvider.connect(
                 cluster.nodes().stream()
                         .map(node -> new HostAndPort(node.host(), node.port()))
                         .toList(),

@@ -13,7 +13,7 @@ final class SimulatedJedisParameters {
         return switch (request.type().getSimpleName()) {
             case "Jedis" ->
                 jedis.jedis(request.node()
-                        .orElseThrow(() -> request.wrong(
+                        .orElseThrow(() -> request.error(
                                 "select a node with @Master(\"key\"), @Replica(\"key\") or @Node(\"node-1\")")));
             case "JedisCluster" -> jedis.jedisCluster();
             default -> jedis.clusterClient();

@@ -22,9 +22,9 @@ final class SimulatedParameters {
 
     private SimulatedParameters() {}
 
-    static boolean isKnown(ParameterContext parameter) {
+    static boolean supports(ParameterContext parameter) {
         return TYPES.contains(parameter.getParameter().getType())
-                || Handles.isHandle(parameter)
+                || DeploymentParameters.supports(parameter)
                 || ClientParameters.isClient(parameter)
                 || CLIENTS.contains(parameter.getParameter().getType().getName());
     }
@@ -50,11 +50,11 @@ final class SimulatedParameters {
         if (type == Journal.class) {
             return journal(run, closeables);
         }
-        if (Handles.isHandle(parameter)) {
-            return Handles.resolve(request);
+        if (DeploymentParameters.supports(parameter)) {
+            return DeploymentParameters.resolve(request);
         }
         if (!CLIENTS.contains(type.getName())) {
-            throw request.wrong(type.getName()
+            throw request.error(type.getName()
                     + " is not supported in virtual time, because it uses its own threads and "
                     + "clock. Supported parameters: Run, SimulatedClient, History, EmbeddedCluster, "
                     + "ClusterNode, Network, ClusterClock, Await, ClientView, and Jedis' UnifiedJedis, "

@@ -20,14 +20,14 @@ final class SimulatedSeeds {
      * Returns a non-blank configuration parameter, system property or environment variable. Gradle forwards only the
      * environment to tests by default.
      */
-    static Optional<String> told(ExtensionContext context, String parameter) {
+    static Optional<String> setting(ExtensionContext context, String parameter) {
         return context.getConfigurationParameter(parameter)
                 .or(() -> Backstage.setting(parameter))
                 .filter(text -> !text.isBlank());
     }
 
     /** Returns the distinct seeds in {@code text}, in order. */
-    static List<Long> parse(String what, String text) {
-        return Seeds.parse(what, text).all();
+    static List<Long> parse(String name, String text) {
+        return Seeds.parse(name, text).all();
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.check.Invariant;
-import io.clusterjar.integration.AttributeText;
+import io.clusterjar.integration.AnnotationAttributes;
 import io.clusterjar.integration.DeclaredDeployment;
 import io.clusterjar.integration.DeclaredNodes;
 import io.clusterjar.simulation.Simulation;
@@ -14,16 +14,16 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 /** Builds the simulation that a {@link SimulatedCluster} declares. */
 final class SimulationRequest {
     private static final String STANDARD = "standard";
-    private static final Duration WITH_FAULTS = Duration.ofMinutes(1);
-    private static final Duration WITHOUT_FAULTS = Duration.ofHours(1);
+    private static final Duration DURATION_WITH_FAULTS = Duration.ofMinutes(1);
+    private static final Duration DURATION_WITHOUT_FAULTS = Duration.ofHours(1);
 
     private final SimulatedCluster annotation;
-    private final String place;
+    private final String site;
 
-    /** @param place the annotated method, for messages */
-    SimulationRequest(SimulatedCluster annotation, String place) {
+    /** @param site the annotated method, for messages */
+    SimulationRequest(SimulatedCluster annotation, String site) {
         this.annotation = annotation;
-        this.place = place;
+        this.site = site;
     }
 
     Simulation simulation() {
@@ -37,18 +37,18 @@ final class SimulationRequest {
     private Simulation build() {
         String faults = annotation.faults().trim();
         Simulation simulation =
-                Simulation.of(cluster().builder(Instances::make)).endsWithThreads();
+                Simulation.of(cluster().builder(ReflectiveFactory::newInstance)).endsWithThreads();
         if (!faults.isEmpty()) {
             simulation = simulation.faults(faults(faults));
         }
         simulation = simulation.duration(duration(faults.isEmpty()));
         List<Invariant> invariants = new ArrayList<>();
         for (Class<? extends Invariant> type : annotation.invariants()) {
-            invariants.add(Instances.make(type));
+            invariants.add(ReflectiveFactory.newInstance(type));
         }
         simulation = simulation.invariants(invariants);
         for (Class<? extends SimulationSetup> type : annotation.setup()) {
-            simulation = Instances.make(type).apply(simulation);
+            simulation = ReflectiveFactory.newInstance(type).apply(simulation);
         }
         return simulation;
     }
@@ -72,13 +72,13 @@ final class SimulationRequest {
 
     private Duration duration(boolean withoutFaults) {
         if (annotation.duration().isEmpty()) {
-            return withoutFaults ? WITHOUT_FAULTS : WITH_FAULTS;
+            return withoutFaults ? DURATION_WITHOUT_FAULTS : DURATION_WITH_FAULTS;
         }
-        return AttributeText.duration("duration", annotation.duration());
+        return AnnotationAttributes.duration("duration", annotation.duration());
     }
 
     @Override
     public String toString() {
-        return "@SimulatedCluster on " + place;
+        return "@SimulatedCluster on " + site;
     }
 }

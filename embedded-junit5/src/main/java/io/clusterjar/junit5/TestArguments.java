@@ -26,7 +26,7 @@ final class TestArguments {
     private TestArguments() {}
 
     /** Returns true if JUnit supplies the parameter as a test argument. */
-    static boolean fill(ParameterContext parameter, BooleanSupplier isCluster) {
+    static boolean supplies(ParameterContext parameter, BooleanSupplier isCluster) {
         if (!isPlainNode(parameter.getParameter()) || !isParameterized(parameter.getDeclaringExecutable())) {
             return false;
         }

@@ -14,25 +14,25 @@ final class TimelineReport {
      * @param number the position among the test's deployments, starting at 1
      */
     static String of(Timeline timeline, int number, Throwable failure, ExtensionContext context) {
-        String which = number == 1 ? "" : "-deployment-" + number;
-        return of(timeline, failure, context, methodName(context) + invocation(context) + which);
+        String suffix = number == 1 ? "" : "-deployment-" + number;
+        return of(timeline, failure, context, methodName(context) + invocation(context) + suffix);
     }
 
     /** Reports a simulation run. The file name depends on the seed, not on the invocation number. */
     static String ofSeed(Timeline timeline, long seed, Throwable failure, ExtensionContext context) {
         boolean isReplay =
-                SimulatedSeeds.told(context, SimulatedSeeds.REPLAY_PARAMETER).isPresent();
+                SimulatedSeeds.setting(context, SimulatedSeeds.REPLAY_PARAMETER).isPresent();
         return of(timeline, failure, context, methodName(context) + "-seed-" + seed + (isReplay ? "-replay" : ""));
     }
 
     /** Reports a shrunk run. */
-    static String ofLeast(Timeline timeline, long seed, Throwable failure, ExtensionContext context) {
+    static String ofShrunk(Timeline timeline, long seed, Throwable failure, ExtensionContext context) {
         return of(timeline, failure, context, methodName(context) + "-seed-" + seed + "-shrunk");
     }
 
     private static String of(Timeline timeline, Throwable failure, ExtensionContext context, String file) {
         return new FailedTest(method(context).getTestClass().orElse(null), context.getDisplayName(), file)
-                .story(
+                .report(
                         timeline,
                         failure,
                         context.getConfigurationParameter(Timeline.DIRECTORY_PROPERTY)
@@ -52,7 +52,7 @@ final class TimelineReport {
 
     /** A dynamic test's context has no method or class, so this returns the context of its factory. */
     private static ExtensionContext method(ExtensionContext context) {
-        return Deployments.test(context).orElse(context);
+        return DeploymentStore.testContext(context).orElse(context);
     }
 
     private static String methodName(ExtensionContext context) {

@@ -11,7 +11,7 @@ import redis.clients.jedis.executors.ClusterCommandExecutor;
 /** Jedis' retry logic with pauses and the deadline in virtual time. */
 final class VirtualClusterExecutor extends ClusterCommandExecutor {
     /** Jedis measures this in real time, so it must never expire. */
-    private static final Duration FOR_EVER = Duration.ofDays(365);
+    private static final Duration NO_LIMIT = Duration.ofDays(365);
 
     private final RetryDeadline deadline;
     private final Duration pause;
@@ -19,7 +19,7 @@ final class VirtualClusterExecutor extends ClusterCommandExecutor {
 
     @SuppressWarnings("deprecation") // The other constructor differs between Jedis versions.
     VirtualClusterExecutor(VirtualClusterProvider provider, int attempts, Duration pause, Consumer<Duration> sleep) {
-        super(provider, attempts, FOR_EVER);
+        super(provider, attempts, NO_LIMIT);
         this.deadline = provider.deadline();
         this.pause = pause;
         this.sleep = sleep;
@@ -27,23 +27,23 @@ final class VirtualClusterExecutor extends ClusterCommandExecutor {
 
     @Override
     protected <T> T execute(Connection connection, CommandObject<T> command) {
-        deadline.sending(command.getArguments());
-        boolean again = false;
+        deadline.onSend(command.getArguments());
+        boolean willRetry = false;
         try {
             return super.execute(connection, command);
         } catch (JedisConnectionException | JedisRedirectionException e) {
-            again = true;
+            willRetry = true;
             throw e;
         } finally {
-            if (!again) {
-                deadline.ended();
+            if (!willRetry) {
+                deadline.onComplete();
             }
         }
     }
 
     /** Ignores Jedis' backoff, which depends on the real clock. */
     @Override
-    protected void sleep(long drawnMs) {
-        sleep.accept(deadline.atMost(pause));
+    protected void sleep(long backoffMs) {
+        sleep.accept(deadline.cap(pause));
     }
 }

@@ -31,7 +31,7 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
      */
     private static final String NO_ERROR_PROPERTY = "jedis.cluster.initNoError";
 
-    private static final Object CONSTRUCTION = new Object();
+    private static final Object CONSTRUCTION_LOCK = new Object();
 
     private final Set<HostAndPort> startNodes;
     private final VirtualClusterSlots slots;
@@ -42,59 +42,59 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
             JedisClientConfig config,
             Function<HostAndPort, JedisSocketFactory> sockets,
             RetryDeadline deadline) {
-        super(new Nobody(), config);
+        super(new NoSeedNodes(), config);
         this.deadline = deadline;
         this.startNodes = new LinkedHashSet<>(startNodes);
         this.slots = new VirtualClusterSlots(this.startNodes, config, sockets);
     }
 
     /** Creates a provider and loads the slot map. */
-    static VirtualClusterProvider connected(
+    static VirtualClusterProvider connect(
             List<HostAndPort> startNodes,
             JedisClientConfig config,
             Function<HostAndPort, JedisSocketFactory> sockets,
             RetryDeadline deadline) {
-        VirtualClusterProvider provider = quietly(startNodes, config, sockets, deadline);
+        VirtualClusterProvider provider = createUnconnected(startNodes, config, sockets, deadline);
         provider.discover();
         return provider;
     }
 
     private void discover() {
-        JedisClusterOperationException nobody =
+        JedisClusterOperationException failure =
                 new JedisClusterOperationException("Could not initialize cluster slots cache.");
         for (ConnectionPool node : slots.getShuffledNodesPool()) { // Only the seed nodes so far.
             try (Connection connection = node.getResource()) {
                 slots.discoverClusterNodesAndSlots(connection);
                 return;
             } catch (JedisException e) {
-                nobody.addSuppressed(e);
+                failure.addSuppressed(e);
             }
         }
-        throw nobody;
+        throw failure;
     }
 
-    private static VirtualClusterProvider quietly(
+    private static VirtualClusterProvider createUnconnected(
             List<HostAndPort> startNodes,
             JedisClientConfig config,
             Function<HostAndPort, JedisSocketFactory> sockets,
             RetryDeadline deadline) {
-        synchronized (CONSTRUCTION) {
-            String before = System.getProperty(NO_ERROR_PROPERTY);
+        synchronized (CONSTRUCTION_LOCK) {
+            String previous = System.getProperty(NO_ERROR_PROPERTY);
             System.setProperty(NO_ERROR_PROPERTY, "");
             try {
                 return new VirtualClusterProvider(startNodes, config, sockets, deadline);
             } finally {
-                if (before == null) {
+                if (previous == null) {
                     System.clearProperty(NO_ERROR_PROPERTY);
                 } else {
-                    System.setProperty(NO_ERROR_PROPERTY, before);
+                    System.setProperty(NO_ERROR_PROPERTY, previous);
                 }
             }
         }
     }
 
     /** An empty set that passes the non-empty check of the superclass. */
-    private static final class Nobody extends AbstractSet<HostAndPort> {
+    private static final class NoSeedNodes extends AbstractSet<HostAndPort> {
         @Override
         public Iterator<HostAndPort> iterator() {
             return Collections.emptyIterator();
@@ -156,34 +156,34 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
 
     @Override
     public Connection getConnection(CommandArguments args) {
-        deadline.connecting(args);
-        Set<Integer> wanted = slotsOf(args);
-        return wanted.isEmpty()
+        deadline.onConnect(args);
+        Set<Integer> keySlots = slotsOf(args);
+        return keySlots.isEmpty()
                 ? getConnection()
-                : getConnectionFromSlot(wanted.iterator().next());
+                : getConnectionFromSlot(keySlots.iterator().next());
     }
 
     @Override
     public Connection getReplicaConnection(CommandArguments args) {
-        deadline.connecting(args);
-        Set<Integer> wanted = slotsOf(args);
-        return wanted.isEmpty()
+        deadline.onConnect(args);
+        Set<Integer> keySlots = slotsOf(args);
+        return keySlots.isEmpty()
                 ? getConnection()
-                : getReplicaConnectionFromSlot(wanted.iterator().next());
+                : getReplicaConnectionFromSlot(keySlots.iterator().next());
     }
 
     private static Set<Integer> slotsOf(CommandArguments args) {
-        Set<Integer> wanted = CommandSlots.of(args);
-        if (wanted.size() > 1) {
+        Set<Integer> keySlots = CommandSlots.of(args);
+        if (keySlots.size() > 1) {
             throw new JedisClusterOperationException("Cannot get connection for command with multiple hash slots");
         }
-        return wanted;
+        return keySlots;
     }
 
     /** Connects to the first master that responds. */
     @Override
     public Connection getConnection() {
-        JedisClusterOperationException nobody = new JedisClusterOperationException("No reachable node in cluster.");
+        JedisClusterOperationException failure = new JedisClusterOperationException("No reachable node in cluster.");
         for (ConnectionPool pool : slots.getShuffledPrimaryNodesPool()) {
             Connection connection = null;
             try {
@@ -191,15 +191,15 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
                 connection.ping();
                 return connection;
             } catch (JedisException e) {
-                if (nobody.getSuppressed().length == 0) {
-                    nobody.addSuppressed(e);
+                if (failure.getSuppressed().length == 0) {
+                    failure.addSuppressed(e);
                 }
                 if (connection != null) {
                     connection.close();
                 }
             }
         }
-        throw nobody;
+        throw failure;
     }
 
     @Override
@@ -228,13 +228,13 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
     /** Jedis 8 selects nodes for keyless commands from this map and from that of the masters. */
     @Override
     public Map<String, ConnectionPool> getConnectionMap() {
-        deadline.connectingToAny();
+        deadline.onConnectToAny();
         return Collections.unmodifiableMap(getNodes());
     }
 
     @Override
     public Map<String, ConnectionPool> getPrimaryNodesConnectionMap() {
-        deadline.connectingToAny();
+        deadline.onConnectToAny();
         return Collections.unmodifiableMap(getPrimaryNodes());
     }
 }

@@ -29,7 +29,7 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
 
     private final Map<String, ConnectionPool> pools = new TreeMap<>();
     /** The nodes reported during the current refresh. Never iterated. */
-    private final Set<String> named = new HashSet<>();
+    private final Set<String> reported = new HashSet<>();
 
     private @Nullable Thread renewing;
     private final JedisClientConfig config;
@@ -55,17 +55,17 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
         renewing = Thread.currentThread();
         try {
             super.renewClusterSlots(connection);
-            if (!named.isEmpty()) { // Empty if no node replied.
+            if (!reported.isEmpty()) { // Empty if no node replied.
                 pools.entrySet().removeIf(node -> {
-                    boolean gone = !named.contains(node.getKey());
-                    if (gone) {
+                    boolean removed = !reported.contains(node.getKey());
+                    if (removed) {
                         node.getValue().destroy();
                     }
-                    return gone;
+                    return removed;
                 });
             }
         } finally {
-            named.clear();
+            reported.clear();
             renewing = null;
         }
     }
@@ -74,9 +74,9 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
     public ConnectionPool setupNodeIfNotExist(HostAndPort node) {
         String key = getNodeKey(node);
         if (renewing == Thread.currentThread()) {
-            named.add(key);
+            reported.add(key);
         }
-        return pools.computeIfAbsent(key, none -> newPool(node, -1));
+        return pools.computeIfAbsent(key, absent -> newPool(node, -1));
     }
 
     private ConnectionPool newPool(HostAndPort node, int maxIdle) {
@@ -106,9 +106,9 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
     /** Returns the seed nodes, then the others in address order. */
     @Override
     public List<ConnectionPool> getShuffledNodesPool() {
-        Map<String, ConnectionPool> asked = new LinkedHashMap<>(startNodes);
-        pools.forEach(asked::putIfAbsent);
-        return new ArrayList<>(asked.values());
+        Map<String, ConnectionPool> ordered = new LinkedHashMap<>(startNodes);
+        pools.forEach(ordered::putIfAbsent);
+        return new ArrayList<>(ordered.values());
     }
 
     @Override

@@ -39,8 +39,8 @@ final class VirtualSocketFactory extends DefaultJedisSocketFactory {
         } catch (IOException e) {
             try {
                 socket.close();
-            } catch (IOException again) {
-                e.addSuppressed(again);
+            } catch (IOException closeFailure) {
+                e.addSuppressed(closeFailure);
             }
             throw new JedisConnectionException("Failed to create socket to " + address + ".", e);
         }

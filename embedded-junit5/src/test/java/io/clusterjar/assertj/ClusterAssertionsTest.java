@@ -29,7 +29,7 @@ class ClusterAssertionsTest {
     }
 
     @Test
-    void shouldAgreeWhenAllIsWell(
+    void shouldPassWhenTheClusterIsHealthy(
             EmbeddedCluster cluster, @Master(KEY) ClusterNode master, @Replica(KEY) ClusterNode replica) {
         master.execute("SET", KEY, "book");
         cluster.await().replicated();
@@ -48,7 +48,7 @@ class ClusterAssertionsTest {
     }
 
     @Test
-    void shouldSeeWhichKeysANodeHasWhoeverServesThem(EmbeddedCluster cluster, @Master(KEY) ClusterNode from) {
+    void shouldCheckKeysRegardlessOfSlotOwnership(EmbeddedCluster cluster, @Master(KEY) ClusterNode from) {
         String odd = "{cart:42}:[x]*";
         from.execute("MSET", KEY, "book", odd, "1", "{cart:42}:x1", "1");
         ClusterNode to = cluster.masters().stream()
@@ -69,7 +69,7 @@ class ClusterAssertionsTest {
 
     @Test
     @RedisCluster(masters = 1)
-    void shouldNotCallAClusterWellOfWhichNoNodeRuns(EmbeddedCluster cluster) {
+    void shouldFailWhenNoNodeIsRunning(EmbeddedCluster cluster) {
         cluster.node(0).crash();
 
         assertFails(
@@ -83,7 +83,7 @@ class ClusterAssertionsTest {
     }
 
     @Test
-    void shouldSayWhatIsOtherwiseAndHowTheClusterStands(
+    void shouldReportTheMismatchAndTheClusterState(
             EmbeddedCluster cluster, @Master(KEY) ClusterNode master, @Replica(KEY) ClusterNode replica) {
         assertFails(
                 () -> assertThat(replica).describedAs("the new one").isMaster(),
@@ -107,7 +107,7 @@ class ClusterAssertionsTest {
     }
 
     @Test
-    void shouldWaitOnlyWhereItIsAskedTo(EmbeddedCluster cluster, @Master(KEY) ClusterNode old) {
+    void shouldWaitOnlyInsideUntilAsserted(EmbeddedCluster cluster, @Master(KEY) ClusterNode old) {
         old.execute("SET", KEY, "book");
         cluster.await().replicated();
         old.crash();
@@ -144,7 +144,7 @@ class ClusterAssertionsTest {
 
     @Test
     @RedisCluster(masters = 1)
-    void shouldFailWhenASlotIsNobodys(EmbeddedCluster cluster) {
+    void shouldFailWhenASlotIsUnassigned(EmbeddedCluster cluster) {
         int slot = EmbeddedCluster.slotOf(KEY);
         cluster.node(0).execute("CLUSTER", "DELSLOTS", Integer.toString(slot));
 
@@ -158,7 +158,7 @@ class ClusterAssertionsTest {
 
     @Test
     @RedisStandalone(replicas = 1)
-    void shouldSpeakOfStandaloneRedisToo(EmbeddedRedis redis) {
+    void shouldSupportStandaloneDeployments(EmbeddedRedis redis) {
         redis.await().replicated();
         assertThat(redis).hasReplicated().hasNoFaults().hasMasters(1).hasReplicas(1);
         assertThat(redis.node(1)).isReplicaOf(redis.initialMaster());

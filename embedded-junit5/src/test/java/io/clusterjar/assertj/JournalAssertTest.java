@@ -34,15 +34,15 @@ class JournalAssertTest {
     }
 
     @Test
-    void shouldAgreeWithWhatClientsDid(
+    void shouldPassWhenRequestsMatch(
             Journal journal,
             RedisClusterClient jedis,
-            @View("z1") RedisClusterClient there,
+            @View("z1") RedisClusterClient viewClient,
             @View("z1") ClientView z1,
             @Master(KEY) ClusterNode master) {
         jedis.set(KEY, "book");
         jedis.get(KEY);
-        there.get(KEY);
+        viewClient.get(KEY);
         jedis.eval("return redis.call('INCR', KEYS[1])", 1, "{cart:42}:count");
 
         assertThat(journal).node(master).received("GET").onKey("cart:*").times(2);
@@ -73,7 +73,7 @@ class JournalAssertTest {
     }
 
     @Test
-    void shouldSayWhatWasReceivedInstead(
+    void shouldListRecordedRequestsOnFailure(
             Journal journal, RedisClusterClient jedis, @Master(KEY) ClusterNode master, EmbeddedCluster cluster) {
         assertFails(() -> assertThat(journal).received("DEL"), "the nodes to have received DEL\n", "recorded requests");
         jedis.get(KEY);
@@ -99,7 +99,7 @@ class JournalAssertTest {
     }
 
     @Test
-    void shouldCountWhatStillWaitsForItsReply(Journal journal, EmbeddedCluster cluster, @Master(KEY) ClusterNode master)
+    void shouldCountPendingRequests(Journal journal, EmbeddedCluster cluster, @Master(KEY) ClusterNode master)
             throws Exception {
         try (Jedis jedis = new Jedis(master.host(), master.port(), 60_000)) {
             CompletableFuture<?> popped = CompletableFuture.supplyAsync(() -> jedis.blpop(0, KEY));
@@ -123,7 +123,7 @@ class JournalAssertTest {
     }
 
     @Test
-    void shouldCountNumbersAmongAllThatThePatternMeans(Journal journal, RedisClusterClient jedis) {
+    void shouldCountOrdinalsAmongAllMatchesOfThePattern(Journal journal, RedisClusterClient jedis) {
         jedis.set(KEY, "book");
         jedis.set("cart:43", "pen");
         jedis.set(KEY, "lamp");
@@ -141,7 +141,7 @@ class JournalAssertTest {
     }
 
     @Test
-    void shouldRefuseToCountWhenSomethingIsForgotten(Journal journal, RedisClusterClient jedis) {
+    void shouldRefuseToCountWhenEntriesWereDropped(Journal journal, RedisClusterClient jedis) {
         String large = "x".repeat(1000);
         String[] many = new String[101];
         java.util.Arrays.fill(many, large);
@@ -174,7 +174,7 @@ class JournalAssertTest {
 
     @Test
     @RedisCluster(journal = true)
-    void shouldTellTheLastRequestsWhenAJournalIsKept(EmbeddedCluster cluster, RedisClusterClient jedis) {
+    void shouldDescribeTheLastRequestsWhenTheJournalIsEnabled(EmbeddedCluster cluster, RedisClusterClient jedis) {
         jedis.set(KEY, "book");
 
         assertThat(cluster.journal()).received("SET");

@@ -4,7 +4,7 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
-class LettuceResp2Test extends LettuceStory {
+class LettuceResp2Test extends LettuceScenarios {
     LettuceResp2Test() {
         super(ProtocolVersion.RESP2);
     }

@@ -2,7 +2,7 @@ package io.clusterjar.clients;
 
 import io.lettuce.core.protocol.ProtocolVersion;
 
-class LettuceResp3Test extends LettuceStory {
+class LettuceResp3Test extends LettuceScenarios {
     LettuceResp3Test() {
         super(ProtocolVersion.RESP3);
     }

@@ -28,7 +28,7 @@ import redis.clients.jedis.HostAndPort;
 
 /** Runs unmodified rate limiters: Bucket4j with Lettuce and Jedis, and the Lua script of Spring Cloud Gateway. */
 class RateLimiterLibrariesTest {
-    private static final Duration LIFE = Duration.ofMinutes(1);
+    private static final Duration TTL = Duration.ofMinutes(1);
 
     private EmbeddedCluster cluster;
     private Fault frozen;
@@ -49,9 +49,9 @@ class RateLimiterLibrariesTest {
     void shouldLimitWithBucket4jOverLettuce() {
         try (RedisClusterClient client =
                 RedisClusterClient.create("redis://" + cluster.addresses().get(0))) {
-            shouldRefill(Bucket4jLettuce.casBasedBuilder(client)
-                    .clientClock(new ClockOfCluster(cluster))
-                    .expirationAfterWrite(ExpirationAfterWriteStrategy.fixedTimeToLive(LIFE))
+            assertRefills(Bucket4jLettuce.casBasedBuilder(client)
+                    .clientClock(new ClusterTimeMeter(cluster))
+                    .expirationAfterWrite(ExpirationAfterWriteStrategy.fixedTimeToLive(TTL))
                     .build());
         }
     }
@@ -60,15 +60,15 @@ class RateLimiterLibrariesTest {
     void shouldLimitWithBucket4jOverJedis() {
         HostAndPort address = HostAndPort.from(cluster.addresses().get(0));
         try (redis.clients.jedis.RedisClusterClient client = redis.clients.jedis.RedisClusterClient.create(address)) {
-            shouldRefill(Bucket4jJedis.casBasedBuilder(client)
-                    .clientClock(new ClockOfCluster(cluster))
-                    .expirationAfterWrite(ExpirationAfterWriteStrategy.fixedTimeToLive(LIFE))
+            assertRefills(Bucket4jJedis.casBasedBuilder(client)
+                    .clientClock(new ClusterTimeMeter(cluster))
+                    .expirationAfterWrite(ExpirationAfterWriteStrategy.fixedTimeToLive(TTL))
                     .build());
         }
     }
 
     /** Checks a bucket with a capacity of three that refills one token per second, and expires when it is idle. */
-    private void shouldRefill(ProxyManager<byte[]> buckets) {
+    private void assertRefills(ProxyManager<byte[]> buckets) {
         byte[] key = "visitor".getBytes(StandardCharsets.UTF_8);
         BucketConfiguration limit = BucketConfiguration.builder()
                 .addLimit(bandwidth -> bandwidth.capacity(3).refillGreedy(1, Duration.ofSeconds(1)))
@@ -83,7 +83,7 @@ class RateLimiterLibrariesTest {
         assertThat(bucket.tryConsume(1)).isTrue();
         assertThat(buckets.getProxyConfiguration(key)).isPresent();
 
-        cluster.clock().advance(LIFE.plusSeconds(1));
+        cluster.clock().advance(TTL.plusSeconds(1));
 
         assertThat(buckets.getProxyConfiguration(key)).isEmpty();
     }
@@ -120,7 +120,7 @@ class RateLimiterLibrariesTest {
     }
 
     /** Supplies the cluster's time to Bucket4j, which uses a client-side clock. */
-    private record ClockOfCluster(EmbeddedCluster cluster) implements TimeMeter {
+    private record ClusterTimeMeter(EmbeddedCluster cluster) implements TimeMeter {
         @Override
         public long currentTimeNanos() {
             Instant now = cluster.clock().now();

@@ -12,7 +12,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
 /** Runs the scenarios with Redisson buckets. Slots are migrated with Jedis, because Redisson has no API for that. */
-class RedissonTest extends ClientStory {
+class RedissonTest extends ClusterClientScenarios {
     private static final int TIMEOUT_MS = 500;
     private static final int SCAN_INTERVAL_MS = 100;
 
@@ -22,7 +22,7 @@ class RedissonTest extends ClientStory {
     }
 
     @Override
-    Class<?> typeOfClient() {
+    Class<?> clientType() {
         return Redisson.class;
     }
 
@@ -55,9 +55,9 @@ class RedissonTest extends ClientStory {
         }
 
         @Override
-        public void send(ClusterNode node, String... words) {
+        public void send(ClusterNode node, String... args) {
             try (Jedis direct = new Jedis(node.host(), node.port())) {
-                direct.sendCommand(Protocol.Command.valueOf(words[0]), Arrays.copyOfRange(words, 1, words.length));
+                direct.sendCommand(Protocol.Command.valueOf(args[0]), Arrays.copyOfRange(args, 1, args.length));
             }
         }
 

@@ -20,7 +20,7 @@ import redis.clients.jedis.RedisClient;
 @SuppressWarnings("deprecation")
 class BadAnnotationTest {
     private static void assertRefused(Class<?> type, String... parts) {
-        assertThat(Kit.failure(type)).as("%s", type).hasMessageContainingAll(parts);
+        assertThat(CaseRunner.failure(type)).as("%s", type).hasMessageContainingAll(parts);
     }
 
     static class Any {
@@ -74,7 +74,7 @@ class BadAnnotationTest {
     }
 
     @RedisStandalone(customizer = WithArgument.class)
-    static class CustomizerThatCannotBeMade extends Any {}
+    static class CustomizerWithoutDefaultConstructor extends Any {}
 
     @RedisCluster(ports = {7001, 7002})
     static class TooFewPorts extends Any {}
@@ -106,12 +106,12 @@ class BadAnnotationTest {
                 "@RedisStandalone on PasswordTwice",
                 "password and requirepass in config are both set");
         assertRefused(BadCustomizer.class, "customizer " + NoLoops.class.getName() + ": eventLoops=0 is not");
-        assertRefused(CustomizerThatCannotBeMade.class, "WithArgument requires a no-argument constructor");
+        assertRefused(CustomizerWithoutDefaultConstructor.class, "WithArgument requires a no-argument constructor");
         assertRefused(TooFewPorts.class, "ports=[7001, 7002] has 2 ports for 3 nodes");
     }
 
     @Test
-    void shouldRefuseTwoDeploymentsAtOnePlace() {
+    void shouldRejectTwoDeploymentsOnOneElement() {
         assertRefused(Two.class, "Two declares more than one deployment", "@RedisCluster", "@RedisStandalone");
         assertRefused(TwoOnMethod.class, "TwoOnMethod.test() declares more than one deployment");
     }
@@ -204,7 +204,7 @@ class BadAnnotationTest {
     }
 
     @Test
-    void shouldSayWhatAParameterCouldBe() {
+    void shouldSuggestAFixWhenAParameterIsInvalid() {
         assertRefused(
                 MasterInStandalone.class, "@Master requires a cluster", "@RedisStandalone on", "@Node(\"node-1\")");
         assertRefused(ClusterInStandalone.class, "requires a cluster", "use EmbeddedRedis");

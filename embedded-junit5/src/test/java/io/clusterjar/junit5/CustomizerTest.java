@@ -22,7 +22,7 @@ class CustomizerTest {
 
     @Test
     @RedisCluster(masters = 1, config = "hz=20", customizer = Secret.class)
-    void shouldHaveTheLastWordWhenAClusterIsCustomized(EmbeddedCluster cluster, UnifiedJedis jedis) {
+    void shouldOverrideAttributesWhenAClusterIsCustomized(EmbeddedCluster cluster, UnifiedJedis jedis) {
         assertThat(cluster.node(0).execute("CONFIG", "GET", "hz")).isEqualTo(List.of("hz", "30"));
         assertThat(cluster.password()).isEqualTo("from the customizer");
         assertThat(jedis.set("k", "v")).isEqualTo("OK");
@@ -37,7 +37,7 @@ class CustomizerTest {
 
     @Test
     @RedisStandalone(config = "RequirePass = secret", customizer = MoreReplicas.class)
-    void shouldTellClientsAndReplicasAPasswordInAnyLetters(EmbeddedRedis redis, UnifiedJedis jedis) {
+    void shouldPassThePasswordToClientsAndReplicasRegardlessOfCase(EmbeddedRedis redis, UnifiedJedis jedis) {
         assertThat(redis.password()).isEqualTo("secret");
         assertThat(jedis.set("k", "v")).isEqualTo("OK");
         assertThat(redis.replicas()).hasSize(2);

@@ -22,7 +22,7 @@ import redis.clients.jedis.UnifiedJedis;
 @SuppressWarnings("deprecation")
 class FailoverWithClientsTest {
     @Test
-    void shouldGoOnWithJedisClusterWhenMasterCrashes(
+    void shouldRecoverWithJedisClusterWhenMasterCrashes(
             EmbeddedCluster cluster, @Master("k") ClusterNode old, JedisCluster jedis) {
         jedis.set("k", "before");
         failOver(cluster, old);
@@ -31,7 +31,7 @@ class FailoverWithClientsTest {
     }
 
     @Test
-    void shouldGoOnWithUnifiedJedisWhenMasterCrashes(
+    void shouldRecoverWithUnifiedJedisWhenMasterCrashes(
             EmbeddedCluster cluster, @Master("k") ClusterNode old, UnifiedJedis jedis) {
         jedis.set("k", "before");
         failOver(cluster, old);
@@ -40,7 +40,7 @@ class FailoverWithClientsTest {
     }
 
     @Test
-    void shouldGoOnWithJedisClientWhenMasterCrashes(
+    void shouldRecoverWithJedisClientWhenMasterCrashes(
             EmbeddedCluster cluster, @Master("k") ClusterNode old, redis.clients.jedis.RedisClusterClient jedis) {
         jedis.set("k", "before");
         failOver(cluster, old);
@@ -48,7 +48,7 @@ class FailoverWithClientsTest {
     }
 
     @Test
-    void shouldGoOnWithLettuceWhenMasterCrashes(
+    void shouldRecoverWithLettuceWhenMasterCrashes(
             EmbeddedCluster cluster,
             @Master("k") ClusterNode old,
             StatefulRedisClusterConnection<String, String> connection) {
@@ -59,7 +59,7 @@ class FailoverWithClientsTest {
     }
 
     @Test
-    void shouldSendToTheSuccessorWhatLettuceKeptForADeadMaster(
+    void shouldSendBufferedLettuceCommandsToTheNewMaster(
             EmbeddedCluster cluster,
             @Master("k") ClusterNode old,
             StatefulRedisClusterConnection<String, String> connection) {
@@ -72,7 +72,7 @@ class FailoverWithClientsTest {
     }
 
     @Test
-    void shouldHandOutOneLettuceClientPerTypeAndTest(
+    void shouldInjectOneLettuceClientPerTypeAndTest(
             RedisClusterClient client, RedisClusterClient same, RedisAdvancedClusterCommands<String, String> commands) {
         assertThat(client).isSameAs(same);
         commands.set("k", "1");
@@ -82,7 +82,7 @@ class FailoverWithClientsTest {
     }
 
     @Test
-    void shouldGoOnWithRedissonWhenMasterCrashes(
+    void shouldRecoverWithRedissonWhenMasterCrashes(
             EmbeddedCluster cluster, @Master("k") ClusterNode old, RedissonClient redisson) {
         var bucket = redisson.<String>getBucket("k", StringCodec.INSTANCE);
         bucket.set("before");
@@ -99,13 +99,13 @@ class FailoverWithClientsTest {
             EmbeddedCluster cluster,
             @Master("k") ClusterNode b,
             @View("z1") io.clusterjar.ClientView z1,
-            @View("z1") JedisCluster beside,
-            JedisCluster elsewhere) {
+            @View("z1") JedisCluster minority,
+            JedisCluster majority) {
         z1.placeWith(b);
         cluster.network().isolate(b);
-        beside.set("k", "beside");
+        minority.set("k", "beside");
         cluster.await().fastForward().masterOf("k").isNot(b);
-        assertThat(elsewhere.get("k")).isNull();
+        assertThat(majority.get("k")).isNull();
     }
 
     private static void failOver(EmbeddedCluster cluster, ClusterNode old) {

@@ -48,8 +48,8 @@ class FailureReportTest {
     }
 
     @Test
-    void shouldKeepTheFailureAndTellRolesEpochsFaultsAndEvents() {
-        Throwable failure = Kit.failure(ComparingCase.class);
+    void shouldKeepTheFailureAndReportRolesEpochsFaultsAndEvents() {
+        Throwable failure = CaseRunner.failure(ComparingCase.class);
 
         assertThat(failure).isExactlyInstanceOf(AssertionFailedError.class);
         AssertionFailedError error = (AssertionFailedError) failure;
@@ -75,7 +75,7 @@ class FailureReportTest {
 
     @Test
     void shouldKeepTheCauseOfAPlainAssertion() {
-        Throwable failure = Kit.failure(PlainCase.class);
+        Throwable failure = CaseRunner.failure(PlainCase.class);
 
         assertThat(failure).isExactlyInstanceOf(AssertionError.class).hasRootCauseMessage("cause");
         assertThat(failure.getMessage())
@@ -92,8 +92,8 @@ class FailureReportTest {
     }
 
     @Test
-    void shouldTellTheStateOnceWhenTheAssertionHasToldIt() {
-        assertThat(Kit.failure(OwnAssertionCase.class).getMessage())
+    void shouldReportTheStateOnceWhenTheAssertionIncludesIt() {
+        assertThat(CaseRunner.failure(OwnAssertionCase.class).getMessage())
                 .contains("2 masters", "see the state above", "VIOLATION")
                 .containsOnlyOnce("active faults");
     }
@@ -108,7 +108,7 @@ class FailureReportTest {
 
     @Test
     void shouldShowTheStateInTheStackTraceOfAnException() {
-        Throwable failure = Kit.failure(ExceptionCase.class);
+        Throwable failure = CaseRunner.failure(ExceptionCase.class);
 
         assertThat(failure).hasMessage("of the application");
         StringWriter trace = new StringWriter();
@@ -197,14 +197,14 @@ class FailureReportTest {
     }
 
     @Test
-    void shouldTellWhatAnAssertionOfAnotherExtensionFailedWith() {
-        Throwable failure = Kit.failure(ExtensionAssertionCase.class);
+    void shouldReportTheStateWhenAnAssertionOfAnotherExtensionFails() {
+        Throwable failure = CaseRunner.failure(ExtensionAssertionCase.class);
         assertThat(failure).isExactlyInstanceOf(AssertionError.class).hasMessage("in another extension");
         assertThat(state(failure).getMessage()).contains("node-1");
     }
 
     @Test
-    void shouldTellWhereverItFailed() {
+    void shouldReportTheStateInEveryLifecyclePhase() {
         for (Class<?> type : new Class<?>[] {
             BeforeEachCase.class,
             AfterEachCase.class,
@@ -213,7 +213,7 @@ class FailureReportTest {
             DynamicCase.class,
             ExtensionCase.class
         }) {
-            Throwable failure = Kit.failure(type);
+            Throwable failure = CaseRunner.failure(type);
             assertThat(failure).as("%s", type).isExactlyInstanceOf(IllegalStateException.class);
             assertThat(state(failure).getMessage()).as("%s", type).contains("node-1");
         }
@@ -228,8 +228,8 @@ class FailureReportTest {
     }
 
     @Test
-    void shouldSayNothingOfTestsThatAreAborted() {
-        assertThat(Kit.failure(AbortedCase.class).getSuppressed()).isEmpty();
+    void shouldReportNothingWhenATestIsAborted() {
+        assertThat(CaseRunner.failure(AbortedCase.class).getSuppressed()).isEmpty();
     }
 
     @RedisStandalone
@@ -242,8 +242,8 @@ class FailureReportTest {
     }
 
     @Test
-    void shouldNotHideTheFailureWhenTheDeploymentCannotTell() {
-        Throwable failure = Kit.failure(ClosedCase.class);
+    void shouldKeepTheFailureWhenTheDeploymentIsClosed() {
+        Throwable failure = CaseRunner.failure(ClosedCase.class);
         assertThat(failure).hasMessage("after closing");
         assertThat(state(failure).getMessage()).contains("closed");
     }

@@ -41,7 +41,7 @@ class LifecycleTest {
     private static final List<RedisDeployment> SEEN = Collections.synchronizedList(new ArrayList<>());
 
     @BeforeEach
-    void forget() {
+    void clearSeen() {
         SEEN.clear();
     }
 
@@ -128,7 +128,7 @@ class LifecycleTest {
 
     @RedisStandalone(lifecycle = DeploymentLifecycle.PER_CLASS_WITHOUT_RESET)
     @TestMethodOrder(MethodOrderer.MethodName.class)
-    static class StoryCase {
+    static class WithoutResetCase {
         @BeforeAll
         static void load(EmbeddedRedis redis) {
             redis.initialMaster().execute("SET", "chapter", "1");
@@ -147,17 +147,17 @@ class LifecycleTest {
     }
 
     @Test
-    void shouldLeaveDataWhenAskedTo() {
-        assertThat(run(2, StoryCase.class)).hasSize(1);
+    void shouldKeepDataWhenResetIsDisabled() {
+        assertThat(run(2, WithoutResetCase.class)).hasSize(1);
     }
 
     // ---- Per method
 
     @RedisStandalone(lifecycle = DeploymentLifecycle.PER_METHOD)
-    static class OwnCase {
+    static class PerMethodCase {
         private final EmbeddedRedis fromConstructor;
 
-        OwnCase(EmbeddedRedis redis) {
+        PerMethodCase(EmbeddedRedis redis) {
             fromConstructor = redis;
         }
 
@@ -181,8 +181,8 @@ class LifecycleTest {
     }
 
     @Test
-    void shouldGiveEachTestItsOwnWhenAskedTo() {
-        List<RedisDeployment> seen = run(3, OwnCase.class);
+    void shouldStartOneDeploymentPerMethodWhenConfigured() {
+        List<RedisDeployment> seen = run(3, PerMethodCase.class);
         assertThat(seen).hasSize(3).allSatisfy(LifecycleTest::assertClosed);
     }
 
@@ -243,7 +243,7 @@ class LifecycleTest {
     }
 
     @Test
-    void shouldShareTheOuterClassesClusterUnlessTheNestedAsks() {
+    void shouldShareTheOuterClusterUnlessANestedClassDeclaresOne() {
         assertThat(run(4, OuterCase.class)).hasSize(2).allSatisfy(LifecycleTest::assertClosed);
     }
 

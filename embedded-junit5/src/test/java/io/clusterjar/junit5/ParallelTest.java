@@ -21,18 +21,18 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class ParallelTest {
     private static final Set<RedisDeployment> SEEN = ConcurrentHashMap.newKeySet();
     private static final AtomicInteger RUNNING = new AtomicInteger();
-    private static final AtomicInteger MOST = new AtomicInteger();
-    private static CountDownLatch meeting = new CountDownLatch(0);
+    private static final AtomicInteger MAX_RUNNING = new AtomicInteger();
+    private static CountDownLatch rendezvous = new CountDownLatch(0);
 
     @BeforeEach
-    void forget() {
+    void clearCounters() {
         SEEN.clear();
         RUNNING.set(0);
-        MOST.set(0);
+        MAX_RUNNING.set(0);
     }
 
-    private static void run(int tests, int meet, Class<?>... cases) {
-        meeting = new CountDownLatch(meet);
+    private static void run(int tests, int parties, Class<?>... cases) {
+        rendezvous = new CountDownLatch(parties);
         var builder = EngineTestKit.engine("junit-jupiter")
                 .configurationParameter("junit.jupiter.execution.parallel.enabled", "true")
                 .configurationParameter("junit.jupiter.execution.parallel.mode.default", "concurrent")
@@ -48,10 +48,10 @@ class ParallelTest {
 
     private static void use(EmbeddedRedis redis) throws InterruptedException {
         SEEN.add(redis);
-        MOST.accumulateAndGet(RUNNING.incrementAndGet(), Math::max);
+        MAX_RUNNING.accumulateAndGet(RUNNING.incrementAndGet(), Math::max);
         assertThat(redis.initialMaster().execute("INCR", "a")).isEqualTo(1L);
-        meeting.countDown();
-        meeting.await(5, TimeUnit.SECONDS);
+        rendezvous.countDown();
+        rendezvous.await(5, TimeUnit.SECONDS);
         assertThat(redis.initialMaster().execute("INCR", "a")).isEqualTo(2L);
         RUNNING.decrementAndGet();
     }
@@ -78,19 +78,19 @@ class ParallelTest {
     static class OtherSharedCase extends SharedCase {}
 
     @RedisStandalone(lifecycle = DeploymentLifecycle.PER_METHOD)
-    static class OwnCase extends SharedCase {}
+    static class PerMethodCase extends SharedCase {}
 
     @Test
-    void shouldRunTestsOfOneClassInTurnsWhenTheyShareADeployment() {
+    void shouldRunTestsSequentiallyWhenTheyShareADeployment() {
         run(5, 1, SharedCase.class);
-        assertThat(MOST).hasValue(1);
+        assertThat(MAX_RUNNING).hasValue(1);
         assertThat(SEEN).hasSize(1);
     }
 
     @Test
-    void shouldRunClassesAtOnce() {
+    void shouldRunClassesConcurrently() {
         run(10, 2, SharedCase.class, OtherSharedCase.class);
-        assertThat(MOST).hasValue(2);
+        assertThat(MAX_RUNNING).hasValue(2);
         assertThat(SEEN).hasSize(2);
     }
 
@@ -112,15 +112,15 @@ class ParallelTest {
     }
 
     @Test
-    void shouldNotRunClassesAtOnceThatTakeTheSamePort() {
+    void shouldNotRunClassesConcurrentlyWhenTheyUseTheSamePort() {
         assertThat(ports(FromPort7000.class)).hasSize(3).containsAll(ports(AtPort7002.class));
         assertThat(ports(SentinelsFromPort7001.class)).hasSize(4).containsAll(ports(AtPort7002.class));
     }
 
     @Test
-    void shouldRunTestsAtOnceWhenEachHasItsOwn() {
-        run(5, 2, OwnCase.class);
-        assertThat(MOST.get()).isGreaterThan(1);
+    void shouldRunTestsConcurrentlyWhenEachHasItsOwnDeployment() {
+        run(5, 2, PerMethodCase.class);
+        assertThat(MAX_RUNNING.get()).isGreaterThan(1);
         assertThat(SEEN).hasSize(5);
     }
 }

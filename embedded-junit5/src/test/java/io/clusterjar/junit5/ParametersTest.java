@@ -42,20 +42,20 @@ class ParametersTest {
     }
 
     @Test
-    void shouldHandOutOneClusterEverywhere(EmbeddedCluster same, RedisDeployment deployment) {
+    void shouldInjectTheSameClusterEverywhere(EmbeddedCluster same, RedisDeployment deployment) {
         assertThat(same).isSameAs(cluster).isSameAs(deployment);
         assertThat(same.addresses()).isEqualTo(addressesBeforeAll);
     }
 
     @Test
-    void shouldHandOutPartsOfTheCluster(Network network, ClusterClock clock, Await await) {
+    void shouldInjectNetworkClockAndAwait(Network network, ClusterClock clock, Await await) {
         assertThat(network).isSameAs(cluster.network());
         assertThat(clock).isSameAs(cluster.clock());
         await.converged();
     }
 
     @Test
-    void shouldHandOutNodesByRole(
+    void shouldInjectNodesByRole(
             @Master("a") ClusterNode master, @Replica("a") ClusterNode replica, @Node("node-6") ClusterNode last) {
         assertThat(master).isSameAs(constructorMaster).isSameAs(cluster.masterOf("a"));
         assertThat(replica.master()).contains(master);
@@ -63,12 +63,12 @@ class ParametersTest {
     }
 
     @Test
-    void shouldHandOutViewsByName(@View("z1") ClientView view, @View("z2") ClientView other) {
+    void shouldInjectViewsByName(@View("z1") ClientView view, @View("z2") ClientView other) {
         assertThat(view).isSameAs(cluster.clientView("z1")).isNotSameAs(other);
     }
 
     @Test
-    void shouldConfigureNodesAsTheAnnotationSays(@Node("node-1") ClusterNode node) {
+    void shouldConfigureNodesFromTheAnnotation(@Node("node-1") ClusterNode node) {
         assertThat(node.execute("CONFIG", "GET", "cluster-node-timeout").toString())
                 .contains("2000");
         assertThat(node.execute("CONFIG", "GET", "min-replicas-to-write").toString())
@@ -83,7 +83,7 @@ class ParametersTest {
 
     @ParameterizedTest
     @MethodSource("masters")
-    void shouldLeaveNodesToJUnitThatAreArguments(ClusterNode master, EmbeddedCluster same) {
+    void shouldNotResolveNodesThatAreTestArguments(ClusterNode master, EmbeddedCluster same) {
         assertThat(same.masters()).hasSize(3).contains(master);
         assertThat(master.execute("CLUSTER", "MYID")).isEqualTo(master.id());
     }
@@ -94,7 +94,7 @@ class ParametersTest {
 
     @ParameterizedTest
     @MethodSource("mastersByKey")
-    void shouldLeaveNodesToJUnitThatStandBehindOtherArguments(
+    void shouldNotResolveNodeArgumentsThatFollowOtherArguments(
             String key, ClusterNode master, @Master("a") ClusterNode a) {
         assertThat(master).isSameAs(cluster.masterOf(key));
         assertThat(a).isSameAs(cluster.masterOf("a"));
@@ -102,7 +102,7 @@ class ParametersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
-    void shouldGoTogetherWithArguments(String key, @Master("a") ClusterNode master, EmbeddedCluster same) {
+    void shouldInjectIntoParameterizedTests(String key, @Master("a") ClusterNode master, EmbeddedCluster same) {
         assertThat(same).isSameAs(cluster);
         assertThat(key).isIn("a", "b");
         assertThat(master.execute("DBSIZE")).isEqualTo(1L);

@@ -44,11 +44,11 @@ class QuietClientsTest {
 
         public static List<String> messages(Class<?> type) {
             InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
-            return Kit.messages(type);
+            return CaseRunner.messages(type);
         }
     }
 
-    private static final class Heard extends Handler {
+    private static final class RecordingHandler extends Handler {
         final List<String> records = new CopyOnWriteArrayList<>();
 
         @Override
@@ -57,7 +57,7 @@ class QuietClientsTest {
                     + record.getThrown());
         }
 
-        boolean tellsOfTimeOuts() {
+        boolean hasTimeouts() {
             return records.stream().anyMatch(record -> record.contains("timed out"));
         }
 
@@ -69,27 +69,28 @@ class QuietClientsTest {
     }
 
     @Test
-    void shouldLogNothingWhenClientsEnd() throws Exception {
+    void shouldLogNothingWhenClientsClose() throws Exception {
         Logger logger = Logger.getLogger("io.lettuce");
-        Heard heard = new Heard();
-        logger.addHandler(heard);
+        RecordingHandler handler = new RecordingHandler();
+        logger.addHandler(handler);
         logger.setUseParentHandlers(false);
         try {
             int runs = 0;
             do { // retry on timeouts, which a busy machine causes; a real defect would log in every run
-                heard.records.clear();
-                assertThat(Isolated.run(Logging.class, ClusterCase.class)).isEmpty();
-                assertThat(Isolated.run(Logging.class, StandaloneCase.class)).isEmpty();
-            } while (heard.tellsOfTimeOuts() && ++runs < MAX_RUNS);
-            assertThat(heard.records).isEmpty();
+                handler.records.clear();
+                assertThat(IsolatedRunner.run(Logging.class, ClusterCase.class)).isEmpty();
+                assertThat(IsolatedRunner.run(Logging.class, StandaloneCase.class))
+                        .isEmpty();
+            } while (handler.hasTimeouts() && ++runs < MAX_RUNS);
+            assertThat(handler.records).isEmpty();
 
             logger.setLevel(Level.FINE);
-            assertThat(Isolated.run(Logging.class, StandaloneCase.class)).isEmpty();
-            assertThat(heard.records).as("what is heard when it may speak").isNotEmpty();
+            assertThat(IsolatedRunner.run(Logging.class, StandaloneCase.class)).isEmpty();
+            assertThat(handler.records).as("what is heard when it may speak").isNotEmpty();
         } finally {
             logger.setLevel(null);
             logger.setUseParentHandlers(true);
-            logger.removeHandler(heard);
+            logger.removeHandler(handler);
         }
     }
 }

@@ -27,7 +27,7 @@ import redis.clients.jedis.UnifiedJedis;
 /** Deployments that are declared in {@code @RegisterExtension} fields. */
 class RegisteredExtensionTest {
     @Nested
-    class ByAStaticField {
+    class WithStaticField {
         @TempDir
         private static Path directory;
 
@@ -51,7 +51,7 @@ class RegisteredExtensionTest {
         }
 
         @RepeatedTest(2)
-        void shouldBeOneForTheClassAndBeginAnewBeforeEachTest(
+        void shouldShareOneClusterAndResetItBeforeEachTest(
                 EmbeddedCluster cluster, @Master("k") ClusterNode master, UnifiedJedis jedis) {
             SEEN.add(cluster);
 
@@ -70,26 +70,26 @@ class RegisteredExtensionTest {
         class WithAnAnnotation {
             @Test
             @RedisStandalone
-            void shouldLeaveParametersToTheNearerAnnotation(EmbeddedRedis redis) {
+            void shouldResolveParametersFromTheNearerAnnotation(EmbeddedRedis redis) {
                 assertThat(redis.nodes()).hasSize(1);
                 assertThat(REDIS.cluster().nodes()).hasSize(4);
             }
 
             @Test
-            void shouldShareTheClusterOfTheClassAround(EmbeddedCluster cluster) {
+            void shouldShareTheClusterOfTheEnclosingClass(EmbeddedCluster cluster) {
                 assertThat(cluster).isSameAs(REDIS.cluster());
             }
         }
     }
 
     @Test
-    void shouldBeOneForEachTestWhenTheFieldIsNotStatic() {
-        OfInstance.SEEN.clear();
-        assertThat(Kit.failures(OfInstance.class)).isEmpty();
-        assertThat(OfInstance.SEEN).hasSize(3).doesNotHaveDuplicates();
+    void shouldStartOneDeploymentPerTestWhenTheFieldIsNotStatic() {
+        InstanceField.SEEN.clear();
+        assertThat(CaseRunner.failures(InstanceField.class)).isEmpty();
+        assertThat(InstanceField.SEEN).hasSize(3).doesNotHaveDuplicates();
     }
 
-    static class OfInstance {
+    static class InstanceField {
         static final List<EmbeddedRedis> SEEN = new ArrayList<>();
 
         @RegisterExtension
@@ -120,14 +120,14 @@ class RegisteredExtensionTest {
     }
 
     @Test
-    void shouldBeOneForTheClassWhenThatHasOneInstance() {
-        OfTheOneInstance.SEEN.clear();
-        assertThat(Kit.failures(OfTheOneInstance.class)).isEmpty();
-        assertThat(OfTheOneInstance.SEEN).hasSize(1);
+    void shouldShareOneDeploymentWhenTheTestInstanceIsPerClass() {
+        PerClassInstanceField.SEEN.clear();
+        assertThat(CaseRunner.failures(PerClassInstanceField.class)).isEmpty();
+        assertThat(PerClassInstanceField.SEEN).hasSize(1);
     }
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-    static class OfTheOneInstance {
+    static class PerClassInstanceField {
         static final Set<EmbeddedRedis> SEEN = new HashSet<>();
 
         @RegisterExtension
@@ -148,8 +148,8 @@ class RegisteredExtensionTest {
     }
 
     @Test
-    void shouldServeTheConstructorOfTheOneInstance() {
-        assertThat(Kit.failures(WithConstructor.class)).isEmpty();
+    void shouldInjectIntoTheConstructorOfAPerClassInstance() {
+        assertThat(CaseRunner.failures(WithConstructor.class)).isEmpty();
     }
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -171,11 +171,11 @@ class RegisteredExtensionTest {
     }
 
     @Test
-    void shouldBeginAnewBeforeTheFirstTestWhoeverWasThereBefore(@TempDir Path directory) {
-        assertThat(Kit.failures(LoadedByTheField.class)).isEmpty();
+    void shouldResetBeforeTheFirstTestWhenDataAlreadyExists(@TempDir Path directory) {
+        assertThat(CaseRunner.failures(LoadedByTheField.class)).isEmpty();
         OnDisk.directory = directory;
-        assertThat(Kit.failures(OnDisk.class)).isEmpty();
-        assertThat(Kit.failures(OnDisk.class)).isEmpty(); // the directory now has the data of the first run
+        assertThat(CaseRunner.failures(OnDisk.class)).isEmpty();
+        assertThat(CaseRunner.failures(OnDisk.class)).isEmpty(); // the directory now has the data of the first run
     }
 
     static class LoadedByTheField {
@@ -239,7 +239,7 @@ class RegisteredExtensionTest {
 
     @Test
     void shouldGiveEachFieldItsOwnWhenAClassHasSeveral() {
-        List<String> messages = Kit.messages(Two.class);
+        List<String> messages = CaseRunner.messages(Two.class);
 
         assertThat(messages).hasSize(2);
         assertThat(messages)
@@ -280,7 +280,7 @@ class RegisteredExtensionTest {
 
     @Test
     void shouldRunWhenOneFieldIsStaticAndAnotherIsNot() {
-        assertThat(Kit.failures(WithOneOfItsOwn.class)).isEmpty();
+        assertThat(CaseRunner.failures(WithOneOfItsOwn.class)).isEmpty();
     }
 
     static class WrongLater {
@@ -294,20 +294,20 @@ class RegisteredExtensionTest {
     }
 
     @Test
-    void shouldSayWhatCannotBeWhereItIsSaid() {
+    void shouldRejectInvalidSettingsEarly() {
         RedisClusterExtension.Builder builder = RedisClusterExtension.builder();
 
         assertThatThrownBy(() -> builder.masters(0)).hasMessageContaining("masters=0 is not within 1 to 1000");
         assertThatThrownBy(() -> builder.config("cluster-node-timout", "1"))
                 .hasMessageContaining("cluster-node-timeout");
-        assertThat(Kit.failure(WrongLater.class))
+        assertThat(CaseRunner.failure(WrongLater.class))
                 .hasMessageContainingAll(
                         "RedisClusterExtension WrongLater.REDIS", "ports=[7001, 7002] has 2 ports for 3 nodes");
     }
 
     @Test
-    void shouldKeepDataWhenToldSo() {
-        assertThat(Kit.failures(Kept.class)).isEmpty();
+    void shouldKeepDataWhenResetIsDisabled() {
+        assertThat(CaseRunner.failures(Kept.class)).isEmpty();
     }
 
     static class Kept {

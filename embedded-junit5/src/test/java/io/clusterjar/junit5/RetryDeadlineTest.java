@@ -11,92 +11,92 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisClusterOperationException;
 
 class RetryDeadlineTest {
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private Instant now = Instant.EPOCH;
-    private final RetryDeadline deadline = new RetryDeadline(() -> now, LONGEST, 3);
+    private final RetryDeadline deadline = new RetryDeadline(() -> now, MAX_DURATION, 3);
     private final CommandArguments set = new CommandArguments(Protocol.Command.SET);
     private final CommandArguments get = new CommandArguments(Protocol.Command.GET);
 
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         now = now.plus(time);
     }
 
     @Test
-    void shouldEndAtItsTimeWhenACommandIsTriedAgain() {
-        deadline.connecting(set);
-        deadline.sending(set);
-        pass(Duration.ofSeconds(9));
-        deadline.connecting(set);
-        assertThat(deadline.atMost(Duration.ofSeconds(5))).isEqualTo(Duration.ofSeconds(1));
-        pass(Duration.ofSeconds(1));
-        assertThatThrownBy(() -> deadline.atMost(PAUSE)).isInstanceOf(JedisClusterOperationException.class);
+    void shouldExpireWhenACommandIsRetried() {
+        deadline.onConnect(set);
+        deadline.onSend(set);
+        advance(Duration.ofSeconds(9));
+        deadline.onConnect(set);
+        assertThat(deadline.cap(Duration.ofSeconds(5))).isEqualTo(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
+        assertThatThrownBy(() -> deadline.cap(PAUSE)).isInstanceOf(JedisClusterOperationException.class);
     }
 
     @Test
-    void shouldCountAttemptsAfterRedirectsWhenTheyAskForNoConnectionByCommand() {
-        deadline.connecting(set);
-        deadline.sending(set);
-        pass(LONGEST);
-        assertThatThrownBy(() -> deadline.sending(set))
+    void shouldExpireWhenARedirectSkipsTheConnectionLookup() {
+        deadline.onConnect(set);
+        deadline.onSend(set);
+        advance(MAX_DURATION);
+        assertThatThrownBy(() -> deadline.onSend(set))
                 .isInstanceOf(JedisClusterOperationException.class)
                 .hasMessage("Cluster retry deadline exceeded.");
     }
 
     @Test
-    void shouldEndAtItsTimeWhenAnyNodeMayRunTheCommand() {
-        deadline.connectingToAny();
-        deadline.connectingToAny();
-        assertThat(deadline.atMost(PAUSE)).isEqualTo(PAUSE);
-        pass(LONGEST);
-        assertThatThrownBy(deadline::connectingToAny).isInstanceOf(JedisClusterOperationException.class);
+    void shouldExpireWhenAnyNodeMayRunTheCommand() {
+        deadline.onConnectToAny();
+        deadline.onConnectToAny();
+        assertThat(deadline.cap(PAUSE)).isEqualTo(PAUSE);
+        advance(MAX_DURATION);
+        assertThatThrownBy(deadline::onConnectToAny).isInstanceOf(JedisClusterOperationException.class);
     }
 
     @Test
-    void shouldBeginAnewWhenSomebodyHasOnlyLookedAtTheNodes() {
-        deadline.connectingToAny();
-        pass(LONGEST);
-        deadline.connectingToAny();
-        deadline.sending(get);
-        assertThat(deadline.atMost(PAUSE)).isEqualTo(PAUSE);
+    void shouldResetWhenAConnectionWasTakenWithoutACommand() {
+        deadline.onConnectToAny();
+        advance(MAX_DURATION);
+        deadline.onConnectToAny();
+        deadline.onSend(get);
+        assertThat(deadline.cap(PAUSE)).isEqualTo(PAUSE);
     }
 
     @Test
-    void shouldBeginAnewWhenACommandForAnyNodeFollowsOneThatRanOutOfAttempts() {
+    void shouldResetWhenAKeylessCommandFollowsExhaustedAttempts() {
         for (int i = 0; i < 3; i++) {
-            deadline.connecting(set);
+            deadline.onConnect(set);
         }
-        pass(LONGEST);
-        deadline.connectingToAny();
-        assertThat(deadline.atMost(PAUSE)).isEqualTo(PAUSE);
+        advance(MAX_DURATION);
+        deadline.onConnectToAny();
+        assertThat(deadline.cap(PAUSE)).isEqualTo(PAUSE);
     }
 
     @Test
-    void shouldBeginAnewWhenTheCommandBeforeHasEnded() {
-        deadline.connecting(set);
-        deadline.sending(set);
-        deadline.ended();
-        pass(LONGEST);
-        deadline.connecting(set);
-        assertThat(deadline.atMost(PAUSE)).isEqualTo(PAUSE);
+    void shouldResetWhenThePreviousCommandHasCompleted() {
+        deadline.onConnect(set);
+        deadline.onSend(set);
+        deadline.onComplete();
+        advance(MAX_DURATION);
+        deadline.onConnect(set);
+        assertThat(deadline.cap(PAUSE)).isEqualTo(PAUSE);
     }
 
     @Test
-    void shouldBeginAnewWhenAnotherCommandIsTried() {
-        deadline.connecting(set);
-        pass(LONGEST);
-        deadline.connecting(get);
-        assertThat(deadline.atMost(PAUSE)).isEqualTo(PAUSE);
+    void shouldResetForADifferentCommand() {
+        deadline.onConnect(set);
+        advance(MAX_DURATION);
+        deadline.onConnect(get);
+        assertThat(deadline.cap(PAUSE)).isEqualTo(PAUSE);
     }
 
     @Test
-    void shouldBeginAnewWhenTheSameCommandIsCalledAfterAllItsAttempts() {
+    void shouldResetWhenTheSameCommandFollowsExhaustedAttempts() {
         for (int i = 0; i < 3; i++) {
-            deadline.connecting(set);
+            deadline.onConnect(set);
         }
-        pass(LONGEST);
-        deadline.connecting(set);
-        assertThat(deadline.atMost(PAUSE)).isEqualTo(PAUSE);
+        advance(MAX_DURATION);
+        deadline.onConnect(set);
+        assertThat(deadline.cap(PAUSE)).isEqualTo(PAUSE);
     }
 }

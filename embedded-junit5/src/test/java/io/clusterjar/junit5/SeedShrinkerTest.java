@@ -17,7 +17,7 @@ import redis.clients.jedis.UnifiedJedis;
 class SeedShrinkerTest {
     private static final String FAULTS = "@100+500 pause node-2; @1000+2000 crash node-1; @1500+500 pause node-3";
 
-    static class OneMattersCase {
+    static class OneRelevantFaultCase {
         @SimulatedCluster(seeds = "1", faults = FAULTS, duration = "5s")
         void runs(Run run, @Node("node-1") ClusterNode node, Journal journal, UnifiedJedis jedis) {
             assertThat(journal.deployment()).isSameAs(run.cluster());
@@ -25,8 +25,7 @@ class SeedShrinkerTest {
             while (!run.isOver()) {
                 assertThat(node.isRunning()).as("the first runs").isTrue();
                 assertThat(run.duration())
-                        .isGreaterThan(
-                                Duration.ofMillis(200)); // a very short run fails too, without any fault
+                        .isGreaterThan(Duration.ofMillis(200)); // a very short run fails too, without any fault
                 run.sleep(Duration.ofMillis(100));
             }
         }
@@ -59,13 +58,13 @@ class SeedShrinkerTest {
     }
 
     @Test
-    void shouldLeaveTheFaultThatMattersWhenItIsAskedTo() {
-        String least = failure(OneMattersCase.class, true)
+    void shouldKeepOnlyTheRelevantFaultWhenShrinkingIsEnabled() {
+        String shrunk = failure(OneRelevantFaultCase.class, true)
                 .lines()
                 .takeWhile(line -> !line.startsWith("before shrinking"))
                 .reduce("", (text, line) -> text + line + "\n");
 
-        assertThat(least)
+        assertThat(shrunk)
                 .contains("[the first runs]")
                 .contains("from 3 faults to those below")
                 .contains("reproduce with -Dclusterjar.replay set to\nclusterjar-replay: v=3 by=")
@@ -74,14 +73,14 @@ class SeedShrinkerTest {
     }
 
     @Test
-    void shouldSayHowToFindThemWhenItIsNot() {
-        assertThat(failure(OneMattersCase.class, false))
+    void shouldSuggestShrinkingWhenItIsDisabled() {
+        assertThat(failure(OneRelevantFaultCase.class, false))
                 .contains("to shrink the 3 faults, run with -Dclusterjar.shrink=true\n")
                 .doesNotContain("shrunk");
     }
 
     @Test
-    void shouldSayThatItCannotWhenTheMethodFailsOnlyOnce() {
+    void shouldNotShrinkWhenTheFailureDoesNotRecur() {
         assertThat(failure(OnceCase.class, true))
                 .contains("cannot shrink, because the failure does not recur when only the test method is rerun")
                 .contains("fault @1000+2000 crash node-1");

@@ -18,7 +18,7 @@ import redis.clients.jedis.RedisSentinelClient;
 @RedisSentinel(masters = "orders", replicas = 1)
 class SentinelWithClientsTest {
     @Test
-    void shouldGoOnWithJedisWhenTheMasterCrashes(
+    void shouldRecoverWithJedisWhenTheMasterCrashes(
             EmbeddedSentinel redis, @Master("orders") ClusterNode old, RedisSentinelClient jedis) {
         jedis.set("k", "before");
         failOver(redis, old);
@@ -27,7 +27,7 @@ class SentinelWithClientsTest {
     }
 
     @Test
-    void shouldGoOnWithLettuceWhenTheMasterCrashes(
+    void shouldRecoverWithLettuceWhenTheMasterCrashes(
             EmbeddedSentinel redis,
             @Master("orders") ClusterNode old,
             StatefulRedisConnection<String, String> connection) {
@@ -38,7 +38,7 @@ class SentinelWithClientsTest {
     }
 
     @Test
-    void shouldGoOnWithRedissonWhenTheMasterCrashes(
+    void shouldRecoverWithRedissonWhenTheMasterCrashes(
             EmbeddedSentinel redis, @Master("orders") ClusterNode old, RedissonClient redisson) {
         var bucket = redisson.<String>getBucket("k", StringCodec.INSTANCE);
         bucket.set("before");
@@ -47,14 +47,14 @@ class SentinelWithClientsTest {
     }
 
     @Test
-    void shouldKnowSentinelsByTheirNames(EmbeddedSentinel redis, @Node("sentinel-1") SentinelNode sentinel) {
+    void shouldInjectSentinelsByName(EmbeddedSentinel redis, @Node("sentinel-1") SentinelNode sentinel) {
         assertThat(redis.sentinels()).hasSize(3).startsWith(sentinel);
         assertThat(sentinel.masterOf("orders")).contains(redis.masterNamed("orders"));
     }
 
     @Test
     @RedisSentinel(password = "secret", sentinelConfig = "requirepass=guarded")
-    void shouldComeInWhereSentinelsHaveAPasswordOfTheirOwn(
+    void shouldAuthenticateWhenSentinelsHaveTheirOwnPassword(
             EmbeddedSentinel redis,
             RedisSentinelClient jedis,
             StatefulRedisConnection<String, String> lettuce,
@@ -69,7 +69,7 @@ class SentinelWithClientsTest {
 
     @Test
     @RedisSentinel(tls = true, sentinels = 1)
-    void shouldAskSentinelsOverTls(RedisSentinelClient jedis, StatefulRedisConnection<String, String> lettuce) {
+    void shouldQuerySentinelsOverTls(RedisSentinelClient jedis, StatefulRedisConnection<String, String> lettuce) {
         jedis.set("k", "book");
         assertThat(lettuce.sync().get("k")).isEqualTo("book");
     }

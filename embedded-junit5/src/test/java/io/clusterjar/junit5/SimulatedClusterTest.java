@@ -49,7 +49,7 @@ class SimulatedClusterTest {
     }
 
     @SimulatedCluster(seeds = "1")
-    void shouldAskThroughJedisWhileItAwaitsAFailover(EmbeddedCluster cluster, UnifiedJedis jedis) {
+    void shouldCallJedisWhileAwaitingAFailover(EmbeddedCluster cluster, UnifiedJedis jedis) {
         jedis.set("cart:42", "book");
         cluster.await().replicated();
         cluster.masterOf("cart:42").crash();
@@ -87,7 +87,7 @@ class SimulatedClusterTest {
     }
 
     @SimulatedCluster(seeds = "1", replicas = 0)
-    void shouldResolveWhatIsAskedFor(
+    void shouldResolveParameters(
             Run run,
             History history,
             SimulatedClient one,
@@ -196,7 +196,7 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void shouldNameEachSeedAndSayHowToRunItAloneWhenItFails() {
+    void shouldNameEachSeedAndReportHowToReproduceAFailure() {
         Events events = run(EvenSeedsFailCase.class);
 
         assertThat(events.finished().stream()
@@ -225,7 +225,7 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void shouldDoARunAgainWhenItsLineIsGiven() {
+    void shouldReplayARunFromItsReplayLine() {
         Throwable failure = failure(run(EvenSeedsFailCase.class, "clusterjar.seed", "4"));
         String line = failure.getMessage()
                 .lines()
@@ -283,7 +283,7 @@ class SimulatedClusterTest {
         }
     }
 
-    static final class Hurried implements SimulationSetup {
+    static final class ShortConvergence implements SimulationSetup {
         @Override
         public Simulation apply(Simulation simulation) {
             return simulation.convergence(Duration.ofSeconds(3));
@@ -299,7 +299,7 @@ class SimulatedClusterTest {
     }
 
     static class EndlessCase {
-        @SimulatedCluster(seeds = "1", setup = Hurried.class, duration = "10s")
+        @SimulatedCluster(seeds = "1", setup = ShortConvergence.class, duration = "10s")
         void neverEnds(Run run) {
             while (true) {
                 run.sleep(Duration.ofSeconds(1));
@@ -317,10 +317,10 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void shouldSayWhereItStandsWhenATestTimesOut() {
+    void shouldReportTheStackWhenATestTimesOut() {
         Throwable failure = failure(run(StuckCase.class));
         assertThat(failure).isInstanceOf(TimeoutException.class);
-        assertThat(failure.getSuppressed()).anyMatch(told -> String.valueOf(told.getMessage())
+        assertThat(failure.getSuppressed()).anyMatch(suppressed -> String.valueOf(suppressed.getMessage())
                 .contains("SimulatedClusterTest$StuckCase.waitsForReal"));
     }
 
@@ -335,21 +335,21 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWhenItIsNotTheTestsOwnAssertion() {
-        assertThat(Kit.messages(InvariantCase.class))
+    void shouldExplainFailuresOtherThanAssertions() {
+        assertThat(CaseRunner.messages(InvariantCase.class))
                 .singleElement()
                 .asString()
                 .contains("nobody-is-elected: there are four");
-        assertThat(Kit.messages(EndlessCase.class))
+        assertThat(CaseRunner.messages(EndlessCase.class))
                 .singleElement()
                 .asString()
                 .contains("did not finish within 3s of healing: thread neverEnds waits at io.clusterjar.");
-        assertThat(Kit.messages(BadSeedsCase.class))
+        assertThat(CaseRunner.messages(BadSeedsCase.class))
                 .singleElement()
                 .asString()
                 .contains(
                         "@SimulatedCluster on BadSeedsCase.never(): seeds=\"1-3\" must consist of numbers and ranges");
-        assertThat(Kit.messages(BadShapeCase.class))
+        assertThat(CaseRunner.messages(BadShapeCase.class))
                 .singleElement()
                 .asString()
                 .contains("masters=0 is not within 1 to");
@@ -366,21 +366,21 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void shouldSayWhichParametersThereAreWhenAClientCannotLiveInVirtualTime() {
-        assertThat(Kit.messages(LettuceCase.class))
+    void shouldListSupportedParametersWhenAClientCannotRunInVirtualTime() {
+        assertThat(CaseRunner.messages(LettuceCase.class))
                 .singleElement()
                 .asString()
                 .contains(" of never: io.lettuce.core.cluster.RedisClusterClient is not supported in virtual time")
                 .contains("SimulatedClient, History")
                 .contains("UnifiedJedis, RedisClusterClient, JedisCluster and Jedis");
-        assertThat(Kit.messages(RedissonCase.class))
+        assertThat(CaseRunner.messages(RedissonCase.class))
                 .singleElement()
                 .asString()
                 .contains("org.redisson.api.RedissonClient is not supported in virtual time");
     }
 
     @RedisCluster
-    static class BesideALiveClusterCase {
+    static class MixedWithRealTimeCase {
         @Test
         void live(EmbeddedCluster cluster) {
             cluster.clock().speed(2); // a simulated cluster would reject this call
@@ -393,8 +393,8 @@ class SimulatedClusterTest {
     }
 
     @Test
-    void shouldStandBesideTestsWithALiveCluster() {
-        run(BesideALiveClusterCase.class)
+    void shouldCoexistWithRealTimeTests() {
+        run(MixedWithRealTimeCase.class)
                 .assertStatistics(statistics -> statistics.succeeded(2).failed(0));
     }
 }

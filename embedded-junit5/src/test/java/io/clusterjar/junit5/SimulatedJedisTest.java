@@ -50,7 +50,7 @@ class SimulatedJedisTest {
     @Test
     void shouldRunAnApplicationThroughAFailoverTheSameWayWhenTheSeedIsTheSame() {
         List<List<Operation>> histories = new ArrayList<>();
-        List<List<String>> told = new ArrayList<>();
+        List<List<String>> logs = new ArrayList<>();
         List<Long> hashes = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             List<String> lines = new ArrayList<>();
@@ -69,13 +69,13 @@ class SimulatedJedisTest {
             result.violation().ifPresent(broken -> {
                 throw broken;
             });
-            told.add(lines);
+            logs.add(lines);
             hashes.add(result.traceHash());
         }
-        assertThat(told.get(0)).anyMatch(line -> line.contains("took over"));
-        assertThat(told.get(0)).anyMatch(line -> line.contains("JedisClusterOperationException"));
-        assertThat(told.get(0).get(told.get(0).size() - 1)).startsWith("80");
-        assertThat(told.get(1)).isEqualTo(told.get(0));
+        assertThat(logs.get(0)).anyMatch(line -> line.contains("took over"));
+        assertThat(logs.get(0)).anyMatch(line -> line.contains("JedisClusterOperationException"));
+        assertThat(logs.get(0).get(logs.get(0).size() - 1)).startsWith("80");
+        assertThat(logs.get(1)).isEqualTo(logs.get(0));
         assertThat(histories.get(0))
                 .filteredOn(operation -> operation.returnedNs() != Operation.NEVER)
                 .hasSizeGreaterThan(50);
@@ -128,8 +128,7 @@ class SimulatedJedisTest {
 
             assertThat(Duration.between(began, cluster.clock().now()))
                     .isBetween(Duration.ofSeconds(10), Duration.ofSeconds(11));
-            assertThat(jedis.set("k", "3"))
-                    .isEqualTo("OK"); // a new 10 s deadline, within which the failover completes
+            assertThat(jedis.set("k", "3")).isEqualTo("OK"); // a new 10 s deadline, within which the failover completes
         }
     }
 
@@ -154,7 +153,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldRefuseTimesThatCannotPass() {
+    void shouldRejectOutOfRangeDurations() {
         Duration endless = Duration.ofSeconds(Long.MAX_VALUE);
         try (EmbeddedCluster cluster = stepped()) {
             SimulatedJedis jedis = SimulatedJedis.in(cluster);
@@ -170,7 +169,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldTryOnWhenRetriesMayTakeForEver() {
+    void shouldKeepRetryingWithoutADeadline() {
         try (EmbeddedCluster cluster = stepped();
                 RedisClusterClient jedis =
                         SimulatedJedis.in(cluster).attempts(1000).clusterClient()) {
@@ -182,7 +181,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldKeepTheOldMasterBusyWhenTheClientStandsBesideIt() {
+    void shouldWriteToAnIsolatedMasterWhenPlacedWithIt() {
         try (EmbeddedCluster cluster = stepped();
                 RedisClusterClient jedis =
                         SimulatedJedis.in(cluster).named("z1").clusterClient()) {
@@ -220,7 +219,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldSayWhatHappenedWhenTheConnectionIsCut() {
+    void shouldReportResetAndRefusedConnections() {
         try (EmbeddedCluster cluster = stepped()) {
             ClusterNode node = cluster.masterOf("k");
             Jedis jedis = SimulatedJedis.in(cluster).jedis(node);
@@ -238,7 +237,7 @@ class SimulatedJedisTest {
 
     /** Jedis' own sockets discard unsent data when they close. */
     @Test
-    void shouldNotDoLaterWhatJedisHasGivenUp() {
+    void shouldDiscardUnsentCommandsWhenJedisCloses() {
         try (EmbeddedCluster cluster = stepped()) {
             ClusterNode node = cluster.masterOf("k");
             Jedis jedis = SimulatedJedis.in(cluster).jedis(node);
@@ -254,7 +253,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldForgetANodeWhenTheClusterNamesItNoMore() {
+    void shouldDropANodeThatLeftTheTopology() {
         try (EmbeddedCluster cluster = stepped();
                 RedisClusterClient jedis = SimulatedJedis.in(cluster).clusterClient()) {
             ClusterNode old = cluster.masterOf("k");
@@ -269,7 +268,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldFindTheClusterByItsStartNodesWhenItKnewOnlyOthers() {
+    void shouldFallBackToSeedNodesWhenKnownNodesAreDown() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(1).replicas(1).startStepped(5);
                 RedisClusterClient jedis = SimulatedJedis.in(cluster).clusterClient()) {
@@ -290,7 +289,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldTellTheClustersPasswordUnlessItIsToldAnother() {
+    void shouldUseTheClusterPasswordUnlessOverridden() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(1).password("secret").startStepped(5);
                 RedisClusterClient jedis = SimulatedJedis.in(cluster).clusterClient()) {
@@ -305,7 +304,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldConnectToWhereItsConfigurationMapsAnAddress() {
+    void shouldApplyTheHostAndPortMapper() {
         try (EmbeddedCluster cluster = stepped()) {
             ClusterNode node = cluster.node(0);
             SimulatedJedis mapped = SimulatedJedis.in(cluster)
@@ -319,7 +318,7 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldSpeakResp3WhenAsked() {
+    void shouldUseResp3WhenConfigured() {
         try (EmbeddedCluster cluster = stepped();
                 RedisClusterClient jedis = SimulatedJedis.in(cluster)
                         .config(DefaultJedisClientConfig.builder()
@@ -365,15 +364,15 @@ class SimulatedJedisTest {
     }
 
     @Test
-    void shouldHearWhatIsPublishedWhenItSubscribes() {
-        List<String> heard = new ArrayList<>();
+    void shouldReceiveMessagesWhenSubscribed() {
+        List<String> received = new ArrayList<>();
         SeedResult result = Simulation.of(EmbeddedCluster.builder().masters(3))
                 .endsWithThreads()
                 .workload(run -> {
                     JedisPubSub listener = new JedisPubSub() {
                         @Override
                         public void onMessage(String channel, String message) {
-                            heard.add(message);
+                            received.add(message);
                             unsubscribe();
                         }
                     };
@@ -393,6 +392,6 @@ class SimulatedJedisTest {
                 })
                 .runSeed(3);
         assertThat(result.violation()).isEmpty();
-        assertThat(heard).containsExactly("hello");
+        assertThat(received).containsExactly("hello");
     }
 }

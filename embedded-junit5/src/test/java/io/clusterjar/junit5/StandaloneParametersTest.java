@@ -19,7 +19,7 @@ import redis.clients.jedis.UnifiedJedis;
 @RedisStandalone(replicas = 1, password = "secret")
 class StandaloneParametersTest {
     @Test
-    void shouldHandOutTheMasterWithoutQualifier(
+    void shouldInjectTheMasterWithoutQualifier(
             EmbeddedRedis redis, ClusterNode master, @Node("node-2") ClusterNode replica) {
         assertThat(master).isSameAs(redis.initialMaster());
         assertThat(replica.master()).contains(master);
@@ -56,7 +56,7 @@ class StandaloneParametersTest {
 
     @ParameterizedTest
     @MethodSource("nodes")
-    void shouldLeaveTheFirstNodesToJUnitInAParameterizedTest(
+    void shouldNotResolveLeadingNodeArgumentsOfAParameterizedTest(
             ClusterNode node, EmbeddedRedis redis, ClusterNode master) {
         assertThat(redis.nodes()).contains(node);
         assertThat(master).isSameAs(redis.initialMaster());
@@ -64,7 +64,7 @@ class StandaloneParametersTest {
 
     @Test
     @RedisCluster
-    void shouldGiveAMethodItsOwnWhenItAsks(EmbeddedCluster cluster, RedisDeployment same) {
+    void shouldStartASeparateDeploymentForAnAnnotatedMethod(EmbeddedCluster cluster, RedisDeployment same) {
         assertThat(same).isSameAs(cluster);
     }
 }

@@ -86,7 +86,7 @@ class TimelineReportTest {
     }
 
     @Test
-    void shouldTellTheStoryAndNameThePageWhenATestFails() throws IOException {
+    void shouldReportEventsAndThePagePathWhenATestFails() throws IOException {
         String message = failures(CrashCase.class, directory.toString()).get(0).getMessage();
 
         Path page = directory.resolve(CrashCase.class.getName()).resolve("losesItsMaster.html");
@@ -126,11 +126,11 @@ class TimelineReportTest {
     }
 
     @Test
-    void shouldWriteAPageForEachTestWhoseNameIsLongOrInAnotherScript() throws IOException {
+    void shouldWriteSeparatePagesForLongOrNonAsciiNames() throws IOException {
         String sentence = "sells no more than there is ".repeat(10);
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             for (String name : List.of(sentence + "-1", sentence + "-2", "\uc7a5\ubc14", "\uad6c\ub2c8")) {
-                new FailedTest(null, name, name).story(redis.timeline(), new AssertionError(), directory.toString());
+                new FailedTest(null, name, name).report(redis.timeline(), new AssertionError(), directory.toString());
             }
         }
         assertThat(written()).hasSize(2 * 4);
@@ -149,14 +149,14 @@ class TimelineReportTest {
     }
 
     @Test
-    void shouldWriteNothingWhenNobodyWantsFiles() {
+    void shouldWriteNothingWhenFilesAreDisabled() {
         String message = failures(CrashCase.class, "none").get(0).getMessage();
 
         assertThat(message).contains("crashed").doesNotContain("Full timeline");
     }
 
     @Test
-    void shouldSayWhyWhenThePageCannotBeWritten() throws IOException {
+    void shouldReportWhenThePageCannotBeWritten() throws IOException {
         Path taken = Files.writeString(directory.resolve("file"), "not a directory");
 
         String message = failures(CrashCase.class, taken.toString()).get(0).getMessage();

@@ -44,7 +44,7 @@ class WithoutClientsTest {
     }
 
     @Test
-    void shouldTellOfFailuresWithoutAssertJ() throws Exception {
+    void shouldReportFailuresWithoutAssertJ() throws Exception {
         assertThat(messagesWithout(FailingCase.class, "assertj"))
                 .singleElement()
                 .asString()
@@ -76,7 +76,7 @@ class WithoutClientsTest {
     }
 
     @Test
-    void shouldSayWhatIsMissingWhenALibraryIsIncomplete() throws Exception {
+    void shouldNameTheMissingDependencyOfAClient() throws Exception {
         assertThat(messagesWithout(JedisCase.class, "commons-pool"))
                 .singleElement()
                 .asString()
@@ -85,6 +85,6 @@ class WithoutClientsTest {
 
     /** Runs a class without the jars that have the given name prefixes, and returns its failure messages. */
     private static List<?> messagesWithout(Class<?> type, String... jars) throws Exception {
-        return Isolated.run(Kit.class, type, jars);
+        return IsolatedRunner.run(CaseRunner.class, type, jars);
     }
 }

@@ -18,19 +18,19 @@ class WriteLedgerTest {
     private static final LossContract CONTRACT = LossContract.of(Duration.ofSeconds(15));
 
     @Test
-    void shouldExcuseWhatAMasterTookWhileItWasAlone(
+    void shouldExcuseWritesToAnIsolatedMaster(
             EmbeddedCluster cluster,
             @Master("cart") ClusterNode old,
             RedisClusterClient jedis,
             @View("z1") io.clusterjar.ClientView z1,
-            @View("z1") RedisClusterClient lonely) {
+            @View("z1") RedisClusterClient minority) {
         WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
         ledger.add("cart", "book", () -> jedis.sadd("cart", "book"));
         cluster.await().replicated();
 
         z1.placeWith(old);
         Fault cut = cluster.network().isolate(old);
-        ledger.add("cart", "gift", () -> lonely.sadd("cart", "gift"));
+        ledger.add("cart", "gift", () -> minority.sadd("cart", "gift"));
         cluster.clock().advance(Duration.ofSeconds(20));
         cluster.await().masterOf("cart").isNot(old);
         cut.close();
@@ -45,7 +45,7 @@ class WriteLedgerTest {
     }
 
     @Test
-    void shouldNotExcuseWhatSomebodyElseDeleted(EmbeddedCluster cluster, RedisClusterClient jedis) {
+    void shouldNotExcuseWritesDeletedOutsideTheLedger(EmbeddedCluster cluster, RedisClusterClient jedis) {
         WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
         ledger.set("a", "1", () -> jedis.set("a", "1"));
         ledger.append("b", "1", () -> jedis.rpush("b", "1"));

@@ -23,7 +23,7 @@ import org.springframework.util.ClassUtils;
 final class AotPlaceholders {
     private static final List<String> CONNECTION_DETAILS_TYPES = List.of(
             "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
-            OlderConnectionDetailsBean.TYPE);
+            Boot3ConnectionDetailsBean.TYPE);
 
     private AotPlaceholders() {}
 
@@ -32,7 +32,7 @@ final class AotPlaceholders {
         return SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING);
     }
 
-    /** Declares the beans and properties that {@link DeploymentBeans#introduce} registers at run time. */
+    /** Declares the beans and properties that {@link DeploymentBeans#register} registers at run time. */
     static void register(ConfigurableApplicationContext context, boolean cluster) {
         BeanDefinitionRegistry beans = (BeanDefinitionRegistry) context.getBeanFactory();
         declare(beans, DeploymentBeans.NAME, cluster ? EmbeddedCluster.class : EmbeddedRedis.class);
@@ -47,8 +47,8 @@ final class AotPlaceholders {
                         declare(beans, "embeddedRedisConnectionDetails", ClassUtils.resolveClassName(type, loader)));
 
         Map<String, Object> address = cluster
-                ? Map.of(RedisProperties.PREFIX + "cluster.nodes", "127.0.0.1:0")
-                : Map.of(RedisProperties.PREFIX + "host", "127.0.0.1", RedisProperties.PREFIX + "port", 0);
+                ? Map.of(ConnectionProperties.PREFIX + "cluster.nodes", "127.0.0.1:0")
+                : Map.of(ConnectionProperties.PREFIX + "host", "127.0.0.1", ConnectionProperties.PREFIX + "port", 0);
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("clusterjar", address));
     }
 

@@ -33,26 +33,26 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
 
     @Override
     public void beforeTestMethod(TestContext test) {
-        BetweenTests between = Turnover.of(test).between();
-        if (between == BetweenTests.KEEP) {
+        BetweenTests cleanup = CleanupSettings.of(test).mode();
+        if (cleanup == BetweenTests.KEEP) {
             return;
         }
         ApplicationContext context = test.getApplicationContext();
         RedisDeployment deployment = context.getBean(DeploymentBeans.NAME, RedisDeployment.class);
-        Beginning beginning = context.getBean(DeploymentBeans.BEGINNING, Beginning.class);
-        boolean wasQuiet = beginning.isStill(deployment); // If so, the connections are intact.
-        if (between == BetweenTests.RESET) {
+        CleanupBaseline baseline = context.getBean(DeploymentBeans.BASELINE, CleanupBaseline.class);
+        boolean unchanged = baseline.isUnchanged(deployment); // If so, the connections are intact.
+        if (cleanup == BetweenTests.RESET) {
             deployment.reset();
         } else {
-            empty(deployment);
+            healAndFlush(deployment);
         }
-        beginning.note(deployment);
-        if (!wasQuiet && HAS_CLIENTS) {
+        baseline.update(deployment);
+        if (!unchanged && HAS_CLIENTS) {
             SharedConnections.renew(context);
         }
     }
 
-    private static void empty(RedisDeployment deployment) {
+    private static void healAndFlush(RedisDeployment deployment) {
         if (deployment.engine() == NodeEngine.EXTERNAL) {
             deployment.reset(); // Removes external data only if that is allowed.
             return;
@@ -73,19 +73,19 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
 
     @Override
     public void afterTestMethod(TestContext test) {
-        if (!Turnover.of(test).failsOnFaultsLeft() || !test.hasApplicationContext()) {
+        if (!CleanupSettings.of(test).failsOnFaultsLeft() || !test.hasApplicationContext()) {
             return;
         }
         RedisDeployment deployment = test.getApplicationContext().getBean(DeploymentBeans.NAME, RedisDeployment.class);
-        List<String> left = deployment.faults();
-        if (left.isEmpty()) {
+        List<String> active = deployment.faults();
+        if (active.isEmpty()) {
             return;
         }
         deployment.healAll(); // Protects the next test, even if this one failed.
         if (test.getTestException() == null) {
             throw new AssertionError(test.getTestMethod().getName()
                     + " ended with active faults; all except DEBUG SLEEP have now been healed:\n  "
-                    + String.join("\n  ", left));
+                    + String.join("\n  ", active));
         }
     }
 }

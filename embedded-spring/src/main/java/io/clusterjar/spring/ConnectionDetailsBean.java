@@ -17,41 +17,45 @@ import org.springframework.boot.ssl.SslBundle;
 final class ConnectionDetailsBean {
     private ConnectionDetailsBean() {}
 
-    static void register(ConfigurableListableBeanFactory beans, RedisDeployment deployment, Login login, int database) {
-        SslBundle ssl = Certificates.of(deployment);
+    static void register(
+            ConfigurableListableBeanFactory beans,
+            RedisDeployment deployment,
+            ClientCredentials credentials,
+            int database) {
+        SslBundle ssl = SslBundleFactory.of(deployment);
         DataRedisConnectionDetails details;
         if (deployment instanceof EmbeddedCluster) {
-            details = new OfCluster(
-                    login,
+            details = new ClusterDetails(
+                    credentials,
                     ssl,
                     deployment.nodes().stream()
                             .map(node -> new DataRedisConnectionDetails.Node(node.host(), node.port()))
                             .toList());
         } else if (deployment instanceof EmbeddedSentinel redis) {
-            details = new OfSentinel(login, ssl, new Sentinels(redis, database));
+            details = new SentinelDetails(credentials, ssl, new SentinelGroup(redis, database));
         } else {
             ClusterNode master = deployment.node(0);
-            details = new OfStandalone(
-                    login, ssl, DataRedisConnectionDetails.Standalone.of(master.host(), master.port(), database));
+            details = new StandaloneDetails(
+                    credentials, ssl, DataRedisConnectionDetails.Standalone.of(master.host(), master.port(), database));
         }
         beans.registerSingleton("embeddedRedisConnectionDetails", details);
     }
 
     /** The credentials and certificates common to all topologies. */
     private interface Details extends DataRedisConnectionDetails {
-        Login login();
+        ClientCredentials credentials();
 
         @Nullable
         SslBundle ssl();
 
         @Override
         default @Nullable String getUsername() {
-            return login().user();
+            return credentials().user();
         }
 
         @Override
         default @Nullable String getPassword() {
-            return login().password().isEmpty() ? null : login().password();
+            return credentials().password().isEmpty() ? null : credentials().password();
         }
 
         @Override
@@ -60,7 +64,8 @@ final class ConnectionDetailsBean {
         }
     }
 
-    private record OfCluster(Login login, @Nullable SslBundle ssl, List<DataRedisConnectionDetails.Node> nodes)
+    private record ClusterDetails(
+            ClientCredentials credentials, @Nullable SslBundle ssl, List<DataRedisConnectionDetails.Node> nodes)
             implements Details {
         @Override
         public Cluster getCluster() {
@@ -68,7 +73,7 @@ final class ConnectionDetailsBean {
         }
     }
 
-    private record Sentinels(EmbeddedSentinel redis, int database) implements DataRedisConnectionDetails.Sentinel {
+    private record SentinelGroup(EmbeddedSentinel redis, int database) implements DataRedisConnectionDetails.Sentinel {
         @Override
         public int getDatabase() {
             return database;
@@ -97,14 +102,16 @@ final class ConnectionDetailsBean {
         }
     }
 
-    private record OfSentinel(Login login, @Nullable SslBundle ssl, Sentinel sentinel) implements Details {
+    private record SentinelDetails(
+            ClientCredentials credentials, @Nullable SslBundle ssl, Sentinel sentinel) implements Details {
         @Override
         public Sentinel getSentinel() {
             return sentinel;
         }
     }
 
-    private record OfStandalone(Login login, @Nullable SslBundle ssl, Standalone standalone) implements Details {
+    private record StandaloneDetails(
+            ClientCredentials credentials, @Nullable SslBundle ssl, Standalone standalone) implements Details {
         @Override
         public Standalone getStandalone() {
             return standalone;

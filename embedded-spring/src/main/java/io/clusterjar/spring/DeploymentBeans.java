@@ -12,8 +12,8 @@ final class DeploymentBeans {
     /** The bean name of the deployment. */
     static final String NAME = "embeddedRedis";
 
-    /** The bean name of its {@link Beginning}. */
-    static final String BEGINNING = "embeddedRedisBeginning";
+    /** The bean name of its {@link CleanupBaseline}. */
+    static final String BASELINE = "embeddedRedisBeginning";
 
     private static final ClassLoader LOADER = DeploymentBeans.class.getClassLoader();
 
@@ -28,42 +28,45 @@ final class DeploymentBeans {
 
     /** Restores the precedence of the parent context's Redis properties over those of a child context. */
     static void inherit(ConfigurableApplicationContext context) {
-        RedisProperties.bringForward(context.getEnvironment().getPropertySources());
+        ConnectionProperties.moveToFront(context.getEnvironment().getPropertySources());
     }
 
     /**
      * Registers the deployment, its parts and the connection settings.
      *
-     * @param end called after all other beans are destroyed, or if the application fails to start
+     * @param cleanup called after all other beans are destroyed, or if the application fails to start
      */
-    static void introduce(
-            RedisDeployment deployment, Runnable end, ClientDefaults defaults, ConfigurableApplicationContext context) {
+    static void register(
+            RedisDeployment deployment,
+            Runnable cleanup,
+            ClientDefaults defaults,
+            ConfigurableApplicationContext context) {
         DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
         // Registered first, so destroyed last: clients close before their servers.
-        beans.registerDisposableBean(NAME, end::run);
+        beans.registerDisposableBean(NAME, cleanup::run);
         beans.registerSingleton(NAME, deployment);
         beans.registerSingleton("embeddedRedisNetwork", deployment.network());
         beans.registerSingleton("embeddedRedisClock", deployment.clock());
         beans.registerSingleton("embeddedRedisAwait", deployment.await());
-        beans.registerSingleton(BEGINNING, new Beginning(deployment));
+        beans.registerSingleton(BASELINE, new CleanupBaseline(deployment));
 
-        Login login = Login.of(deployment, context.getEnvironment());
-        int database = RedisProperties.databaseOf(context.getEnvironment());
-        RedisProperties.contribute(deployment, login, database, context.getEnvironment());
+        ClientCredentials credentials = ClientCredentials.of(deployment, context.getEnvironment());
+        int database = ConnectionProperties.databaseOf(context.getEnvironment());
+        ConnectionProperties.contribute(deployment, credentials, database, context.getEnvironment());
         if (defaults == ClientDefaults.GENTLE) {
-            RedisProperties.addGentleDefaults(context.getEnvironment().getPropertySources());
+            ConnectionProperties.addGentleDefaults(context.getEnvironment().getPropertySources());
             if (ClassUtils.isPresent("io.lettuce.core.RedisClient", LOADER)) {
-                GentleLettuce.register(beans, deployment);
+                LettuceDefaults.register(beans, deployment);
             }
         }
         if (ClassUtils.isPresent("org.springframework.boot.context.event.ApplicationFailedEvent", LOADER)) {
-            StartFailure.endsOn(context, end);
+            StartFailureListener.register(context, cleanup);
         }
         if (ClassUtils.isPresent(
                 "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails", LOADER)) {
-            ConnectionDetailsBean.register(beans, deployment, login, database);
-        } else if (ClassUtils.isPresent(OlderConnectionDetailsBean.TYPE, LOADER)) {
-            OlderConnectionDetailsBean.register(beans, deployment, login, database);
+            ConnectionDetailsBean.register(beans, deployment, credentials, database);
+        } else if (ClassUtils.isPresent(Boot3ConnectionDetailsBean.TYPE, LOADER)) {
+            Boot3ConnectionDetailsBean.register(beans, deployment, credentials, database);
         }
     }
 }

@@ -19,10 +19,10 @@ record DeploymentContextCustomizer(DeclaredDeployment declared, ClientDefaults d
             DeploymentBeans.inherit(context);
             return;
         }
-        RedisDeployment begun = HeadStart.OF_THE_JVM.take(declared);
-        RedisDeployment deployment = begun == null ? declared.start(BeanUtils::instantiateClass) : begun;
+        RedisDeployment prestarted = DeploymentPreloader.INSTANCE.claim(declared);
+        RedisDeployment deployment = prestarted == null ? declared.start(BeanUtils::instantiateClass) : prestarted;
         try {
-            DeploymentBeans.introduce(deployment, deployment::close, defaults, context);
+            DeploymentBeans.register(deployment, deployment::close, defaults, context);
         } catch (RuntimeException | Error e) {
             deployment.close();
             throw e;

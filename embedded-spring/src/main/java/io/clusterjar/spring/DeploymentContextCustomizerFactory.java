@@ -45,50 +45,62 @@ final class DeploymentContextCustomizerFactory implements ContextCustomizerFacto
         return null;
     }
 
-    private static DeclaredDeployment declared(EmbeddedRedisCluster wanted) {
+    private static DeclaredDeployment declared(EmbeddedRedisCluster annotation) {
         return DeclaredDeployment.Cluster.of(
-                wanted.masters(),
-                wanted.replicas(),
-                wanted.nodeTimeout(),
-                DeclaredNodes.of(wanted.minReplicasToWrite(), wanted.config(), wanted.password(), wanted.ports())
-                        .journal(wanted.journal())
-                        .tls(wanted.tls())
-                        .engine(wanted.engine()),
-                wanted.customizer());
+                annotation.masters(),
+                annotation.replicas(),
+                annotation.nodeTimeout(),
+                DeclaredNodes.of(
+                                annotation.minReplicasToWrite(),
+                                annotation.config(),
+                                annotation.password(),
+                                annotation.ports())
+                        .journal(annotation.journal())
+                        .tls(annotation.tls())
+                        .engine(annotation.engine()),
+                annotation.customizer());
     }
 
-    private static DeclaredDeployment declared(EmbeddedRedisStandalone wanted) {
+    private static DeclaredDeployment declared(EmbeddedRedisStandalone annotation) {
         return DeclaredDeployment.Standalone.of(
-                wanted.replicas(),
-                DeclaredNodes.of(wanted.minReplicasToWrite(), wanted.config(), wanted.password(), wanted.ports())
-                        .journal(wanted.journal())
-                        .tls(wanted.tls())
-                        .engine(wanted.engine()),
-                wanted.customizer());
+                annotation.replicas(),
+                DeclaredNodes.of(
+                                annotation.minReplicasToWrite(),
+                                annotation.config(),
+                                annotation.password(),
+                                annotation.ports())
+                        .journal(annotation.journal())
+                        .tls(annotation.tls())
+                        .engine(annotation.engine()),
+                annotation.customizer());
     }
 
-    private static DeclaredDeployment declared(EmbeddedRedisSentinel wanted) {
+    private static DeclaredDeployment declared(EmbeddedRedisSentinel annotation) {
         return DeclaredDeployment.Sentinels.of(
                 DeclaredSentinels.of(
-                        wanted.masters(),
-                        wanted.replicas(),
-                        wanted.sentinels(),
-                        wanted.quorum(),
-                        wanted.downAfter(),
-                        wanted.sentinelConfig(),
-                        wanted.sentinelPort()),
-                DeclaredNodes.of(wanted.minReplicasToWrite(), wanted.config(), wanted.password(), wanted.ports())
-                        .journal(wanted.journal())
-                        .tls(wanted.tls()),
-                wanted.customizer());
+                        annotation.masters(),
+                        annotation.replicas(),
+                        annotation.sentinels(),
+                        annotation.quorum(),
+                        annotation.downAfter(),
+                        annotation.sentinelConfig(),
+                        annotation.sentinelPort()),
+                DeclaredNodes.of(
+                                annotation.minReplicasToWrite(),
+                                annotation.config(),
+                                annotation.password(),
+                                annotation.ports())
+                        .journal(annotation.journal())
+                        .tls(annotation.tls()),
+                annotation.customizer());
     }
 
     private static ContextCustomizer customizer(
-            Class<?> testClass, String annotation, Supplier<DeclaredDeployment> reading, ClientDefaults defaults) {
+            Class<?> testClass, String annotation, Supplier<DeclaredDeployment> reader, ClientDefaults defaults) {
         try {
-            DeclaredDeployment declared = reading.get();
-            declared.check();
-            HeadStart.OF_THE_JVM.give(declared);
+            DeclaredDeployment declared = reader.get();
+            declared.validate();
+            DeploymentPreloader.INSTANCE.preload(declared);
             return new DeploymentContextCustomizer(declared, defaults);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(annotation + " on " + testClass.getName() + ": " + e.getMessage(), e);

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
-@ResourceLock(providers = DeploymentLocks.class)
+@ResourceLock(providers = ContextLocks.class)
 public @interface EmbeddedRedisCluster {
     /** The number of masters, at least 1. Automatic failover requires 3. */
     int masters() default 3;

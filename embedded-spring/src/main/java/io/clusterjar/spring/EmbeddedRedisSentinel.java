@@ -39,7 +39,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
-@ResourceLock(providers = DeploymentLocks.class)
+@ResourceLock(providers = ContextLocks.class)
 public @interface EmbeddedRedisSentinel {
     /** The master names. One master is started for each name, and the application uses the first. */
     String[] masters() default {"mymaster"};

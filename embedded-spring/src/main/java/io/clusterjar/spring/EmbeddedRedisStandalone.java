@@ -39,7 +39,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
-@ResourceLock(providers = DeploymentLocks.class)
+@ResourceLock(providers = ContextLocks.class)
 public @interface EmbeddedRedisStandalone {
     /** The number of replicas per master, at least 0. */
     int replicas() default 0;

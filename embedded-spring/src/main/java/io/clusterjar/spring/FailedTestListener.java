@@ -17,7 +17,7 @@ import org.springframework.test.context.TestExecutionListener;
  */
 final class FailedTestListener implements TestExecutionListener {
     /** The exceptions of aborted tests, matched by name because the libraries are optional. */
-    private static final Set<String> GIVEN_UP = Set.of(
+    private static final Set<String> ABORT_EXCEPTIONS = Set.of(
             "org.opentest4j.IncompleteExecutionException",
             "org.junit.internal.AssumptionViolatedException",
             "org.testng.SkipException");
@@ -28,20 +28,20 @@ final class FailedTestListener implements TestExecutionListener {
     /** Runs before {@code @AfterEach} can change the state. */
     @Override
     public void afterTestExecution(TestContext test) {
-        explain(test);
+        attachReport(test);
     }
 
     /** Handles failures in {@code @BeforeEach} and {@code @AfterEach}. */
     @Override
     public void afterTestMethod(TestContext test) {
-        explain(test);
+        attachReport(test);
     }
 
-    private void explain(TestContext test) {
+    private void attachReport(TestContext test) {
         Throwable failure = test.getTestException();
         if (failure == null
-                || isGivenUp(failure)
-                || DeploymentState.isToldBy(failure)
+                || isAborted(failure)
+                || DeploymentState.isIncludedIn(failure)
                 || !test.hasApplicationContext()) {
             return;
         }
@@ -52,9 +52,9 @@ final class FailedTestListener implements TestExecutionListener {
         }
     }
 
-    private static boolean isGivenUp(Throwable failure) {
+    private static boolean isAborted(Throwable failure) {
         for (Class<?> type = failure.getClass(); type != null; type = type.getSuperclass()) {
-            if (GIVEN_UP.contains(type.getName())) {
+            if (ABORT_EXCEPTIONS.contains(type.getName())) {
                 return true;
             }
         }
@@ -64,9 +64,9 @@ final class FailedTestListener implements TestExecutionListener {
     private String describe(
             RedisDeployment deployment, Throwable failure, TestContext test, ApplicationContext context) {
         String method = test.getTestMethod().getName();
-        String story = new FailedTest(test.getTestClass(), method, method + numberOf(method))
-                .story(deployment.timeline(), failure, System.getProperty(Timeline.DIRECTORY_PROPERTY, ""));
-        return FailoverAdvice.of(deployment, context.getEnvironment()) + deployment.describe() + story;
+        String timeline = new FailedTest(test.getTestClass(), method, method + numberOf(method))
+                .report(deployment.timeline(), failure, System.getProperty(Timeline.DIRECTORY_PROPERTY, ""));
+        return FailoverAdvice.of(deployment, context.getEnvironment()) + deployment.describe() + timeline;
     }
 
     /** Numbers the timeline pages of a repeated method. Spring does not expose the invocation number. */

@@ -11,8 +11,8 @@ import org.springframework.util.ClassUtils;
 /** Lists the Lettuce properties that an application lacks to recover from a failover. */
 final class FailoverAdvice {
     private static final String ELECTED = "\"kind\":\"elected\"";
-    private static final String TIMEOUT = RedisProperties.PREFIX + "timeout";
-    private static final String REFRESH = RedisProperties.PREFIX + "lettuce.cluster.refresh.";
+    private static final String TIMEOUT = ConnectionProperties.PREFIX + "timeout";
+    private static final String REFRESH = ConnectionProperties.PREFIX + "lettuce.cluster.refresh.";
 
     private static final boolean HAS_LETTUCE = ClassUtils.isPresent(
             "io.lettuce.core.cluster.ClusterTopologyRefreshOptions", FailoverAdvice.class.getClassLoader());
@@ -20,9 +20,9 @@ final class FailoverAdvice {
     private FailoverAdvice() {}
 
     /** A separate class, because Lettuce is optional. */
-    private static final class OfLettuce {
+    private static final class LettuceSupport {
         /** Adaptive refresh is enabled by default in Lettuce 7, but not in Lettuce 6. */
-        static boolean looksAgainByItself() {
+        static boolean refreshesByDefault() {
             return !ClusterTopologyRefreshOptions.DEFAULT_ADAPTIVE_REFRESH_TRIGGERS.isEmpty();
         }
     }
@@ -31,7 +31,7 @@ final class FailoverAdvice {
     static String of(RedisDeployment deployment, Environment environment) {
         if (!(deployment instanceof EmbeddedCluster)
                 || !HAS_LETTUCE
-                || "jedis".equalsIgnoreCase(environment.getProperty(RedisProperties.PREFIX + "client-type"))
+                || "jedis".equalsIgnoreCase(environment.getProperty(ConnectionProperties.PREFIX + "client-type"))
                 || !deployment.timeline().jsonLines().contains(ELECTED)) {
             return "";
         }
@@ -41,7 +41,7 @@ final class FailoverAdvice {
         }
         if (!environment.containsProperty(REFRESH + "period")
                 && !environment.containsProperty(REFRESH + "adaptive")
-                && !OfLettuce.looksAgainByItself()) {
+                && !LettuceSupport.refreshesByDefault()) {
             missing.add(REFRESH + "adaptive and " + REFRESH
                     + "period are not set: Lettuce may keep using the old master indefinitely");
         }

@@ -16,6 +16,6 @@ class HealthAutoConfiguration {
     @Bean
     @ConditionalOnEnabledHealthIndicator("embedded-redis")
     HealthIndicator embeddedRedisHealthIndicator(RedisDeployment embeddedRedis) {
-        return new NodesHealth(embeddedRedis);
+        return new DeploymentHealthIndicator(embeddedRedis);
     }
 }

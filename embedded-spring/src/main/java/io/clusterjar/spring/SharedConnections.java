@@ -35,7 +35,7 @@ final class SharedConnections {
         for (RedisConnectionFactory factory : BeanFactoryUtils.beansOfTypeIncludingAncestors(
                         context, RedisConnectionFactory.class, false, false)
                 .values()) {
-            if (HAS_LETTUCE && OfLettuce.renewed(factory)) {
+            if (HAS_LETTUCE && LettuceSupport.tryRenew(factory)) {
                 continue;
             }
             if (factory instanceof SmartLifecycle other && other.isRunning()) { // Recreates the Jedis pool.
@@ -45,8 +45,8 @@ final class SharedConnections {
         }
     }
 
-    private static final class OfLettuce {
-        static boolean renewed(RedisConnectionFactory factory) {
+    private static final class LettuceSupport {
+        static boolean tryRenew(RedisConnectionFactory factory) {
             if (!(factory instanceof LettuceConnectionFactory lettuce)) {
                 return false;
             }
@@ -58,28 +58,31 @@ final class SharedConnections {
                 if (lettuce.isRedisSentinelAware()
                         && lettuce.getClientConfiguration() instanceof LettucePoolingClientConfiguration pool
                         && pool.getReadFrom().isEmpty()) {
-                    leaveReplica(lettuce);
+                    disconnectFromReplica(lettuce);
                 }
             }
             return true;
         }
 
         /** Kills a pooled connection to a demoted master, so that Lettuce queries the sentinels again. */
-        private static void leaveReplica(LettuceConnectionFactory factory) {
+        private static void disconnectFromReplica(LettuceConnectionFactory factory) {
             try (RedisConnection connection = factory.getConnection()) {
                 if (connection.getNativeConnection() instanceof RedisAsyncCommands<?, ?> commands
-                        && answer(factory, commands.info("replication")).contains("role:slave")) {
-                    long own = answer(factory, commands.clientId());
-                    answer(factory, commands.clientKill(KillArgs.Builder.id(own).skipme(false)));
+                        && await(factory, commands.info("replication")).contains("role:slave")) {
+                    long clientId = await(factory, commands.clientId());
+                    await(
+                            factory,
+                            commands.clientKill(KillArgs.Builder.id(clientId).skipme(false)));
                 }
             } catch (DataAccessException | RedisException e) {
                 // The factory uses other servers or lacks permission. The application gets any error on use.
             }
         }
 
-        private static <T> T answer(LettuceConnectionFactory factory, RedisFuture<T> asked) {
-            long limitMs = factory.getClientConfiguration().getCommandTimeout().toMillis();
-            return LettuceFutures.awaitOrCancel(asked, limitMs, TimeUnit.MILLISECONDS);
+        private static <T> T await(LettuceConnectionFactory factory, RedisFuture<T> future) {
+            long timeoutMs =
+                    factory.getClientConfiguration().getCommandTimeout().toMillis();
+            return LettuceFutures.awaitOrCancel(future, timeoutMs, TimeUnit.MILLISECONDS);
         }
     }
 }

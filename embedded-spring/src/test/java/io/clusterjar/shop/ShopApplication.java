@@ -12,12 +12,12 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 @SpringBootApplication
 @EnableCaching
 class ShopApplication {
-    static final Duration PRICES_LAST = Duration.ofMinutes(10);
+    static final Duration PRICE_TTL = Duration.ofMinutes(10);
 
     @Bean
     RedisCacheManager caches(RedisConnectionFactory connections) {
         return RedisCacheManager.builder(connections)
-                .cacheDefaults(RedisCacheConfiguration.defaultCacheConfig().entryTtl(PRICES_LAST))
+                .cacheDefaults(RedisCacheConfiguration.defaultCacheConfig().entryTtl(PRICE_TTL))
                 .build();
     }
 }

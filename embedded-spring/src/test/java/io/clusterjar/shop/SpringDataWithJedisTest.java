@@ -14,10 +14,10 @@ class SpringDataWithJedisTest {
     @Nested
     @SpringBootTest(classes = ShopApplication.class, properties = CLIENT)
     @EmbeddedRedisCluster(betweenTests = BetweenTests.RESET)
-    class OnACluster extends Behaviour {}
+    class OnACluster extends SpringDataCases {}
 
     @Nested
     @SpringBootTest(classes = ShopApplication.class, properties = CLIENT)
     @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET, config = "notify-keyspace-events=Ex")
-    class OnOneNode extends OneNodeBehaviour {}
+    class OnOneNode extends StandaloneSpringDataCases {}
 }

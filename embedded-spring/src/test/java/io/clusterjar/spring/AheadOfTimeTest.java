@@ -25,7 +25,7 @@ class AheadOfTimeTest {
     static class Case {}
 
     @Test
-    void shouldLeaveTheClusterToTheTestsWhenTheirContextIsPrepared() throws IOException {
+    void shouldNotIncludeTheClusterInGeneratedSources() throws IOException {
         InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
 
         new TestContextAotGenerator(files).processAheadOfTime(Stream.of(Case.class));

@@ -34,7 +34,7 @@ class ApplicationRedisTest {
     }
 
     @Test
-    void shouldHaveNoneUnlessItIsWanted() {
+    void shouldStartNothingUnlessEnabled() {
         try (ConfigurableApplicationContext context = run("clusterjar.masters=3")) {
             assertThat(context.getBeanProvider(RedisDeployment.class).getIfAvailable())
                     .isNull();
@@ -42,7 +42,7 @@ class ApplicationRedisTest {
     }
 
     @Test
-    void shouldFindItsDataAgainWhenItHasEndedInOrder(@TempDir Path directory) {
+    void shouldKeepDataAfterACleanShutdown(@TempDir Path directory) {
         String[] properties = {"clusterjar.enabled=true", "clusterjar.directory=" + directory};
         RedisDeployment first;
         try (ConfigurableApplicationContext context = run(properties)) {
@@ -58,7 +58,7 @@ class ApplicationRedisTest {
     }
 
     @Test
-    void shouldTakeAYesThatYamlHasMadeABoolean() {
+    void shouldAcceptYamlBooleansForYesAndNo() {
         try (ConfigurableApplicationContext context = run(
                 "clusterjar.enabled=true",
                 "clusterjar.config.appendonly=true",
@@ -70,7 +70,7 @@ class ApplicationRedisTest {
     }
 
     @Test
-    void shouldTellOperatorsHowItIs() {
+    void shouldPublishMetricsAndHealth() {
         try (ConfigurableApplicationContext context =
                 run("clusterjar.enabled=true", "clusterjar.masters=3", "clusterjar.password=secret")) {
             context.getBean(StringRedisTemplate.class).opsForValue().set("order:1", "two books");
@@ -133,24 +133,24 @@ class ApplicationRedisTest {
     }
 
     @Test
-    void shouldServeTheApplicationToItsEndWhenItFailsAfterItsStart() {
-        LastWords.written = null;
+    void shouldStayAvailableWhileAFailedApplicationCloses() {
+        WriteOnClose.written = null;
 
-        assertThatThrownBy(() -> new SpringApplicationBuilder(SampleApplication.class, LastWords.class)
+        assertThatThrownBy(() -> new SpringApplicationBuilder(SampleApplication.class, WriteOnClose.class)
                         .properties("clusterjar.enabled=true")
                         .run())
                 .hasMessage("on purpose");
 
-        assertThat(LastWords.written).isEqualTo("done");
+        assertThat(WriteOnClose.written).isEqualTo("done");
     }
 
     /** Fails after start-up, and writes to Redis while the context closes. */
-    static class LastWords implements ApplicationRunner, ApplicationListener<ContextClosedEvent> {
+    static class WriteOnClose implements ApplicationRunner, ApplicationListener<ContextClosedEvent> {
         static String written;
 
         private final StringRedisTemplate redis;
 
-        LastWords(StringRedisTemplate redis) {
+        WriteOnClose(StringRedisTemplate redis) {
             this.redis = redis;
         }
 
@@ -167,23 +167,23 @@ class ApplicationRedisTest {
     }
 
     @Test
-    void shouldHaveOneForAContextAndThoseBelow() {
-        ConfigurableApplicationContext below = new SpringApplicationBuilder(SampleApplication.class)
+    void shouldShareOneDeploymentWithChildContexts() {
+        ConfigurableApplicationContext child = new SpringApplicationBuilder(SampleApplication.class)
                 .properties("clusterjar.enabled=true", "spring.data.redis.host=redis.production.invalid")
-                .child(Below.class)
+                .child(ChildConfig.class)
                 .run();
-        try (ConfigurableApplicationContext above = (ConfigurableApplicationContext) below.getParent()) {
-            EmbeddedRedis redis = below.getBean(EmbeddedRedis.class);
-            assertThat(redis).isSameAs(above.getBean(EmbeddedRedis.class));
-            assertThat(below.getEnvironment().getProperty("spring.data.redis.host"))
+        try (ConfigurableApplicationContext parent = (ConfigurableApplicationContext) child.getParent()) {
+            EmbeddedRedis redis = child.getBean(EmbeddedRedis.class);
+            assertThat(redis).isSameAs(parent.getBean(EmbeddedRedis.class));
+            assertThat(child.getEnvironment().getProperty("spring.data.redis.host"))
                     .isEqualTo(redis.node(0).host());
         }
     }
 
-    static class Below {}
+    static class ChildConfig {}
 
     @Test
-    void shouldNameThePropertiesThatCannotBe() {
+    void shouldNameInvalidProperties() {
         assertThatThrownBy(() -> run("clusterjar.enabled=true", "clusterjar.config.maxmemry=1"))
                 .hasStackTraceContaining("properties clusterjar.*")
                 .hasStackTraceContaining("maxmemry");

@@ -32,7 +32,7 @@ class BadValuesTest {
 
     @ParameterizedTest
     @MethodSource("badValues")
-    void shouldNameClassAndValueWhenAValueCannotBe(Class<?> testClass, String message) {
+    void shouldNameClassAndValueWhenAValueIsInvalid(Class<?> testClass, String message) {
         assertThatThrownBy(() -> new TestContextManager(testClass))
                 .hasStackTraceContaining(testClass.getName())
                 .hasStackTraceContaining(message);

@@ -45,7 +45,7 @@ class BetweenTestsTest {
 
         @ParameterizedTest
         @MethodSource("io.clusterjar.spring.BetweenTestsTest#methods")
-        void shouldBeginAnewWithConnectionsThatWorkWhenAMasterWasKilledBefore(int ignored) {
+        void shouldResetAndReconnectWhenThePreviousTestCrashedAMaster(int ignored) {
             assertThat(cluster.faults()).isEmpty();
             assertThat(redis.opsForValue().get(KEY)).isNull();
             redis.opsForValue().set(KEY, "book");
@@ -68,7 +68,7 @@ class BetweenTestsTest {
     }
 
     @Test
-    void shouldEmptyAndHealAndTellWhoLeavesFaults() throws Exception {
+    void shouldFlushHealAndReportLeftoverFaults() throws Exception {
         TestContextManager manager = new TestContextManager(Emptied.class);
         Emptied instance = new Emptied();
         Method test = Emptied.class.getDeclaredMethod("test");
@@ -98,7 +98,7 @@ class BetweenTestsTest {
     }
 
     @Test
-    void shouldBeginAnewWhenATestHasLeftANodeThatRefusesWrites() throws Exception {
+    void shouldResetWhenATestLeftANodeThatRejectsWrites() throws Exception {
         TestContextManager manager = new TestContextManager(Emptied.class);
         Emptied instance = new Emptied();
         manager.prepareTestInstance(instance);
@@ -122,7 +122,7 @@ class BetweenTestsTest {
     }
 
     @Test
-    void shouldEmptyWhereTheCommandForItHasNoName() throws Exception {
+    void shouldFlushWhenFlushAllIsDisabled() throws Exception {
         TestContextManager manager = new TestContextManager(WithoutFlushAll.class);
         WithoutFlushAll instance = new WithoutFlushAll();
         manager.prepareTestInstance(instance);
@@ -133,7 +133,7 @@ class BetweenTestsTest {
         assertThat(instance.server.node(0).keyCount()).isZero();
     }
 
-    static class OnServersOfOthers implements DeploymentCustomizer<EmbeddedRedisBuilder> {
+    static class ExternalServer implements DeploymentCustomizer<EmbeddedRedisBuilder> {
         private static String address = "";
 
         @Override
@@ -144,25 +144,25 @@ class BetweenTestsTest {
 
     @DirtiesContext
     @SpringBootTest(classes = SampleApplication.class)
-    @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY, customizer = OnServersOfOthers.class)
-    static class Guest {
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY, customizer = ExternalServer.class)
+    static class WithExternalServer {
         void test() {}
     }
 
     @Test
-    void shouldKeepTheKeysOfOthersWhenNobodyAllowsMore() throws Exception {
-        try (EmbeddedRedis theirs =
+    void shouldKeepTheKeysOfExternalServersUnlessFlushIsAllowed() throws Exception {
+        try (EmbeddedRedis external =
                 EmbeddedRedis.builder().engine(NodeEngine.EMBEDDED).start()) {
-            theirs.initialMaster().execute("SET", KEY, "theirs");
-            OnServersOfOthers.address = theirs.node(0).address();
-            TestContextManager manager = new TestContextManager(Guest.class);
-            Guest instance = new Guest();
+            external.initialMaster().execute("SET", KEY, "theirs");
+            ExternalServer.address = external.node(0).address();
+            TestContextManager manager = new TestContextManager(WithExternalServer.class);
+            WithExternalServer instance = new WithExternalServer();
             manager.beforeTestClass();
             manager.prepareTestInstance(instance);
 
-            manager.beforeTestMethod(instance, Guest.class.getDeclaredMethod("test"));
+            manager.beforeTestMethod(instance, WithExternalServer.class.getDeclaredMethod("test"));
 
-            assertThat(theirs.initialMaster().execute("GET", KEY)).isEqualTo("theirs");
+            assertThat(external.initialMaster().execute("GET", KEY)).isEqualTo("theirs");
             manager.afterTestClass(); // closes the context before the external server
         }
     }

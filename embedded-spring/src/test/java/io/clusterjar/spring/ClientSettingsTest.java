@@ -42,13 +42,13 @@ class ClientSettingsTest {
     private EmbeddedCluster cluster;
 
     @Test
-    void shouldLeaveToTheApplicationWhatItSaysInAnyPropertySource() {
+    void shouldKeepApplicationSettingsFromAnyPropertySource() {
         assertThat(properties.getTimeout()).isEqualTo(Duration.ofSeconds(70));
         assertThat(properties.getConnectTimeout()).isEqualTo(Duration.ofMillis(12_340));
     }
 
     @Test
-    void shouldLetLettuceLookForMastersSoonWhenTheApplicationDoesNotSay() {
+    void shouldSetAShortRefreshPeriodByDefault() {
         assertThat(properties.getLettuce().getCluster().getRefresh().getPeriod())
                 .isEqualTo(Duration.ofSeconds(1));
     }
@@ -61,24 +61,24 @@ class ClientSettingsTest {
     }
 
     @Test
-    void shouldNotMindThatVariablesOfProductionAreUnknownHere(@Autowired StringRedisTemplate redis) {
+    void shouldIgnoreUnresolvedProductionPlaceholders(@Autowired StringRedisTemplate redis) {
         redis.opsForValue().set("greeting", "hello");
 
         assertThat(cluster.masterOf("greeting").execute("GET", "greeting")).isEqualTo("hello");
     }
 
     @Test
-    void shouldLetAnApplicationInThatMakesItsConnectionsOfTheProperties() {
-        RedisClusterConfiguration told =
+    void shouldSupportConnectionFactoriesBuiltFromTheProperties() {
+        RedisClusterConfiguration configuration =
                 new RedisClusterConfiguration(properties.getCluster().getNodes());
-        told.setUsername(properties.getUsername());
-        told.setPassword(properties.getPassword());
+        configuration.setUsername(properties.getUsername());
+        configuration.setPassword(properties.getPassword());
 
-        LettuceConnectionFactory lettuce = new LettuceConnectionFactory(told);
+        LettuceConnectionFactory lettuce = new LettuceConnectionFactory(configuration);
         lettuce.start();
         assertThat(new StringRedisTemplate(lettuce).hasKey("greeting")).isNotNull();
         lettuce.destroy();
-        JedisConnectionFactory jedis = new JedisConnectionFactory(told);
+        JedisConnectionFactory jedis = new JedisConnectionFactory(configuration);
         jedis.start();
         assertThat(new StringRedisTemplate(jedis).hasKey("greeting")).isNotNull();
         jedis.destroy();

@@ -48,8 +48,8 @@ class ContextCost {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldAddLittleToContextsAndTests() throws Exception {
-        double first = moreForAFirstContext();
-        double next = medianMs(TIMES, ContextCost::ofANextContext);
+        double first = firstContextOverheadMs();
+        double next = medianMs(TIMES, ContextCost::nextContextMs);
         double reset = medianMs(TIMES, resets());
 
         System.out.printf(
@@ -61,12 +61,12 @@ class ContextCost {
     }
 
     /** Alternates between runs with and without a cluster, because machine load varies over time. */
-    private static double moreForAFirstContext() throws IOException {
+    private static double firstContextOverheadMs() throws IOException {
         double[] with = new double[JVMS];
         double[] without = new double[JVMS];
         for (int i = 0; i < JVMS; i++) {
-            with[i] = ofAFirstContext(WithCluster.class);
-            without[i] = ofAFirstContext(WithoutCluster.class);
+            with[i] = firstContextMs(WithCluster.class);
+            without[i] = firstContextMs(WithoutCluster.class);
         }
         return median(with) - median(without);
     }
@@ -85,7 +85,7 @@ class ContextCost {
     }
 
     /** Measures context start-up in a new JVM. */
-    private static double ofAFirstContext(Class<?> testClass) throws IOException {
+    private static double firstContextMs(Class<?> testClass) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -113,7 +113,7 @@ class ContextCost {
     }
 
     /** Measures the context customizer, which runs before the refresh. */
-    private static double ofANextContext() {
+    private static double nextContextMs() {
         try (GenericApplicationContext context = new GenericApplicationContext()) {
             long beganNs = System.nanoTime();
             new DeploymentContextCustomizerFactory()

@@ -36,7 +36,7 @@ class ContextSharingTest {
     }
 
     @Test
-    void shouldShareContextWhenTheAnnotationIsInheritedOrStandsOnAnother() {
+    void shouldShareContextWhenTheAnnotationIsInheritedOrComposed() {
         assertThat(contextOf(Inheriting.class)).isSameAs(contextOf(Plain.class));
         assertThat(contextOf(ByMetaAnnotation.class)).isSameAs(contextOf(Plain.class));
     }
@@ -141,15 +141,15 @@ class ContextSharingTest {
     }
 
     @ContextHierarchy({
-        @ContextConfiguration(classes = Above.class, loader = AnnotationConfigContextLoader.class),
-        @ContextConfiguration(classes = Below.class, loader = AnnotationConfigContextLoader.class)
+        @ContextConfiguration(classes = ParentConfig.class, loader = AnnotationConfigContextLoader.class),
+        @ContextConfiguration(classes = ChildConfig.class, loader = AnnotationConfigContextLoader.class)
     })
     @EmbeddedRedisCluster(masters = 1)
     static class Hierarchy {}
 
     @Configuration
-    static class Above {}
+    static class ParentConfig {}
 
     @Configuration
-    static class Below {}
+    static class ChildConfig {}
 }

@@ -35,7 +35,7 @@ class CustomizerTest {
     static class WithWrong {}
 
     @Test
-    void shouldHaveTheLastWordAndTellTheApplication(
+    void shouldOverrideAttributesAndPublishProperties(
             @Autowired EmbeddedCluster cluster, @Value("${spring.data.redis.password}") String password) {
         assertThat(cluster.masters()).hasSize(2);
         assertThat(String.valueOf(cluster.node(0).execute("CONFIG", "GET", "hz")))
@@ -44,7 +44,7 @@ class CustomizerTest {
     }
 
     @Test
-    void shouldNameTheCustomizerWhenItSaysWhatCannotBe() {
+    void shouldNameTheCustomizerWhenItSetsAnInvalidValue() {
         assertThatThrownBy(() ->
                         new TestContextManager(WithWrong.class).getTestContext().getApplicationContext())
                 .hasStackTraceContaining(

@@ -43,7 +43,7 @@ class FailedTestListenerTest {
     static class Prepared extends Case {}
 
     /** Fails a test of the instance's class, optionally after a failover, and returns the attached report. */
-    private static String told(Case instance, boolean afterFailover) throws Exception {
+    private static String reportOf(Case instance, boolean afterFailover) throws Exception {
         TestContextManager manager = new TestContextManager(instance.getClass());
         Method test = Case.class.getDeclaredMethod("test");
         Throwable failure = new AssertionError("the cart is empty");
@@ -69,12 +69,12 @@ class FailedTestListenerTest {
     }
 
     @Test
-    void shouldTellHowTheClusterStoodAndWhatTheClientWasNotTold() throws Exception {
+    void shouldReportTheClusterStateAndMissingClientSettings() throws Exception {
         Unprepared instance = new Unprepared();
 
-        String told = told(instance, true);
+        String report = reportOf(instance, true);
 
-        assertThat(told)
+        assertThat(report)
                 .containsOnlyOnce("active faults:\n  crash of node-")
                 .contains(
                         "a failover occurred",
@@ -82,31 +82,31 @@ class FailedTestListenerTest {
                         "clientDefaults = GENTLE",
                         Unprepared.class.getName());
         // Lettuce 6 needs adaptive refresh enabled. Lettuce 7, used by Boot 4, enables it by default.
-        assertThat(told.contains(REFRESH))
+        assertThat(report.contains(REFRESH))
                 .isEqualTo(ClusterTopologyRefreshOptions.DEFAULT_ADAPTIVE_REFRESH_TRIGGERS.isEmpty());
         assertThat(instance.environment.containsProperty("spring.data.redis.timeout"))
                 .isFalse();
     }
 
     @Test
-    void shouldWriteAPageForEachFailureOfAMethodThatRunsSeveralTimesAndForNoAssumption() throws Exception {
+    void shouldWriteAPagePerFailureButNotForAbortedTests() throws Exception {
         TestContextManager manager = new TestContextManager(Prepared.class);
         Prepared instance = new Prepared();
         Method test = Case.class.getDeclaredMethod("test");
         manager.prepareTestInstance(instance);
         Throwable first = new AssertionError("first");
         Throwable second = new AssertionError("second");
-        Throwable beside = new AssertionError("in another thread");
+        Throwable concurrent = new AssertionError("in another thread");
 
         manager.afterTestExecution(instance, test, first);
         manager.afterTestExecution(instance, test, second);
-        Thread thread = new Thread(() -> afterTestExecution(manager, instance, test, beside));
+        Thread thread = new Thread(() -> afterTestExecution(manager, instance, test, concurrent));
         thread.start();
         thread.join();
 
         assertThat(first.getSuppressed()[0]).hasMessageContaining("test.html");
         assertThat(second.getSuppressed()[0]).hasMessageContaining("test-2.html");
-        assertThat(beside.getSuppressed()[0]).hasMessageContaining("test-3.html");
+        assertThat(concurrent.getSuppressed()[0]).hasMessageContaining("test-3.html");
 
         Throwable assumption = new TestAbortedException("not here");
         manager.afterTestExecution(instance, test, assumption);
@@ -125,9 +125,9 @@ class FailedTestListenerTest {
 
     @Test
     void shouldGiveNoAdviceWhenThereIsNothingToAdvise() throws Exception {
-        assertThat(told(new Unprepared(), false))
+        assertThat(reportOf(new Unprepared(), false))
                 .contains("active faults: none")
                 .doesNotContain("fail-over");
-        assertThat(told(new Prepared(), true)).contains("crash of node-").doesNotContain("GENTLE");
+        assertThat(reportOf(new Prepared(), true)).contains("crash of node-").doesNotContain("GENTLE");
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 @EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.GENTLE)
 class FailoverTest {
     private static final String KEY = "cart:42";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
     @Autowired
     private StringRedisTemplate redis;
@@ -27,7 +27,7 @@ class FailoverTest {
     private EmbeddedCluster cluster;
 
     @Test
-    void shouldGoOnWritingWithTheSameTemplateWhenAMasterCrashes() {
+    void shouldKeepWritingWithTheSameTemplateWhenAMasterCrashes() {
         redis.opsForValue().set(KEY, "book");
         assertThat(redis.opsForValue().get(KEY)).isEqualTo("book");
         cluster.await().replicated();
@@ -44,7 +44,7 @@ class FailoverTest {
     /** Retries on data access errors, as an application would. */
     private static <T> T retrying(Supplier<T> operation) {
         return Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(RETRY_TIMEOUT)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(100))

@@ -35,7 +35,7 @@ class HandlesTest {
     private StringRedisTemplate redis;
 
     @Test
-    void shouldObeyEveryAttribute() {
+    void shouldApplyEveryAttribute() {
         assertThat(cluster.masters()).hasSize(3);
         assertThat(cluster.nodes()).hasSize(6);
         assertThat(parameter("cluster-node-timeout")).isEqualTo("2000");
@@ -46,7 +46,7 @@ class HandlesTest {
     }
 
     @Test
-    void shouldInjectHandlesOfTheOneCluster(
+    void shouldInjectHandlesOfTheSameCluster(
             @Autowired Network network, @Autowired ClusterClock clock, @Autowired Await await) {
         assertThat(network).isSameAs(cluster.network());
         assertThat(clock).isSameAs(cluster.clock());
@@ -71,7 +71,7 @@ class HandlesTest {
     }
 
     @Test
-    void shouldTellAddressAndPasswordToBeanAndPropertiesAlike(
+    void shouldPublishAddressesAndPasswordAsBeanAndProperties(
             @Autowired DataRedisConnectionDetails details,
             @Value("${spring.data.redis.cluster.nodes}") List<String> nodes,
             @Value("${shop.redis}") List<String> nodesByAnotherName,
@@ -88,7 +88,7 @@ class HandlesTest {
     @Nested
     class Inside {
         @Test
-        void shouldShareTheClusterOfTheClassAround(@Autowired EmbeddedCluster inner) {
+        void shouldShareTheClusterOfTheEnclosingClass(@Autowired EmbeddedCluster inner) {
             assertThat(inner).isSameAs(cluster);
         }
     }

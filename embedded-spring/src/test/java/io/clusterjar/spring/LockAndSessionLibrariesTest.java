@@ -49,10 +49,10 @@ class LockAndSessionLibrariesTest {
 
     @Test
     void shouldLockWithTheRegistryOfSpringIntegration() {
-        RedisLockRegistry ours = new RedisLockRegistry(connections, "locks", Duration.ofMinutes(10));
-        RedisLockRegistry theirs = new RedisLockRegistry(connections, "locks", Duration.ofMinutes(10));
-        Lock lock = ours.obtain("order");
-        Lock same = theirs.obtain("order");
+        RedisLockRegistry firstRegistry = new RedisLockRegistry(connections, "locks", Duration.ofMinutes(10));
+        RedisLockRegistry secondRegistry = new RedisLockRegistry(connections, "locks", Duration.ofMinutes(10));
+        Lock lock = firstRegistry.obtain("order");
+        Lock same = secondRegistry.obtain("order");
         assertThat(lock.tryLock()).isTrue();
         assertThat(same.tryLock()).isFalse();
         lock.unlock();
@@ -63,8 +63,8 @@ class LockAndSessionLibrariesTest {
         assertThat(lock.tryLock()).isTrue();
         assertThatThrownBy(same::unlock).isInstanceOf(ConcurrentModificationException.class);
         lock.unlock();
-        ours.destroy();
-        theirs.destroy();
+        firstRegistry.destroy();
+        secondRegistry.destroy();
     }
 
     @Test

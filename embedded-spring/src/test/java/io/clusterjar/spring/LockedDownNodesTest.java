@@ -41,7 +41,7 @@ class LockedDownNodesTest {
                 .addFirst(new MapPropertySource(
                         "test", Map.of("spring.data.redis.username", "app", "spring.data.redis.password", "secret")));
         try (EmbeddedRedis redis = start()) {
-            assertThat(Login.of(redis, environment)).isEqualTo(new Login("app", "secret"));
+            assertThat(ClientCredentials.of(redis, environment)).isEqualTo(new ClientCredentials("app", "secret"));
         }
     }
 }

@@ -20,7 +20,7 @@ class PasswordInConfigTest {
     private EmbeddedCluster cluster;
 
     @Test
-    void shouldTellTheApplicationThePassword(@Value("${spring.data.redis.password}") String password) {
+    void shouldPublishThePassword(@Value("${spring.data.redis.password}") String password) {
         assertThat(password).isEqualTo("secret");
         assertThat(cluster.password()).isEqualTo("secret");
 

@@ -33,7 +33,7 @@ class SentinelTest {
     private EmbeddedSentinel deployment;
 
     @Test
-    void shouldTellTheApplicationWhereItsSentinelsAre(
+    void shouldPublishSentinelProperties(
             @Value("${spring.data.redis.sentinel.master}") String master,
             @Value("${spring.data.redis.sentinel.nodes}") String nodes,
             @Value("${spring.data.redis.sentinel.username}") String user,
@@ -45,7 +45,7 @@ class SentinelTest {
     }
 
     @Test
-    void shouldGoOnWithTheSameTemplateWhenTheMasterCrashes() {
+    void shouldRecoverWithTheSameTemplateWhenTheMasterCrashes() {
         deployment.await().untilAsserted(() -> redis.opsForValue().set("order:1", "book"));
         deployment.await().replicated();
         ClusterNode old = deployment.masterNamed("orders");
@@ -58,7 +58,7 @@ class SentinelTest {
     }
 
     @Test
-    void shouldGoOnAfterWhatHappensToSentinels() {
+    void shouldRecoverFromSentinelFaults() {
         deployment.healAll();
         deployment.await().fastForward().converged();
         ClusterNode master = deployment.masterNamed("orders");

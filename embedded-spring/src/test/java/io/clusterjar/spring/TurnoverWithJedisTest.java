@@ -30,19 +30,19 @@ class TurnoverWithJedisTest {
     }
 
     @Test
-    void shouldGiveConnectionsThatWorkWhenTheTestBeforeHasResetThemAndLeftNoFault() throws Exception {
+    void shouldReconnectWhenThePreviousTestResetConnectionsAndLeftNoFault() throws Exception {
         TestContextManager manager = new TestContextManager(Pooled.class);
         Pooled instance = new Pooled();
         Method test = Pooled.class.getDeclaredMethod("test");
         manager.prepareTestInstance(instance);
         Network network = instance.redis.network();
-        List<Runnable> lastActs =
+        List<Runnable> finalActions =
                 List.of(() -> network.allLinks().reset(), () -> network.isolate(instance.redis.node(0), Cut.RESET)
                         .close());
-        for (Runnable lastAct : lastActs) {
+        for (Runnable finalAction : finalActions) {
             manager.beforeTestMethod(instance, test);
             instance.template.opsForValue().set(KEY, "book");
-            lastAct.run();
+            finalAction.run();
             manager.afterTestMethod(instance, test, null);
 
             manager.beforeTestMethod(instance, test);

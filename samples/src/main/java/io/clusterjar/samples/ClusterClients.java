@@ -13,17 +13,17 @@ final class ClusterClients {
     /** Socket timeout in real time. It can be short because the samples advance cluster time themselves. */
     private static final int SOCKET_TIMEOUT_MS = 200;
 
-    private static final Duration RETRIES = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY_DURATION = Duration.ofSeconds(1);
 
     private ClusterClients() {}
 
     /** Returns a client that never retries, so that the output shows every failure. */
-    static RedisClusterClient impatient(List<String> addresses) {
+    static RedisClusterClient withoutRetries(List<String> addresses) {
         return client(addresses, 1, SOCKET_TIMEOUT_MS);
     }
 
     /** Returns a client that retries and follows redirects, as an application's client does. */
-    static RedisClusterClient patient(List<String> addresses) {
+    static RedisClusterClient withRetries(List<String> addresses) {
         return client(addresses, 5, 10 * SOCKET_TIMEOUT_MS);
     }
 
@@ -32,7 +32,7 @@ final class ClusterClients {
         return RedisClusterClient.builder()
                 .nodes(nodes)
                 .maxAttempts(attempts)
-                .maxTotalRetriesDuration(RETRIES)
+                .maxTotalRetriesDuration(MAX_RETRY_DURATION)
                 .clientConfig(DefaultJedisClientConfig.builder()
                         .timeoutMillis(timeoutMs)
                         .build())

@@ -14,8 +14,8 @@ import redis.clients.jedis.exceptions.JedisException;
  * Cluster tutorial uses the same check.
  */
 final class ConsistencyChecker {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
     private final UnifiedJedis client;
     private final Random random = new Random(1);
@@ -35,11 +35,11 @@ final class ConsistencyChecker {
      * @param lost acknowledged increments that are missing
      * @param notAcknowledged increments that were applied but not acknowledged
      */
-    record Findings(long acknowledged, long failed, long lost, long notAcknowledged) {
-        static final Findings NONE = new Findings(0, 0, 0, 0);
+    record Totals(long acknowledged, long failed, long lost, long notAcknowledged) {
+        static final Totals NONE = new Totals(0, 0, 0, 0);
 
-        Findings plus(Findings other) {
-            return new Findings(
+        Totals plus(Totals other) {
+            return new Totals(
                     acknowledged + other.acknowledged,
                     failed + other.failed,
                     lost + other.lost,
@@ -60,38 +60,38 @@ final class ConsistencyChecker {
     }
 
     /** Reads and increments one random counter per round. */
-    void work(int rounds) {
+    void run(int rounds) {
         for (int i = 0; i < rounds; i++) {
-            visit(prefix + ":" + random.nextInt(counters));
+            checkAndIncrement(prefix + ":" + random.nextInt(counters));
         }
     }
 
     /** Checks every counter again, retrying while the cluster is unavailable. */
-    Findings settle() {
-        expected.keySet().forEach(this::checkPatiently);
-        return findings();
+    Totals checkAll() {
+        expected.keySet().forEach(this::checkWithRetries);
+        return totals();
     }
 
-    private void checkPatiently(String key) {
-        long beganNs = System.nanoTime();
+    private void checkWithRetries(String key) {
+        long startNs = System.nanoTime();
         while (true) {
             try {
                 check(key);
                 return;
             } catch (JedisException e) { // the slot has no master yet, or the request timed out
-                if (System.nanoTime() - beganNs > PATIENCE.toNanos()) {
+                if (System.nanoTime() - startNs > TIMEOUT.toNanos()) {
                     throw e;
                 }
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(RETRY_DELAY.toNanos());
             }
         }
     }
 
-    Findings findings() {
-        return new Findings(acknowledged, failed, lost, notAcknowledged);
+    Totals totals() {
+        return new Totals(acknowledged, failed, lost, notAcknowledged);
     }
 
-    private void visit(String key) {
+    private void checkAndIncrement(String key) {
         try {
             check(key);
             expected.put(key, client.incr(key));
@@ -103,13 +103,13 @@ final class ConsistencyChecker {
 
     private void check(String key) {
         String value = client.get(key);
-        long found = value == null ? 0 : Long.parseLong(value);
-        long told = expected.getOrDefault(key, 0L);
-        if (found < told) {
-            lost += told - found;
+        long actual = value == null ? 0 : Long.parseLong(value);
+        long lastAcknowledged = expected.getOrDefault(key, 0L);
+        if (actual < lastAcknowledged) {
+            lost += lastAcknowledged - actual;
         } else {
-            notAcknowledged += found - told;
+            notAcknowledged += actual - lastAcknowledged;
         }
-        expected.put(key, found);
+        expected.put(key, actual);
     }
 }

@@ -20,12 +20,12 @@ final class CountingWriters {
     }
 
     /** Stops the writers, checks every counter again, and returns the totals. */
-    ConsistencyChecker.Findings stop() throws InterruptedException {
+    ConsistencyChecker.Totals stop() throws InterruptedException {
         stopped.set(true);
-        ConsistencyChecker.Findings all = ConsistencyChecker.Findings.NONE;
+        ConsistencyChecker.Totals all = ConsistencyChecker.Totals.NONE;
         for (Writer writer : writers) {
             writer.join();
-            all = all.plus(writer.checker.settle());
+            all = all.plus(writer.checker.checkAll());
         }
         return all;
     }
@@ -42,7 +42,7 @@ final class CountingWriters {
         @Override
         public void run() {
             while (!stopped.get()) {
-                checker.work(1);
+                checker.run(1);
             }
         }
     }

@@ -103,64 +103,65 @@ public final class Main {
         }
         return switch (command) {
             case "split-brain" -> {
-                refuseOptions(command, options);
-                yield status(SplitBrain.tell(Timeline.reportDirectory().resolve("split-brain.html"), out));
+                requireNoOptions(command, options);
+                yield status(SplitBrainDemo.run(Timeline.reportDirectory().resolve("split-brain.html"), out));
             }
             case "failover" -> {
-                refuseOptions(command, options);
-                yield status(Failover.tell(out));
+                requireNoOptions(command, options);
+                yield status(FailoverDemo.run(out));
             }
             case "sentinel" -> {
-                refuseOptions(command, options);
-                yield status(SentinelWalk.tell(out));
+                requireNoOptions(command, options);
+                yield status(SentinelDemo.run(out));
             }
             case "resharding" -> {
-                refuseOptions(command, options);
-                yield status(Resharding.tell(out));
+                requireNoOptions(command, options);
+                yield status(ReshardingDemo.run(out));
             }
             case "graduate" -> {
                 if (options.size() > 1) {
                     throw new UsageException(
                             "graduate takes at most one server binary, but was given " + String.join(" ", options));
                 }
-                yield status(Graduate.tell(options.isEmpty() ? Graduate.DEFAULT_BINARY : options.get(0), out));
+                yield status(LiveMigrationDemo.run(
+                        options.isEmpty() ? LiveMigrationDemo.DEFAULT_BINARY : options.get(0), out));
             }
             case "scale" -> {
                 if (options.isEmpty() || options.size() > 2) {
                     throw new UsageException(
                             "scale requires an output file and optional sizes, for example: scale scale.html 10,30");
                 }
-                yield status(Scale.tell(Path.of(options.get(0)), sizes(options.subList(1, options.size())), out));
+                yield status(ScaleDemo.run(Path.of(options.get(0)), sizes(options.subList(1, options.size())), out));
             }
             case "timeline" -> {
                 if (options.size() != 1) {
                     throw new UsageException("timeline requires one output file, for example: timeline run.html");
                 }
-                yield status(SplitBrainTimeline.tell(Path.of(options.get(0)), out));
+                yield status(TimelineDemo.run(Path.of(options.get(0)), out));
             }
             case "edge" -> {
-                if (options.size() != 2 || !isServer(options.get(1))) {
+                if (options.size() != 2 || !isHostAndPort(options.get(1))) {
                     throw new UsageException(
                             "edge requires a directory and HOST:PORT, for example: edge box-1 127.0.0.1:6379");
                 }
-                Edge.serve(Path.of(options.get(0)), HostAndPort.from(options.get(1)), out, interrupted);
+                EdgeCommand.serve(Path.of(options.get(0)), HostAndPort.from(options.get(1)), out, interrupted);
                 yield OK;
             }
             case "serve" -> {
-                Serve.serve(ServeOptions.parse(options), out, interrupted);
+                ServeCommand.serve(ServeOptions.parse(options), out, interrupted);
                 yield OK;
             }
             default -> throw new UsageException("unknown command " + command + "; use one of " + COMMANDS);
         };
     }
 
-    private static boolean isServer(String word) {
-        return word.matches(".+:[0-9]{1,5}") && Integer.parseInt(word.substring(word.lastIndexOf(':') + 1)) <= MAX_PORT;
+    private static boolean isHostAndPort(String text) {
+        return text.matches(".+:[0-9]{1,5}") && Integer.parseInt(text.substring(text.lastIndexOf(':') + 1)) <= MAX_PORT;
     }
 
     private static List<Integer> sizes(List<String> options) {
         if (options.isEmpty()) {
-            return Scale.SIZES;
+            return ScaleDemo.SIZES;
         }
         List<Integer> sizes = new ArrayList<>();
         for (String size : options.get(0).split(",")) {
@@ -172,7 +173,7 @@ public final class Main {
         return sizes;
     }
 
-    private static void refuseOptions(String command, List<String> options) {
+    private static void requireNoOptions(String command, List<String> options) {
         if (!options.isEmpty()) {
             throw new UsageException(command + " takes no options, but was given " + String.join(" ", options));
         }

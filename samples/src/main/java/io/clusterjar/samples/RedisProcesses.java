@@ -14,8 +14,8 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Empty cluster-mode server processes on free loopback ports. Closing kills them and deletes their files. */
 final class RedisProcesses implements AutoCloseable {
-    private static final long PATIENCE_NS = 20_000_000_000L;
-    private static final long PAUSE_MS = 5;
+    private static final long START_TIMEOUT_NS = 20_000_000_000L;
+    private static final long POLL_MS = 5;
 
     private final Path directory;
     private final List<Process> processes = new ArrayList<>();
@@ -38,7 +38,7 @@ final class RedisProcesses implements AutoCloseable {
                 servers.start(binary, nodeTimeoutMs);
             }
             for (int i = 0; i < count; i++) {
-                servers.awaitAnswer(i);
+                servers.awaitReady(i);
             }
             return servers;
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -49,15 +49,15 @@ final class RedisProcesses implements AutoCloseable {
 
     private void start(String binary, long nodeTimeoutMs) throws IOException {
         int port = freePort();
-        Path home = Files.createDirectory(directory.resolve(Integer.toString(port)));
+        Path workDirectory = Files.createDirectory(directory.resolve(Integer.toString(port)));
         List<String> command = new ArrayList<>(List.of(binary, "--port", "" + port, "--cluster-port", "" + freePort()));
         command.addAll(List.of("--bind", "127.0.0.1", "--cluster-enabled", "yes", "--save", ""));
         command.addAll(List.of("--cluster-node-timeout", "" + nodeTimeoutMs, "--repl-diskless-sync-delay", "0"));
         try {
             processes.add(new ProcessBuilder(command)
-                    .directory(home.toFile())
+                    .directory(workDirectory.toFile())
                     .redirectErrorStream(true)
-                    .redirectOutput(home.resolve("log").toFile())
+                    .redirectOutput(workDirectory.resolve("log").toFile())
                     .start());
         } catch (IOException e) {
             throw new UsageException(binary + " cannot be started: " + e.getMessage());
@@ -65,19 +65,19 @@ final class RedisProcesses implements AutoCloseable {
         ports.add(port);
     }
 
-    private void awaitAnswer(int index) throws IOException, InterruptedException {
-        long endNs = System.nanoTime() + PATIENCE_NS;
+    private void awaitReady(int index) throws IOException, InterruptedException {
+        long deadlineNs = System.nanoTime() + START_TIMEOUT_NS;
         while (true) {
             try (Jedis jedis = new Jedis("127.0.0.1", ports.get(index))) {
                 jedis.ping();
                 return;
             } catch (JedisConnectionException e) {
-                if (!processes.get(index).isAlive() || System.nanoTime() - endNs > 0) {
+                if (!processes.get(index).isAlive() || System.nanoTime() - deadlineNs > 0) {
                     Path log = directory.resolve(ports.get(index) + "/log");
                     throw new UsageException("the server on port " + ports.get(index) + " did not start; its log: "
                             + Files.readString(log));
                 }
-                Thread.sleep(PAUSE_MS);
+                Thread.sleep(POLL_MS);
             }
         }
     }

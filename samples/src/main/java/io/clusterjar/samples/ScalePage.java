@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** Renders the results of {@link Scale} as an HTML page with a table and log-log plots. */
+/** Renders the results of {@link ScaleDemo} as an HTML page with a table and log-log plots. */
 final class ScalePage {
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
@@ -34,30 +34,30 @@ final class ScalePage {
                 points,
                 "packets sent per node per second",
                 ScalePoint::messagesPerSecond,
-                ScalePoint::promisedMessagesPerSecond);
+                ScalePoint::maxMessagesPerSecond);
         plot(
                 page,
                 points,
                 "kB sent per node per second",
                 ScalePoint::kilobytesPerSecond,
-                point -> point.promisedMessagesPerSecond() * point.packetBytes() / 1000);
+                point -> point.maxMessagesPerSecond() * point.packetBytes() / 1000);
         plot(
                 page,
                 points,
                 "seconds until a crashed master is marked as FAIL",
-                point -> point.detect().toMillis() / 1000.0,
-                point -> ScalePoint.promisedDetection().toSeconds());
+                point -> point.detection().toMillis() / 1000.0,
+                point -> ScalePoint.maxDetection().toSeconds());
         plot(
                 page,
                 points,
                 "seconds until its replica is promoted",
-                point -> point.failOver().toMillis() / 1000.0,
-                point -> ScalePoint.promisedFailOver().toSeconds());
+                point -> point.failover().toMillis() / 1000.0,
+                point -> ScalePoint.maxFailover().toSeconds());
         plot(
                 page,
                 points,
                 "seconds to converge after a partition heals",
-                point -> Math.max(0.1, point.converge().toMillis() / 1000.0),
+                point -> Math.max(0.1, point.convergence().toMillis() / 1000.0),
                 point -> ScalePoint.NODE_TIMEOUT.toSeconds());
         return page.append("</html>\n").toString();
     }
@@ -70,11 +70,11 @@ final class ScalePage {
                     "<tr><td>%d<td>%.1f<td>%.1f<td>%.0f<td>%s<td>%s<td>%s</tr>",
                     point.nodes(),
                     point.messagesPerSecond(),
-                    point.promisedMessagesPerSecond(),
+                    point.maxMessagesPerSecond(),
                     point.kilobytesPerSecond(),
-                    Story.seconds(point.detect()),
-                    Story.seconds(point.failOver()),
-                    Story.seconds(point.converge())));
+                    StepLog.seconds(point.detection()),
+                    StepLog.seconds(point.failover()),
+                    StepLog.seconds(point.convergence())));
         }
         page.append("</table>");
     }
@@ -84,11 +84,11 @@ final class ScalePage {
             List<ScalePoint> points,
             String title,
             ToDoubleFunction<ScalePoint> measured,
-            ToDoubleFunction<ScalePoint> promised) {
+            ToDoubleFunction<ScalePoint> bound) {
         List<Double> values = new ArrayList<>();
         points.forEach(point -> {
             values.add(measured.applyAsDouble(point));
-            values.add(promised.applyAsDouble(point));
+            values.add(bound.applyAsDouble(point));
         });
         Axis x = Axis.over(points.stream().map(point -> (double) point.nodes()).toList(), MARGIN, WIDTH - MARGIN / 4);
         Axis y = Axis.over(values, HEIGHT - MARGIN, MARGIN / 2);
@@ -121,7 +121,7 @@ final class ScalePage {
                     MARGIN - 4,
                     tick < 1 ? Double.toString(tick) : Long.toString(Math.round(tick))));
         }
-        line(page, "promised", points, x, y, promised);
+        line(page, "promised", points, x, y, bound);
         line(page, "measured", points, x, y, measured);
         page.append("</svg>");
     }
@@ -151,11 +151,10 @@ final class ScalePage {
      */
     private record Axis(int low, int high, int from, int to) {
         static Axis over(List<Double> values, int from, int to) {
-            double least =
-                    values.stream().mapToDouble(Double::doubleValue).min().orElse(1);
-            double most = values.stream().mapToDouble(Double::doubleValue).max().orElse(DECADE);
-            int low = (int) Math.floor(Math.log10(least));
-            return new Axis(low, Math.max(low + 1, (int) Math.ceil(Math.log10(most))), from, to);
+            double min = values.stream().mapToDouble(Double::doubleValue).min().orElse(1);
+            double max = values.stream().mapToDouble(Double::doubleValue).max().orElse(DECADE);
+            int low = (int) Math.floor(Math.log10(min));
+            return new Axis(low, Math.max(low + 1, (int) Math.ceil(Math.log10(max))), from, to);
         }
 
         double at(double value) {

@@ -7,11 +7,11 @@ import java.time.Duration;
  *
  * @param nodes number of nodes, half of them masters
  * @param messagesPerSecond bus packets that an idle node sends per second
- * @param detect time from a master's crash until another master marks it as FAIL
- * @param failOver time from the crash until a replica owns the slots
- * @param converge time from healing a partition until all nodes agree
+ * @param detection time from a master's crash until another master marks it as FAIL
+ * @param failover time from the crash until a replica owns the slots
+ * @param convergence time from healing a partition until all nodes agree
  */
-record ScalePoint(int nodes, double messagesPerSecond, Duration detect, Duration failOver, Duration converge) {
+record ScalePoint(int nodes, double messagesPerSecond, Duration detection, Duration failover, Duration convergence) {
     /** {@code cluster-node-timeout}, Redis' default. */
     static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
 
@@ -28,7 +28,7 @@ record ScalePoint(int nodes, double messagesPerSecond, Duration detect, Duration
      * PONG is older than half the node timeout, and replies to every PING. Gossip refreshes PONG times, so large
      * clusters send fewer.
      */
-    double promisedMessagesPerSecond() {
+    double maxMessagesPerSecond() {
         double halfTimeoutSeconds = NODE_TIMEOUT.toMillis() / 2000.0;
         return 2 * Math.max(1, (nodes - 1) / halfTimeoutSeconds);
     }
@@ -44,12 +44,12 @@ record ScalePoint(int nodes, double messagesPerSecond, Duration detect, Duration
     }
 
     /** Returns the detection bound: half a node timeout to send a PING, one to time out, and half to gossip. */
-    static Duration promisedDetection() {
+    static Duration maxDetection() {
         return NODE_TIMEOUT.multipliedBy(2);
     }
 
     /** Returns the failover bound: detection plus the election delay. */
-    static Duration promisedFailOver() {
-        return promisedDetection().plus(ELECTION_DELAY);
+    static Duration maxFailover() {
+        return maxDetection().plus(ELECTION_DELAY);
     }
 }

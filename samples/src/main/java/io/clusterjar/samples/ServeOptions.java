@@ -48,7 +48,7 @@ record ServeOptions(
     private static final int DEFAULT_SENTINELS = 3;
 
     /** Parameters that must be set through a dedicated option, because it also configures the deployment. */
-    private static final Map<String, String> HAVE_OPTIONS = Map.of(
+    private static final Map<String, String> DEDICATED_OPTIONS = Map.of(
             "port", "--port",
             "cluster-enabled", "--standalone",
             "requirepass", "--password",
@@ -57,7 +57,7 @@ record ServeOptions(
             "replicaof", "--replicas",
             "slaveof", "--replicas");
 
-    private static final List<String> KNOWN = List.of(
+    private static final List<String> OPTIONS = List.of(
             "--port",
             "--masters",
             "--replicas",
@@ -94,27 +94,27 @@ record ServeOptions(
         @Nullable String password = null;
         @Nullable Path directory = null;
         @Nullable Integer restartSeconds = null;
-        ListIterator<String> words = split(arguments).listIterator();
-        while (words.hasNext()) {
-            String option = words.next();
+        ListIterator<String> args = split(arguments).listIterator();
+        while (args.hasNext()) {
+            String option = args.next();
             switch (option) {
-                case "--port" -> port = number(option, words, 1);
-                case "--masters" -> masters = number(option, words, 1);
-                case "--replicas" -> replicas = number(option, words, 0);
+                case "--port" -> port = number(option, args, 1);
+                case "--masters" -> masters = number(option, args, 1);
+                case "--replicas" -> replicas = number(option, args, 0);
                 case "--standalone" -> standalone = true;
-                case "--sentinel" -> sentinel = names(words);
-                case "--sentinels" -> sentinels = number(option, words, 1);
-                case "--sentinel-port" -> sentinelPort = number(option, words, 1);
-                case "--twemproxy" -> twemproxy = Path.of(value(option, words));
-                case "--predixy" -> predixy = Path.of(value(option, words));
+                case "--sentinel" -> sentinel = names(args);
+                case "--sentinels" -> sentinels = number(option, args, 1);
+                case "--sentinel-port" -> sentinelPort = number(option, args, 1);
+                case "--twemproxy" -> twemproxy = Path.of(value(option, args));
+                case "--predixy" -> predixy = Path.of(value(option, args));
                 case "--tls" -> tls = true;
-                case "--config" -> putParameter(config, value(option, words));
-                case "--password" -> password = value(option, words);
-                case "--directory" -> directory = Path.of(value(option, words));
-                case "--restart" -> restartSeconds = number(option, words, 1);
+                case "--config" -> putParameter(config, value(option, args));
+                case "--password" -> password = value(option, args);
+                case "--directory" -> directory = Path.of(value(option, args));
+                case "--restart" -> restartSeconds = number(option, args, 1);
                 default ->
                     throw new UsageException(
-                            "serve has no option " + option + "; valid options: " + String.join(", ", KNOWN));
+                            "serve has no option " + option + "; valid options: " + String.join(", ", OPTIONS));
             }
         }
         if (standalone && masters != null) {
@@ -148,51 +148,51 @@ record ServeOptions(
     }
 
     private static List<String> split(List<String> arguments) {
-        List<String> words = new ArrayList<>();
+        List<String> args = new ArrayList<>();
         for (String argument : arguments) {
             int equals = argument.indexOf('=');
             if (argument.startsWith("--standalone=") || argument.startsWith("--tls=")) {
                 throw new UsageException(argument.substring(0, equals) + " takes no value");
             }
             if (argument.startsWith("--") && equals > 0) {
-                words.add(argument.substring(0, equals));
-                words.add(argument.substring(equals + 1));
+                args.add(argument.substring(0, equals));
+                args.add(argument.substring(equals + 1));
             } else {
-                words.add(argument);
+                args.add(argument);
             }
         }
-        return words;
+        return args;
     }
 
     /** Reads the optional master names after {@code --sentinel}. */
-    private static List<String> names(ListIterator<String> words) {
-        if (words.hasNext()) {
-            String value = words.next();
+    private static List<String> names(ListIterator<String> args) {
+        if (args.hasNext()) {
+            String value = args.next();
             if (!value.startsWith("--")) {
                 return List.of(value.split(","));
             }
-            words.previous();
+            args.previous();
         }
         return List.of("mymaster");
     }
 
-    private static String value(String option, Iterator<String> words) {
-        if (!words.hasNext()) {
+    private static String value(String option, Iterator<String> args) {
+        if (!args.hasNext()) {
             throw new UsageException(option + " requires a value");
         }
-        return words.next();
+        return args.next();
     }
 
-    private static int number(String option, Iterator<String> words, int least) {
-        String value = value(option, words);
+    private static int number(String option, Iterator<String> args, int min) {
+        String value = value(option, args);
         int number;
         try {
             number = Integer.parseInt(value);
         } catch (NumberFormatException e) {
             throw new UsageException(option + "=" + value + " must be an integer");
         }
-        if (number < least) {
-            throw new UsageException(option + "=" + value + " must be at least " + least);
+        if (number < min) {
+            throw new UsageException(option + "=" + value + " must be at least " + min);
         }
         return number;
     }
@@ -203,12 +203,12 @@ record ServeOptions(
             throw new UsageException("--config=" + parameter + " must have the form NAME=VALUE");
         }
         String name = parameter.substring(0, equals).toLowerCase(Locale.ROOT);
-        String option = HAVE_OPTIONS.get(name);
+        String option = DEDICATED_OPTIONS.get(name);
         if (option != null) {
             throw new UsageException("--config=" + parameter + " is not supported; use " + option);
         }
         String value = parameter.substring(equals + 1);
-        boolean addsUp = name.equals("user") || name.equals("rename-command"); // repeatable in redis.conf
-        config.merge(name, value, (before, last) -> addsUp ? before + "\n" + last : last);
+        boolean repeatable = name.equals("user") || name.equals("rename-command"); // repeatable in redis.conf
+        config.merge(name, value, (before, last) -> repeatable ? before + "\n" + last : last);
     }
 }

@@ -28,14 +28,14 @@ final class Supervisor {
     void watch(CountDownLatch interrupted) throws InterruptedException {
         while (!interrupted.await(1, TimeUnit.SECONDS)) {
             try {
-                deployment.servers().forEach(this::look);
+                deployment.servers().forEach(this::check);
             } catch (DeploymentClosedException e) {
                 return; // the JVM is shutting down
             }
         }
     }
 
-    private void look(ServerNode node) {
+    private void check(ServerNode node) {
         if (node.state() != NodeState.DOWN) {
             secondsDown.remove(node);
         } else if (secondsDown.merge(node, 1, Integer::sum) >= restartSeconds) {

@@ -38,13 +38,13 @@ class EdgeTest {
     Path directory;
 
     /** The sample, started from the command line. */
-    private final class Box implements AutoCloseable {
+    private final class EdgeProcess implements AutoCloseable {
         private final Process process;
         private final Jedis copy;
         private final Jedis events;
         private final BufferedReader lines;
 
-        Box(int centre) throws IOException {
+        EdgeProcess(int centre) throws IOException {
             process = java(Main.class, "edge", directory.resolve("box-1").toString(), "127.0.0.1:" + centre);
             lines = process.inputReader();
             copy = new Jedis("127.0.0.1", port(lines), TIMEOUT_MS);
@@ -67,7 +67,7 @@ class EdgeTest {
                     .isTrue();
         }
 
-        void tell(int number) {
+        void addEvent(int number) {
             events.xadd("events", StreamEntryID.NEW_ENTRY, Map.of("number", "" + number));
         }
 
@@ -80,12 +80,12 @@ class EdgeTest {
         }
     }
 
-    private static Process java(Class<?> main, String... words) throws IOException {
+    private static Process java(Class<?> main, String... args) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC"));
         command.addAll(FLAGS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -96,25 +96,25 @@ class EdgeTest {
         private ManyThreads() {}
 
         /** Takes one argument: the data directory. */
-        public static void main(String[] words) throws InterruptedException {
-            Path directory = Path.of(words[0]);
-            try (EdgeBox refused = new EdgeBox(directory, "box-1", new HostAndPort("127.0.0.1", 70_000))) {
-                System.out.println(refused.copyPort());
+        public static void main(String[] args) throws InterruptedException {
+            Path directory = Path.of(args[0]);
+            try (EdgeStore refused = new EdgeStore(directory, "box-1", new HostAndPort("127.0.0.1", 70_000))) {
+                System.out.println(refused.replicaPort());
             } catch (RedisErrorException e) {
                 System.out.println(e.getMessage());
             }
-            try (EdgeBox box = new EdgeBox(directory, "box-1", new HostAndPort("127.0.0.1", 1));
-                    Jedis copy = new Jedis("127.0.0.1", box.copyPort(), TIMEOUT_MS);
-                    Jedis events = new Jedis("127.0.0.1", box.boxPort(), TIMEOUT_MS)) {
+            try (EdgeStore box = new EdgeStore(directory, "box-1", new HostAndPort("127.0.0.1", 1));
+                    Jedis copy = new Jedis("127.0.0.1", box.replicaPort(), TIMEOUT_MS);
+                    Jedis events = new Jedis("127.0.0.1", box.outboxPort(), TIMEOUT_MS)) {
                 for (int i = 0; i < 50; i++) {
                     Thread request = new Thread(() -> {
                         box.read("price");
-                        box.tell(Map.of("number", "1"));
+                        box.enqueue(Map.of("number", "1"));
                     });
                     request.start();
                     request.join();
                 }
-                System.out.println(box.waiting() + " events");
+                System.out.println(box.pendingEvents() + " events");
                 for (Jedis jedis : List.of(copy, events)) {
                     System.out.println(jedis.clientList().lines().count() < 10 ? "few clients" : jedis.clientList());
                 }
@@ -123,7 +123,7 @@ class EdgeTest {
     }
 
     @Test
-    void shouldServeAnyNumberOfThreadsAndLeaveNothingWhenTheCentreCannotBe() throws IOException {
+    void shouldLeakNothingWithManyThreadsOrAnInvalidMasterPort() throws IOException {
         Process process = java(ManyThreads.class, directory.resolve("box-1").toString());
         assertThat(process.inputReader().lines())
                 .containsExactly("ERR Invalid master port", "50 events", "few clients", "few clients");
@@ -132,50 +132,53 @@ class EdgeTest {
     /**
      * Returns true once the full resync is in the AOF. Until then, a killed process restarts with its previous data.
      */
-    private static boolean isLogged(Jedis copy) {
+    private static boolean isPersisted(Jedis copy) {
         String info = copy.info("persistence");
         return info.contains("aof_enabled:1")
                 && info.contains("aof_rewrite_in_progress:0")
                 && info.contains("aof_rewrite_scheduled:0");
     }
 
-    private static long arrived(LocalClient there) {
-        return there.execute("XLEN", "events:box-1") instanceof Long count ? count : 0;
+    private static long deliveredCount(LocalClient centralClient) {
+        return centralClient.execute("XLEN", "events:box-1") instanceof Long count ? count : 0;
     }
 
     @Test
-    void shouldBringEachEventOnceWhateverBecomesOfTheBoxAndItsLink() throws Exception {
+    void shouldDeliverEachEventOnceDespiteKillsAndLinkFailures() throws Exception {
         try (EmbeddedRedis centre = EmbeddedRedis.builder().start();
-                LocalClient there = centre.client()) {
-            there.set("price", "5");
+                LocalClient centralClient = centre.client()) {
+            centralClient.set("price", "5");
             int number = 0;
-            for (int life = 0; life < 3; life++) {
+            for (int incarnation = 0; incarnation < 3; incarnation++) {
                 Fault cut = centre.network().isolate(centre.initialMaster(), Cut.RESET);
-                try (Box box = new Box(centre.port())) {
-                    if (life > 0) {
+                try (EdgeProcess box = new EdgeProcess(centre.port())) {
+                    if (incarnation > 0) {
                         assertThat(box.copy.get("price")).as("without the link").isEqualTo("5");
                     }
                     for (int i = 0; i < 700; i++) {
-                        box.tell(number++);
+                        box.addEvent(number++);
                     }
                     box.awaitOutput(" is down.");
                     cut.close();
                     box.awaitOutput(" is up.");
                     centre.await().until("the copy is complete", () -> "5".equals(box.copy.get("price")));
-                    centre.await().until("the copy is in the box's log", () -> isLogged(box.copy));
-                    centre.await().until("events come", () -> arrived(there) > 0);
+                    centre.await().until("the copy is in the box's log", () -> isPersisted(box.copy));
+                    centre.await().until("events come", () -> deliveredCount(centralClient) > 0);
                 }
             }
             int all = number;
-            try (Box last = new Box(centre.port())) {
-                centre.await().until("all came", () -> arrived(there) == all && last.events.xlen("events") == 0);
+            try (EdgeProcess last = new EdgeProcess(centre.port())) {
+                centre.await()
+                        .until(
+                                "all came",
+                                () -> deliveredCount(centralClient) == all && last.events.xlen("events") == 0);
                 last.process.toHandle().destroy(); // SIGTERM; unlike Process.destroy(), keeps stdout open
                 last.awaitOutput("No events are waiting for delivery.");
             }
 
-            List<?> told = (List<?>) there.execute("XRANGE", "events:box-1", "-", "+");
+            List<?> delivered = (List<?>) centralClient.execute("XRANGE", "events:box-1", "-", "+");
             for (int i = 0; i < all; i++) {
-                assertThat(((List<?>) told.get(i)).get(1)).isEqualTo(List.of("number", "" + i));
+                assertThat(((List<?>) delivered.get(i)).get(1)).isEqualTo(List.of("number", "" + i));
             }
         }
     }

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MainTest {
-    private final Printed out = new Printed();
-    private final Printed err = new Printed();
+    private final CapturedOutput out = new CapturedOutput();
+    private final CapturedOutput err = new CapturedOutput();
 
     @ParameterizedTest(name = "[{0}]")
     @CsvSource(delimiter = '|', textBlock = """
@@ -73,7 +73,7 @@ class MainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--help", "help", "serve --help", "failover --help"})
-    void shouldPrintEverySampleAndOptionWhenAskedForHelp(String line) {
+    void shouldListEverySampleAndOptionInTheHelp(String line) {
         assertThat(run(line.split(" "))).isEqualTo(Main.OK);
 
         assertThat(out.text())

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The released commands and options of the samples jar keep their names and defaults. */
 class ReleasedCommandLineTest {
-    private final Printed out = new Printed();
-    private final Printed err = new Printed();
+    private final CapturedOutput out = new CapturedOutput();
+    private final CapturedOutput err = new CapturedOutput();
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

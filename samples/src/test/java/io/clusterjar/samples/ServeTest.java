@@ -29,7 +29,7 @@ class ServeTest {
     @Test
     void shouldServeAClusterOnTheChosenPortsUntilInterrupted() throws Exception {
         int port = FreePorts.consecutive(4);
-        try (Served served = new Served(
+        try (ServeRun server = new ServeRun(
                 "--port=" + port,
                 "--masters",
                 "2",
@@ -43,7 +43,7 @@ class ServeTest {
                 "--config=rename-command=DEBUG \"\"",
                 "--config",
                 "rename-command=FLUSHALL sweep")) {
-            assertThat(served.description())
+            assertThat(server.description())
                     .contains("127.0.0.1:" + port + "  master of slots 0-8191")
                     .contains("127.0.0.1:" + (port + 1) + "  master of slots 8192-16383")
                     .contains("127.0.0.1:" + (port + 2) + "  replica of 127.0.0.1:" + port)
@@ -59,8 +59,8 @@ class ServeTest {
                 assertThatThrownBy(() -> jedis.sendCommand(() -> "DEBUG".getBytes(StandardCharsets.UTF_8), "HELP"))
                         .hasMessageStartingWith("ERR unknown command");
             }
-            assertThat(served.end()).isEqualTo(Main.OK);
-            assertThat(served.errors()).isEmpty();
+            assertThat(server.stop()).isEqualTo(Main.OK);
+            assertThat(server.errors()).isEmpty();
         }
         assertThat(FreePorts.areFree(port, 4)).isTrue();
     }
@@ -68,9 +68,9 @@ class ServeTest {
     @Test
     void shouldServeOneMasterWithReplicasBehindAPasswordWhenStandalone() throws Exception {
         int port = FreePorts.consecutive(2);
-        try (Served served =
-                new Served("--standalone", "--port", "" + port, "--replicas", "1", "--password", "secret")) {
-            assertThat(served.description())
+        try (ServeRun server =
+                new ServeRun("--standalone", "--port", "" + port, "--replicas", "1", "--password", "secret")) {
+            assertThat(server.description())
                     .contains("127.0.0.1:" + port + "  master\n")
                     .contains("127.0.0.1:" + (port + 1) + "  replica of 127.0.0.1:" + port)
                     .contains("redis-cli -p " + port + " --askpass")
@@ -83,21 +83,21 @@ class ServeTest {
                 assertThat(jedis.info("replication")).contains("role:master", "connected_slaves:1");
                 assertThat(jedis.info("cluster")).contains("cluster_enabled:0");
             }
-            assertThat(served.end()).isEqualTo(Main.OK);
+            assertThat(server.stop()).isEqualTo(Main.OK);
         }
         assertThat(FreePorts.areFree(port, 2)).isTrue();
     }
 
     @Test
-    void shouldServeWhatTheFileOfATwemproxyNames(@TempDir Path directory) throws Exception {
+    void shouldServeTheServersOfATwemproxyFile(@TempDir Path directory) throws Exception {
         int port = FreePorts.consecutive(3);
         Path file = directory.resolve("nutcracker.yml");
         Files.writeString(
                 file,
                 "alpha:\n  listen: 127.0.0.1:" + (port + 2)
                         + "\n  redis: true\n  servers:\n  - 10.0.0.1:6379:1\n  - 10.0.0.2:6379:1\n");
-        try (Served served = new Served("--port=" + port, "--twemproxy=" + file)) {
-            assertThat(served.description())
+        try (ServeRun server = new ServeRun("--port=" + port, "--twemproxy=" + file)) {
+            assertThat(server.description())
                     .contains("127.0.0.1:" + (port + 1) + "  master\n")
                     .contains("127.0.0.1:" + (port + 2) + "  twemproxy-1\n")
                     .contains("redis-cli -p " + (port + 2) + "\n");
@@ -105,73 +105,73 @@ class ServeTest {
                 assertThat(jedis.mset("a", "1", "b", "2", "c", "3")).isEqualTo("OK");
                 assertThat(jedis.mget("a", "b", "c")).containsExactly("1", "2", "3");
             }
-            assertThat(served.end()).isEqualTo(Main.OK);
+            assertThat(server.stop()).isEqualTo(Main.OK);
         }
         assertThat(FreePorts.areFree(port, 3)).isTrue();
     }
 
     @Test
-    void shouldServeByTlsAndSayWhomToTrust() throws Exception {
+    void shouldServeOverTlsAndPrintTheCaCertificate() throws Exception {
         int port = FreePorts.consecutive(1);
-        try (Served served = new Served("--standalone", "--tls", "--port=" + port)) {
-            String description = served.description();
+        try (ServeRun server = new ServeRun("--standalone", "--tls", "--port=" + port)) {
+            String description = server.description();
             assertThat(description).contains("redis-cli --tls --cacert /").contains(" -p " + port);
             Path authority = Path.of(description.replaceAll("(?s).*--cacert (\\S+).*", "$1"));
             assertThat(Files.readString(authority)).startsWith("-----BEGIN CERTIFICATE-----");
-            assertThat(served.end()).isEqualTo(Main.OK);
+            assertThat(server.stop()).isEqualTo(Main.OK);
             assertThat(authority).doesNotExist();
         }
     }
 
     @Test
-    void shouldHaveWhatWasLoggedWhenItServesFromTheSameDirectoryAgain(@TempDir Path directory) throws Exception {
+    void shouldLoadTheAofWhenRestartedInTheSameDirectory(@TempDir Path directory) throws Exception {
         int port = FreePorts.consecutive(1);
-        for (long life = 1; life <= 2; life++) {
-            try (Served served = new Served(
+        for (long incarnation = 1; incarnation <= 2; incarnation++) {
+            try (ServeRun server = new ServeRun(
                             "--standalone",
                             "--port=" + port,
                             "--directory=" + directory,
                             "--config=appendonly=yes",
                             "--config=appendfsync=always");
                     Jedis jedis = new Jedis("127.0.0.1", port, TIMEOUT_MS)) {
-                assertThat(served.description()).contains("127.0.0.1:" + port);
-                assertThat(jedis.incr("lives")).isEqualTo(life);
+                assertThat(server.description()).contains("127.0.0.1:" + port);
+                assertThat(jedis.incr("lives")).isEqualTo(incarnation);
             }
         }
     }
 
     @Test
-    void shouldFindWhatItKeptInItsDirectory(@TempDir Path directory) throws Exception {
+    void shouldLoadTheRdbWhenRestartedInTheSameDirectory(@TempDir Path directory) throws Exception {
         int port = FreePorts.consecutive(1);
         String[] options = {"--standalone", "--port=" + port, "--directory=" + directory, "--config=save=3600 1"};
-        try (Served served = new Served(options)) {
+        try (ServeRun server = new ServeRun(options)) {
             try (Jedis jedis = new Jedis("127.0.0.1", port, TIMEOUT_MS)) {
                 jedis.set("cart:42", "book");
             }
-            assertThat(served.end()).isEqualTo(Main.OK);
+            assertThat(server.stop()).isEqualTo(Main.OK);
         }
-        try (Served served = new Served(options)) {
+        try (ServeRun server = new ServeRun(options)) {
             try (Jedis jedis = new Jedis("127.0.0.1", port, TIMEOUT_MS)) {
                 assertThat(jedis.get("cart:42")).isEqualTo("book");
             }
-            assertThat(served.end()).isEqualTo(Main.OK);
+            assertThat(server.stop()).isEqualTo(Main.OK);
         }
     }
 
     @Test
-    void shouldStartANodeAgainThatDiedWhenToldTo() throws Exception {
+    void shouldRestartACrashedNodeWhenConfigured() throws Exception {
         int port = FreePorts.consecutive(1);
-        try (Served served = new Served("--standalone", "--port=" + port, "--restart=1")) {
+        try (ServeRun server = new ServeRun("--standalone", "--port=" + port, "--restart=1")) {
             try (Jedis jedis = new Jedis("127.0.0.1", port, TIMEOUT_MS)) {
                 assertThatThrownBy(() -> jedis.sendCommand(() -> "DEBUG".getBytes(StandardCharsets.UTF_8), "SEGFAULT"))
                         .isInstanceOf(JedisConnectionException.class);
             }
-            served.awaitRestart();
-            assertThat(served.description()).endsWith("127.0.0.1:" + port + "  was down and has been restarted\n");
+            server.awaitRestart();
+            assertThat(server.description()).endsWith("127.0.0.1:" + port + "  was down and has been restarted\n");
             try (Jedis jedis = new Jedis("127.0.0.1", port, TIMEOUT_MS)) {
                 assertThat(jedis.ping()).isEqualTo("PONG");
             }
-            assertThat(served.end()).isEqualTo(Main.OK);
+            assertThat(server.stop()).isEqualTo(Main.OK);
         }
     }
 
@@ -207,18 +207,18 @@ class ServeTest {
     }
 
     /** Runs {@code serve} on a separate thread. */
-    private static final class Served implements AutoCloseable {
-        private final Printed out = new Printed();
-        private final Printed err = new Printed();
+    private static final class ServeRun implements AutoCloseable {
+        private final CapturedOutput out = new CapturedOutput();
+        private final CapturedOutput err = new CapturedOutput();
         private final CountDownLatch interrupted = new CountDownLatch(1);
         private final CompletableFuture<Void> ready = new CompletableFuture<>();
         private final CompletableFuture<Void> restarted = new CompletableFuture<>();
         private final CompletableFuture<Integer> status;
 
-        Served(String... options) throws Exception {
-            List<String> words = new ArrayList<>(List.of("serve"));
-            words.addAll(List.of(options));
-            FlushWatch watch = new FlushWatch(out.stream(), () -> {
+        ServeRun(String... options) throws Exception {
+            List<String> args = new ArrayList<>(List.of("serve"));
+            args.addAll(List.of(options));
+            FlushCallbackStream watch = new FlushCallbackStream(out.stream(), () -> {
                 if (out.text().contains(READY)) {
                     ready.complete(null);
                 }
@@ -227,7 +227,7 @@ class ServeTest {
                 }
             });
             status = CompletableFuture.supplyAsync(
-                    () -> Main.run(words.toArray(String[]::new), watch, err.stream(), interrupted));
+                    () -> Main.run(args.toArray(String[]::new), watch, err.stream(), interrupted));
             try {
                 CompletableFuture.anyOf(ready, status).get(60, TimeUnit.SECONDS);
                 assertThat(ready).as(() -> "ready; stderr: " + err.text()).isDone();
@@ -249,7 +249,7 @@ class ServeTest {
             restarted.get(60, TimeUnit.SECONDS);
         }
 
-        int end() throws Exception {
+        int stop() throws Exception {
             interrupted.countDown();
             return status.get(60, TimeUnit.SECONDS);
         }

@@ -18,12 +18,12 @@ class SplitBrainTest {
     /**
      * Every node is pinged at least once per half node timeout. The last ping may have been just before the partition.
      */
-    private static final Duration ASKED_EVERY = NODE_TIMEOUT.dividedBy(2);
+    private static final Duration PING_INTERVAL = NODE_TIMEOUT.dividedBy(2);
 
-    private static final Duration SUSPECTED_AFTER_AT_MOST = NODE_TIMEOUT.plus(ASKED_EVERY);
+    private static final Duration SUSPECTED_AFTER_AT_MOST = NODE_TIMEOUT.plus(PING_INTERVAL);
 
     /** The nodes and the sample both poll every 100 ms, so each can be one tick late. */
-    private static final Duration TURNS = Duration.ofMillis(200);
+    private static final Duration TICK_SLACK = Duration.ofMillis(200);
 
     /** A replica starts its election 500 ms to 1 s after its master is marked as FAIL. */
     private static final Duration CANDIDATE_AFTER_AT_MOST = Duration.ofSeconds(1);
@@ -33,21 +33,21 @@ class SplitBrainTest {
     /** Replicas acknowledge once per second, masters check the lag once per second, and both count whole seconds. */
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private SplitBrain.Outcome byDefault;
-    private SplitBrain.Outcome guarded;
+    private SplitBrainDemo.Outcome byDefault;
+    private SplitBrainDemo.Outcome guarded;
 
     @BeforeAll
-    void play() {
-        byDefault = SplitBrain.play(0, Printed.nowhere());
-        guarded = SplitBrain.play(1, Printed.nowhere());
+    void runScenarios() {
+        byDefault = SplitBrainDemo.runScenario(0, CapturedOutput.discard());
+        guarded = SplitBrainDemo.runScenario(1, CapturedOutput.discard());
     }
 
     @Test
-    void shouldWriteTheTimelineWithTheNamesOfTheStory(@TempDir Path directory) throws IOException {
+    void shouldUseTheSameNamesInOutputAndTimeline(@TempDir Path directory) throws IOException {
         Path page = directory.resolve("split-brain.html");
-        Printed out = new Printed();
+        CapturedOutput out = new CapturedOutput();
 
-        assertThat(SplitBrain.tell(page, out.stream())).isTrue();
+        assertThat(SplitBrainDemo.run(page, out.stream())).isTrue();
 
         String[] shared = {"node-2", "node-5", "client-a", "client-b", "acknowledged writes lost"};
         assertThat(out.text()).contains(shared).containsSubsequence(page.toString(), "VERDICT");
@@ -59,39 +59,39 @@ class SplitBrainTest {
         assertThat(byDefault.acceptedAfterCut()).isPositive();
         assertThat(byDefault.lost()).isEqualTo(byDefault.acceptedAfterCut());
         assertThat(byDefault.onlyThoseAfterCut()).isTrue();
-        assertThat(byDefault.oldMasterFollows()).isTrue();
+        assertThat(byDefault.oldMasterIsReplica()).isTrue();
         assertThat(byDefault.asExpected()).isTrue();
     }
 
     @Test
-    void shouldStopTakingWritesWhenTheMinorityHasMissedTheMajorityForTheNodeTimeout() {
-        assertThat(byDefault.refusal()).isEqualTo("CLUSTERDOWN The cluster is down");
-        assertThat(byDefault.stoppedAfter()).isBetween(NODE_TIMEOUT, SUSPECTED_AFTER_AT_MOST.plus(TURNS));
+    void shouldRejectWritesInTheMinorityAfterTheNodeTimeout() {
+        assertThat(byDefault.rejection()).isEqualTo("CLUSTERDOWN The cluster is down");
+        assertThat(byDefault.stoppedAfter()).isBetween(NODE_TIMEOUT, SUSPECTED_AFTER_AT_MOST.plus(TICK_SLACK));
     }
 
     @Test
     void shouldElectTheReplicaWhenTheMajorityAgreesOnTheFailure() {
-        Duration agreed = SUSPECTED_AFTER_AT_MOST.plus(ASKED_EVERY);
-        Duration atMost = agreed.plus(CANDIDATE_AFTER_AT_MOST).plus(TURNS);
+        Duration agreed = SUSPECTED_AFTER_AT_MOST.plus(PING_INTERVAL);
+        Duration atMost = agreed.plus(CANDIDATE_AFTER_AT_MOST).plus(TICK_SLACK);
 
         assertThat(byDefault.electedAfter()).isBetween(NODE_TIMEOUT, atMost);
         assertThat(guarded.electedAfter()).isBetween(NODE_TIMEOUT, atMost);
     }
 
     @Test
-    void shouldStopTakingWritesEarlierWhenReplicasAreAskedFor() {
-        assertThat(guarded.refusal()).isEqualTo("NOREPLICAS Not enough good replicas to write.");
+    void shouldRejectWritesEarlierWithMinReplicasToWrite() {
+        assertThat(guarded.rejection()).isEqualTo("NOREPLICAS Not enough good replicas to write.");
         assertThat(guarded.stoppedAfter())
                 .isBetween(
                         MAX_LAG.minus(SECOND),
-                        MAX_LAG.plus(SECOND.multipliedBy(3)).plus(TURNS));
+                        MAX_LAG.plus(SECOND.multipliedBy(3)).plus(TICK_SLACK));
         assertThat(guarded.stoppedAfter()).isLessThan(byDefault.stoppedAfter());
     }
 
     @Test
-    void shouldLoseFewerWritesButStillSomeWhenReplicasAreAskedFor() {
+    void shouldLoseFewerWritesButStillSomeWithMinReplicasToWrite() {
         assertThat(guarded.lost()).isPositive().isLessThan(byDefault.lost()).isEqualTo(guarded.acceptedAfterCut());
         assertThat(guarded.onlyThoseAfterCut()).isTrue();
-        assertThat(guarded.oldMasterFollows()).isTrue();
+        assertThat(guarded.oldMasterIsReplica()).isTrue();
     }
 }

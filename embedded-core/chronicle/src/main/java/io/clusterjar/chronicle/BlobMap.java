@@ -2,7 +2,7 @@ package io.clusterjar.chronicle;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.base.LazyLogger;
-import io.clusterjar.persistence.BlobStore.CorruptBlobs;
+import io.clusterjar.persistence.BlobStore.CorruptBlobStoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -27,33 +27,33 @@ final class BlobMap {
     private static final Logger LOG = LazyLogger.of(BlobMap.class);
 
     /** Chronicle's bloat factor, which allows for an uneven distribution of entries over segments. */
-    private static final double UNEVENNESS = 3;
+    private static final double MAX_BLOAT_FACTOR = 3;
     /** Key of the record with the entry count and average size that the map was created for. */
-    private static final long SIZE = -1;
+    private static final long SIZE_KEY = -1;
     /** Key of the record with the highest assigned ID and the byte count. Present only after a clean close. */
-    private static final long SUMMARY = -2;
+    private static final long SUMMARY_KEY = -2;
     /** A full map is used again when one part in this many is free. */
-    private static final int MUCH = 8;
+    private static final int REUSE_DIVISOR = 8;
 
     /** The name of a map file while it is being created. */
-    static final String MAKING = "making.tmp";
+    static final String TEMP_FILE = "making.tmp";
 
     private final Path file;
     private final ChronicleMap<Long, byte[]> map;
     private final MapSize size;
-    private long last;
+    private long lastId;
     private long bytes;
     private long count;
     /** True after a failed write. The map then accepts no more blobs until it is reopened. */
-    private boolean refuses;
+    private boolean writeFailed;
 
     private BlobMap(Path file, ChronicleMap<Long, byte[]> map) {
         this.file = file;
         this.map = map;
-        byte[] made = map.get(SIZE);
+        byte[] made = map.get(SIZE_KEY);
         if (made == null) {
             map.close();
-            throw new CorruptBlobs(file + " is incomplete: its size record is missing", null);
+            throw new CorruptBlobStoreException(file + " is incomplete: its size record is missing", null);
         }
         size = new MapSize(Bytes.longLe(made, 0), (int) Bytes.longLe(made, Long.BYTES));
     }
@@ -63,19 +63,19 @@ final class BlobMap {
      */
     static BlobMap create(Path file, MapSize size) {
         try {
-            Path making = file.resolveSibling(MAKING);
-            Files.deleteIfExists(making);
-            try (ChronicleMap<Long, byte[]> made = builder(size).createPersistedTo(making.toFile())) {
-                made.put(SIZE, two(size.pieces(), size.averageBytes()));
+            Path tempFile = file.resolveSibling(TEMP_FILE);
+            Files.deleteIfExists(tempFile);
+            try (ChronicleMap<Long, byte[]> made = builder(size).createPersistedTo(tempFile.toFile())) {
+                made.put(SIZE_KEY, encodePair(size.entries(), size.averageBytes()));
             }
-            Files.move(making, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
             return new BlobMap(file, builder(size).createPersistedTo(file.toFile()));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot create " + file + ": " + e.getMessage(), e);
         }
     }
 
-    private static byte[] two(long first, long second) {
+    private static byte[] encodePair(long first, long second) {
         byte[] both = new byte[2 * Long.BYTES];
         Bytes.putLongLe(both, 0, first);
         Bytes.putLongLe(both, Long.BYTES, second);
@@ -85,9 +85,9 @@ final class BlobMap {
     private static ChronicleMapBuilder<Long, byte[]> builder(MapSize size) {
         return ChronicleMapBuilder.of(Long.class, byte[].class)
                 .name("clusterjar")
-                .entries(size.pieces())
+                .entries(size.entries())
                 .averageValueSize(size.averageBytes())
-                .maxBloatFactor(UNEVENNESS)
+                .maxBloatFactor(MAX_BLOAT_FACTOR)
                 .skipCloseOnExitHook(true); // the hook would close it while the node is still shutting down
     }
 
@@ -96,13 +96,13 @@ final class BlobMap {
      * blobs, which the caller must detect. Chronicle's corruption reports are no evidence, because it also reports a
      * stale header field of an intact map.
      *
-     * @throws CorruptBlobs if recovery fails
+     * @throws CorruptBlobStoreException if recovery fails
      * @throws UncheckedIOException if the file cannot be read
      */
-    static BlobMap open(Path file, MapSize size, boolean inOrder) {
+    static BlobMap open(Path file, MapSize size, boolean cleanShutdown) {
         try {
-            sayItIsReady(file);
-            ChronicleMap<Long, byte[]> found = inOrder ? openAsItIs(file, size) : null;
+            markReady(file);
+            ChronicleMap<Long, byte[]> found = cleanShutdown ? tryOpen(file, size) : null;
             if (found != null) {
                 BlobMap map = new BlobMap(file, found);
                 map.readSummary();
@@ -115,14 +115,14 @@ final class BlobMap {
             map.countAll();
             return map;
         } catch (ChronicleHashRecoveryFailedException e) {
-            throw new CorruptBlobs(file + " cannot be recovered", e);
+            throw new CorruptBlobStoreException(file + " cannot be recovered", e);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot open " + file + ": " + e.getMessage(), e);
         }
     }
 
     /** Returns null if opening fails. The subsequent recovery distinguishes a damaged file from a disk error. */
-    private static @Nullable ChronicleMap<Long, byte[]> openAsItIs(Path file, MapSize size) {
+    private static @Nullable ChronicleMap<Long, byte[]> tryOpen(Path file, MapSize size) {
         try {
             return builder(size).createPersistedTo(file.toFile());
         } catch (IOException e) {
@@ -134,14 +134,14 @@ final class BlobMap {
      * Sets the ready flag in the file header. After an interrupted recovery or header damage it may be unset, and
      * Chronicle would wait a minute for it.
      */
-    private static void sayItIsReady(Path file) throws IOException {
+    private static void markReady(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer word = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             if (channel.read(word, SizePrefixedBlob.SIZE_WORD_OFFSET) == Integer.BYTES
                     && !SizePrefixedBlob.isReady(word.getInt(0))) {
                 int ready = word.getInt(0) & ~SizePrefixedBlob.NOT_COMPLETE;
                 if (!SizePrefixedBlob.isReady(ready)) {
-                    throw new CorruptBlobs(file + " has a corrupt header", null);
+                    throw new CorruptBlobStoreException(file + " has a corrupt header", null);
                 }
                 word.putInt(0, ready).rewind();
                 channel.write(word, SizePrefixedBlob.SIZE_WORD_OFFSET);
@@ -150,22 +150,22 @@ final class BlobMap {
     }
 
     private void readSummary() {
-        byte[] summary = map.remove(SUMMARY);
+        byte[] summary = map.remove(SUMMARY_KEY);
         if (summary == null) {
             map.close();
-            throw new CorruptBlobs(file + " was not closed cleanly", null);
+            throw new CorruptBlobStoreException(file + " was not closed cleanly", null);
         }
-        last = Bytes.longLe(summary, 0);
+        lastId = Bytes.longLe(summary, 0);
         bytes = Bytes.longLe(summary, Long.BYTES);
         count = map.longSize() - 1;
     }
 
     private void countAll() {
-        map.remove(SUMMARY);
+        map.remove(SUMMARY_KEY);
         map.forEachEntry(entry -> {
-            long number = entry.key().get();
-            if (number > 0) {
-                last = Math.max(last, number);
+            long id = entry.key().get();
+            if (id > 0) {
+                lastId = Math.max(lastId, id);
                 bytes += entry.value().size();
                 count++;
             }
@@ -173,63 +173,64 @@ final class BlobMap {
     }
 
     /** Returns the highest ID that is known to have been assigned. */
-    long last() {
-        return last;
+    long lastId() {
+        return lastId;
     }
 
     long count() {
         return count;
     }
 
-    boolean hasRoom(int length) {
-        return !refuses && bytes + length <= size.bytes() && count < size.pieces();
+    boolean hasCapacity(int length) {
+        return !writeFailed && bytes + length <= size.bytes() && count < size.entries();
     }
 
-    boolean hasMuchRoom() {
-        return !refuses && bytes < size.bytes() / MUCH * (MUCH - 1) && count < size.pieces() / MUCH * (MUCH - 1);
+    boolean isReusable() {
+        return !writeFailed
+                && bytes < size.bytes() / REUSE_DIVISOR * (REUSE_DIVISOR - 1)
+                && count < size.entries() / REUSE_DIVISOR * (REUSE_DIVISOR - 1);
     }
 
     /**
      * Stores a blob, and returns false on failure. An overfull segment extends the file, which fails on a full disk.
      */
-    boolean put(long number, byte[] from, int offset, int length) {
-        boolean taken = put(
-                number,
-                offset == 0 && length == from.length ? from : Arrays.copyOfRange(from, offset, offset + length));
-        if (taken) {
+    boolean put(long id, byte[] from, int offset, int length) {
+        boolean stored = put(
+                id, offset == 0 && length == from.length ? from : Arrays.copyOfRange(from, offset, offset + length));
+        if (stored) {
             bytes += length;
             count++;
         }
-        return taken;
+        return stored;
     }
 
-    private boolean put(long number, byte[] piece) {
+    private boolean put(long id, byte[] blob) {
         try {
-            map.put(number, piece);
+            map.put(id, blob);
             return true;
         } catch (RuntimeException e) { // Chronicle has no specific exception for this
             LOG.log(Level.WARNING, "Cannot store more values in " + file + ": " + e.getMessage());
-            refuses = true;
+            writeFailed = true;
             return false;
         }
     }
 
-    byte @Nullable [] get(long number) {
-        return map.get(number);
+    byte @Nullable [] get(long id) {
+        return map.get(id);
     }
 
-    void remove(long number) {
-        byte[] gone = map.remove(number);
-        if (gone != null) {
-            bytes -= gone.length;
+    void remove(long id) {
+        byte[] removed = map.remove(id);
+        if (removed != null) {
+            bytes -= removed.length;
             count--;
         }
     }
 
-    long retain(LongPredicate wanted) {
+    long retain(LongPredicate keep) {
         map.forEachEntry(entry -> {
-            long number = entry.key().get();
-            if (number > 0 && !wanted.test(number)) {
+            long id = entry.key().get();
+            if (id > 0 && !keep.test(id)) {
                 bytes -= entry.value().size();
                 count--;
                 entry.doRemove();
@@ -247,10 +248,10 @@ final class BlobMap {
     }
 
     /** Writes the summary record, closes the map and syncs the file. */
-    void close(long lastNumber) {
-        boolean whole = put(SUMMARY, two(lastNumber, bytes));
-        letGo();
-        if (!whole) {
+    void close(long highestId) {
+        boolean summaryWritten = put(SUMMARY_KEY, encodePair(highestId, bytes));
+        release();
+        if (!summaryWritten) {
             throw new UncheckedIOException(
                     new IOException("Cannot close " + file + ": no space for the summary record"));
         }
@@ -262,7 +263,7 @@ final class BlobMap {
     }
 
     /** Closes the map without a summary record. Idempotent. */
-    void letGo() {
+    void release() {
         map.close();
     }
 }

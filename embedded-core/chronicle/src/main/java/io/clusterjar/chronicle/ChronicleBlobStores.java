@@ -42,7 +42,7 @@ public final class ChronicleBlobStores implements BlobStoreProvider {
     private static final class Opener implements BlobStore.Opener {
         private final Path directory;
         private final MapSize size;
-        private @Nullable ChronicleBlobs open;
+        private @Nullable ChronicleMapStore open;
 
         Opener(Path directory, MapSize size) {
             this.directory = directory;
@@ -50,9 +50,9 @@ public final class ChronicleBlobStores implements BlobStoreProvider {
         }
 
         @Override
-        public BlobStore open(boolean inOrder) {
+        public BlobStore open(boolean cleanShutdown) {
             close();
-            ChronicleBlobs opened = ChronicleBlobs.open(directory, size, inOrder);
+            ChronicleMapStore opened = ChronicleMapStore.open(directory, size, cleanShutdown);
             open = opened;
             return opened;
         }
@@ -60,7 +60,7 @@ public final class ChronicleBlobStores implements BlobStoreProvider {
         @Override
         public BlobStore create() {
             close();
-            ChronicleBlobs created = ChronicleBlobs.create(directory, size);
+            ChronicleMapStore created = ChronicleMapStore.create(directory, size);
             open = created;
             return created;
         }
@@ -68,7 +68,7 @@ public final class ChronicleBlobStores implements BlobStoreProvider {
         @Override
         public void close() {
             if (open != null) {
-                open.letGo();
+                open.release();
                 open = null;
             }
         }

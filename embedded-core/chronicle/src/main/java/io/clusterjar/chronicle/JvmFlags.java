@@ -10,34 +10,34 @@ import java.util.Optional;
  */
 final class JvmFlags {
     /** The flags that Chronicle Map 2026.1 needs for a persisted map on JDK 17 to 25. */
-    private static final List<Flag> NEEDED = List.of(
+    private static final List<Flag> REQUIRED = List.of(
             new Flag("add-opens", "java.base", "java.lang"),
             new Flag("add-opens", "java.base", "java.lang.reflect"),
             new Flag("add-opens", "java.base", "sun.nio.ch"),
             new Flag("add-exports", "java.base", "jdk.internal.ref"));
 
     /** Also required if Chronicle has to compile a class. */
-    private static final Flag TO_COMPILE = new Flag("add-exports", "jdk.compiler", "com.sun.tools.javac.file");
+    private static final Flag COMPILER_FLAG = new Flag("add-exports", "jdk.compiler", "com.sun.tools.javac.file");
 
     /** Suppresses the warning of Java 24 and later about Chronicle's use of {@code sun.misc.Unsafe}. */
-    private static final String QUIET = "--sun-misc-unsafe-memory-access=allow";
+    private static final String ALLOW_UNSAFE = "--sun-misc-unsafe-memory-access=allow";
 
-    private static final int FIRST_THAT_WARNS = 24;
+    private static final int FIRST_WARNING_JDK = 24;
 
     private JvmFlags() {}
 
-    private record Flag(String verb, String module, String packageName) {
-        boolean isGivenTo(Module user) {
+    private record Flag(String option, String module, String packageName) {
+        boolean isSetFor(Module user) {
             Optional<Module> owner = ModuleLayer.boot().findModule(module);
             return owner.isPresent()
-                    && (verb.equals("add-opens")
+                    && (option.equals("add-opens")
                             ? owner.get().isOpen(packageName, user)
                             : owner.get().isExported(packageName, user));
         }
 
         String text(Module user) {
             String name = user.isNamed() ? user.getName() : "ALL-UNNAMED";
-            return "--" + verb + "=" + module + "/" + packageName + "=" + name;
+            return "--" + option + "=" + module + "/" + packageName + "=" + name;
         }
     }
 
@@ -52,7 +52,7 @@ final class JvmFlags {
             throw new IllegalStateException("Chronicle Map requires the Java compiler. Run on "
                     + "a JDK, or add the module jdk.compiler to the runtime image.");
         }
-        if (needed(compiles).stream().anyMatch(flag -> !flag.isGivenTo(user))) {
+        if (needed(compiles).stream().anyMatch(flag -> !flag.isSetFor(user))) {
             throw new IllegalStateException("Chronicle Map requires these JVM flags:\n" + line(user, compiles)
                     + "\nPass them to java, set them in JDK_JAVA_OPTIONS, or declare Add-Opens and Add-Exports in the "
                     + "manifest of an executable jar.");
@@ -60,9 +60,9 @@ final class JvmFlags {
     }
 
     private static List<Flag> needed(boolean compiles) {
-        List<Flag> needed = new ArrayList<>(NEEDED);
+        List<Flag> needed = new ArrayList<>(REQUIRED);
         if (compiles) {
-            needed.add(TO_COMPILE);
+            needed.add(COMPILER_FLAG);
         }
         return needed;
     }
@@ -71,8 +71,8 @@ final class JvmFlags {
     static String line(Module user, boolean compiles) {
         List<String> all = new ArrayList<>();
         needed(compiles).forEach(flag -> all.add(flag.text(user)));
-        if (Runtime.version().feature() >= FIRST_THAT_WARNS) {
-            all.add(QUIET);
+        if (Runtime.version().feature() >= FIRST_WARNING_JDK) {
+            all.add(ALLOW_UNSAFE);
         }
         return String.join(" ", all);
     }

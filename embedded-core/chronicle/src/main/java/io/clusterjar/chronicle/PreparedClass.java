@@ -31,23 +31,23 @@ final class PreparedClass {
         ClassLoader loader = PreparedClass.class.getClassLoader();
         try {
             Class<?> state = Class.forName(PACKAGE + "." + INTERFACE, false, loader);
-            try (InputStream made = PreparedClass.class.getResourceAsStream(nameFor(state))) {
-                if (made == null) {
+            try (InputStream prepared = PreparedClass.class.getResourceAsStream(resourceName(state))) {
+                if (prepared == null) {
                     return false;
                 }
-                if (!isThere(state.getClassLoader())) {
-                    MethodHandles.privateLookupIn(state, MethodHandles.lookup()).defineClass(made.readAllBytes());
+                if (!isDefined(state.getClassLoader())) {
+                    MethodHandles.privateLookupIn(state, MethodHandles.lookup()).defineClass(prepared.readAllBytes());
                 }
                 return true;
             }
         } catch (LinkageError e) {
-            return isThere(loader); // another node or the application defined it first
+            return isDefined(loader); // another node or the application defined it first
         } catch (ReflectiveOperationException | IOException e) {
             return false; // Chronicle will compile it
         }
     }
 
-    private static boolean isThere(ClassLoader loader) {
+    private static boolean isDefined(ClassLoader loader) {
         try {
             Class.forName(PACKAGE + "." + CLASS, false, loader);
             return true;
@@ -57,7 +57,7 @@ final class PreparedClass {
     }
 
     /** Returns the resource name of the class, which contains a checksum of the interface that it was built for. */
-    private static String nameFor(Class<?> state) throws IOException {
+    private static String resourceName(Class<?> state) throws IOException {
         CRC32C crc = new CRC32C();
         try (InputStream bytes = state.getResourceAsStream(INTERFACE + ".class")) {
             if (bytes != null) {
@@ -88,8 +88,8 @@ final class PreparedClass {
         if (failures != 0) {
             throw new IllegalStateException(file + " does not compile");
         }
-        Path made = classes.resolve(PreparedClass.class.getPackageName().replace('.', '/'))
-                .resolve(nameFor(state));
-        Files.copy(directory.resolve(CLASS + ".class"), made, StandardCopyOption.REPLACE_EXISTING);
+        Path prepared = classes.resolve(PreparedClass.class.getPackageName().replace('.', '/'))
+                .resolve(resourceName(state));
+        Files.copy(directory.resolve(CLASS + ".class"), prepared, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -28,21 +28,21 @@ class ChronicleStorageTest {
     Path directory;
 
     private EmbeddedRedis start() {
-        return Diary.node(directory).start();
+        return DurabilityWorkload.node(directory).start();
     }
 
     private static void fill(EmbeddedRedis redis) {
         try (LocalClient client = redis.client()) {
             for (int number = 1; number <= ENTRIES; number++) {
-                Diary.write(client, number);
+                DurabilityWorkload.write(client, number);
             }
         }
     }
 
-    private static void assertWhole(EmbeddedRedis redis) {
+    private static void assertComplete(EmbeddedRedis redis) {
         try (LocalClient client = redis.client()) {
-            assertThat(Diary.last(client)).isEqualTo(ENTRIES);
-            assertThat(Diary.mistake(client, ENTRIES)).isNull();
+            assertThat(DurabilityWorkload.last(client)).isEqualTo(ENTRIES);
+            assertThat(DurabilityWorkload.findInconsistency(client, ENTRIES)).isNull();
         }
     }
 
@@ -51,7 +51,7 @@ class ChronicleStorageTest {
     }
 
     @Test
-    void shouldOpenFromItsCheckpointWhenItEndedInOrder() {
+    void shouldLoadCheckpointAfterCleanShutdown() {
         String digest;
         try (EmbeddedRedis redis = start()) {
             fill(redis);
@@ -63,42 +63,43 @@ class ChronicleStorageTest {
         try (EmbeddedRedis redis = start()) {
             assertThat(file("ended-in-order")).doesNotExist();
             assertThat(redis.client().execute("DEBUG", "DIGEST")).isEqualTo(digest);
-            assertWhole(redis);
+            assertComplete(redis);
             redis.initialMaster().stop();
             redis.initialMaster().restart();
-            assertWhole(redis);
+            assertComplete(redis);
         }
     }
 
     /** An application that closes its node in a shutdown hook. */
     static final class Application {
         public static void main(String[] args) {
-            EmbeddedRedis redis = Diary.node(Path.of(args[0])).start();
+            EmbeddedRedis redis = DurabilityWorkload.node(Path.of(args[0])).start();
             Runtime.getRuntime().addShutdownHook(new Thread(redis::close));
-            Diary.write(redis.client(), 1);
+            DurabilityWorkload.write(redis.client(), 1);
             System.exit(0);
         }
     }
 
     @Test
-    void shouldEndInOrderWhenItIsClosedWhileItsJvmEnds() throws IOException, InterruptedException {
-        String told = JavaProcess.run(JavaProcess.of(JavaProcess.flags(), Application.class, directory.toString()));
+    void shouldShutDownCleanlyWhenClosedInShutdownHook() throws IOException, InterruptedException {
+        String output = JavaProcess.run(JavaProcess.of(JavaProcess.flags(), Application.class, directory.toString()));
 
-        assertThat(file("ended-in-order")).as(told).exists();
+        assertThat(file("ended-in-order")).as(output).exists();
     }
 
     @Test
-    void shouldGoOnWithItsMasterWhenAReplicaWasStoppedInOrder() {
-        try (EmbeddedRedis redis = Diary.node(directory).replicas(1).start()) {
+    void shouldResyncPartiallyWhenReplicaWasStoppedCleanly() {
+        try (EmbeddedRedis redis =
+                DurabilityWorkload.node(directory).replicas(1).start()) {
             fill(redis);
             redis.await().replicated();
-            for (int life = 1; life <= 2; life++) {
+            for (int restart = 1; restart <= 2; restart++) {
                 redis.node(1).stop();
-                redis.client().execute("SET", "meanwhile", "life " + life);
+                redis.client().execute("SET", "meanwhile", "life " + restart);
                 redis.node(1).restart();
                 redis.await().replicated();
                 assertThat(String.valueOf(redis.client().execute("INFO", "stats")))
-                        .contains("sync_full:1\r\n", "sync_partial_ok:" + life + "\r\n");
+                        .contains("sync_full:1\r\n", "sync_partial_ok:" + restart + "\r\n");
                 assertThat(redis.node(1).execute("DEBUG", "DIGEST"))
                         .isEqualTo(redis.initialMaster().execute("DEBUG", "DIGEST"));
             }
@@ -106,18 +107,18 @@ class ChronicleStorageTest {
     }
 
     @Test
-    void shouldHaveEverythingWhenItsNodeWasKilled() {
+    void shouldKeepAllDataWhenNodeCrashes() {
         try (EmbeddedRedis redis = start()) {
             fill(redis);
             redis.initialMaster().crash();
             redis.initialMaster().restart();
-            assertWhole(redis);
+            assertComplete(redis);
         }
     }
 
     @Test
-    void shouldHaveWhatWasSavedLastWhenItWasKilledAndKeepsNoLog() {
-        EmbeddedRedisBuilder builder = Diary.node(directory).config("appendonly", "no");
+    void shouldLoadLastSaveWhenCrashedWithoutAof() {
+        EmbeddedRedisBuilder builder = DurabilityWorkload.node(directory).config("appendonly", "no");
         try (EmbeddedRedis redis = builder.start()) {
             redis.initialMaster().execute("SET", "k", "closed");
         }
@@ -136,7 +137,7 @@ class ChronicleStorageTest {
     }
 
     @Test
-    void shouldHaveWhatWasSavedLastWhenItKeepsNoLogAnyMore() {
+    void shouldLoadLastSaveWhenAofWasDisabled() {
         try (EmbeddedRedis redis = start()) {
             redis.initialMaster().execute("SET", "k", "closed");
         }
@@ -146,14 +147,14 @@ class ChronicleStorageTest {
             redis.initialMaster().crash();
         }
         try (EmbeddedRedis redis =
-                Diary.node(directory).config("appendonly", "no").start()) {
+                DurabilityWorkload.node(directory).config("appendonly", "no").start()) {
             assertThat(redis.initialMaster().execute("GET", "k")).isEqualTo("saved");
         }
     }
 
     @Test
-    void shouldHaveItsCheckpointWhenWhatWasSavedSinceIsGone() throws IOException {
-        EmbeddedRedisBuilder builder = Diary.node(directory).config("appendonly", "no");
+    void shouldLoadCheckpointWhenNewerRdbIsMissing() throws IOException {
+        EmbeddedRedisBuilder builder = DurabilityWorkload.node(directory).config("appendonly", "no");
         try (EmbeddedRedis redis = builder.start()) {
             redis.initialMaster().execute("SET", "k", "closed");
         }
@@ -168,7 +169,7 @@ class ChronicleStorageTest {
     }
 
     @Test
-    void shouldHaveAllOfAScriptOrNothingWhenItEndedMeanwhile() throws Exception {
+    void shouldPersistScriptAtomicallyWhenShutDownDuringIt() throws Exception {
         String script = "for i = 1, tonumber(ARGV[1]) do redis.call('SET', i, i) end";
         try (EmbeddedRedis redis = start();
                 LocalClient client = redis.initialMaster().client();
@@ -196,7 +197,7 @@ class ChronicleStorageTest {
     }
 
     @Test
-    void shouldComeFromTheLogWhenItsFilesAreDamaged() throws IOException {
+    void shouldRecoverFromAofWhenFilesAreCorrupt() throws IOException {
         try (EmbeddedRedis redis = start()) {
             fill(redis);
         }
@@ -204,37 +205,37 @@ class ChronicleStorageTest {
         image[image.length / 2] ^= 1;
         Files.write(file("checkpoint"), image);
         try (EmbeddedRedis redis = start()) {
-            assertWhole(redis);
+            assertComplete(redis);
         }
         Files.delete(file("values/values-0.map"));
         try (EmbeddedRedis redis = start()) {
-            assertWhole(redis);
+            assertComplete(redis);
         }
         try (RandomAccessFile values =
                 new RandomAccessFile(file("values/values-0.map").toFile(), "rw")) {
             values.setLength(values.length() / 2);
         }
         try (EmbeddedRedis redis = start()) {
-            assertWhole(redis);
+            assertComplete(redis);
         }
         try (RandomAccessFile values =
                 new RandomAccessFile(file("values/values-0.map").toFile(), "rw")) {
             values.write(new byte[64]);
         }
         try (EmbeddedRedis redis = start()) { // must not block: Chronicle Map would wait for a minute
-            assertWhole(redis);
+            assertComplete(redis);
         }
     }
 
     @Test
-    void shouldHaveEverythingWhenItsLogCouldNotBeOpenedOnce() throws IOException {
+    void shouldKeepAllDataWhenAofOnceFailedToOpen() throws IOException {
         try (EmbeddedRedis redis = start()) {
             fill(redis);
             redis.initialMaster().crash();
         }
-        Path log = file("appendonlydir");
+        Path aofDirectory = file("appendonlydir");
         Path base;
-        try (Stream<Path> files = Files.list(log)) {
+        try (Stream<Path> files = Files.list(aofDirectory)) {
             base = files.filter(file -> file.toString().contains(".base."))
                     .findFirst()
                     .orElseThrow();
@@ -243,12 +244,12 @@ class ChronicleStorageTest {
         assertThatThrownBy(this::start).hasMessageContaining("No such file or directory");
         Files.move(file("elsewhere"), base);
         try (EmbeddedRedis redis = start()) {
-            assertWhole(redis);
+            assertComplete(redis);
         }
     }
 
     /** Starts the replica, replicates one more write from the master, and stops the replica. */
-    private static void follow(EmbeddedRedis master, EmbeddedRedisBuilder replica) {
+    private static void replicateOnce(EmbeddedRedis master, EmbeddedRedisBuilder replica) {
         try (EmbeddedRedis redis = replica.start()) {
             redis.node(0)
                     .execute(
@@ -269,20 +270,20 @@ class ChronicleStorageTest {
     }
 
     @Test
-    void shouldKnowHowFarItIsWhenItsLogWasUsedWithoutItMeanwhile() {
+    void shouldKeepOffsetWhenAofWasUsedWithoutChronicle() {
         try (EmbeddedRedis master = EmbeddedRedis.builder()
                 .config("repl-ping-replica-period", "3600") // a ping would advance the offset
                 .start()) {
-            follow(master, Diary.node(directory));
-            follow(master, EmbeddedRedis.builder().directory(directory).config("appendonly", "yes"));
-            follow(master, Diary.node(directory));
+            replicateOnce(master, DurabilityWorkload.node(directory));
+            replicateOnce(master, EmbeddedRedis.builder().directory(directory).config("appendonly", "yes"));
+            replicateOnce(master, DurabilityWorkload.node(directory));
             assertThat(String.valueOf(master.client().execute("INFO", "stats")))
                     .contains("sync_full:1\r\n", "sync_partial_ok:2\r\n");
         }
     }
 
     @Test
-    void shouldBeginAnewWhenItIsReset() {
+    void shouldBeEmptyWhenReset() {
         try (EmbeddedRedis redis = start()) {
             fill(redis);
             redis.reset();
@@ -290,15 +291,15 @@ class ChronicleStorageTest {
             fill(redis);
             redis.client().execute("FLUSHALL");
             fill(redis);
-            assertWhole(redis);
+            assertComplete(redis);
         }
         try (EmbeddedRedis redis = start()) {
-            assertWhole(redis);
+            assertComplete(redis);
         }
     }
 
     @Test
-    void shouldSayWhatIsOutOfRange() {
+    void shouldRejectOutOfRangeOptions() {
         ChronicleStorage storage = ChronicleStorage.at(directory);
         assertThatThrownBy(() -> storage.expecting(0, 1)).hasMessageStartingWith("entries=0 is not within 1 to ");
         assertThatThrownBy(() -> storage.expecting(1, 0)).hasMessageStartingWith("averageBytes=0 is not within 1 to ");

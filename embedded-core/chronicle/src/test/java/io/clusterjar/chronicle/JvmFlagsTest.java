@@ -19,24 +19,24 @@ class JvmFlagsTest {
     Path directory;
 
     @Test
-    void shouldSayWhichFlagsAreMissingInALineThatHelps() throws IOException, InterruptedException {
-        String told = JavaProcess.run(JavaProcess.of(List.of(), OneKey.class, directory.toString()));
+    void shouldPrintWorkingFlagsWhenTheyAreMissing() throws IOException, InterruptedException {
+        String output = JavaProcess.run(JavaProcess.of(List.of(), OffloadApp.class, directory.toString()));
 
         String line =
-                told.lines().filter(text -> text.startsWith("--")).findFirst().orElse(told);
-        assertThat(told).startsWith("clusterjar cannot start: Chronicle Map requires these JVM flags:\n");
-        assertThat(JavaProcess.run(JavaProcess.of(List.of(line.split(" ")), OneKey.class, directory.toString())))
+                output.lines().filter(text -> text.startsWith("--")).findFirst().orElse(output);
+        assertThat(output).startsWith("clusterjar cannot start: Chronicle Map requires these JVM flags:\n");
+        assertThat(JavaProcess.run(JavaProcess.of(List.of(line.split(" ")), OffloadApp.class, directory.toString())))
                 .isEqualToIgnoringNewLines("read 1000");
     }
 
     @Test
-    void shouldHaveTheClassReadyThatWouldBeCompiled() {
+    void shouldDefinePrecompiledClass() {
         assertThat(PreparedClass.define()).isTrue();
         assertThat(PreparedClass.define()).isTrue();
     }
 
     @Test
-    void shouldTellNobodyThatItIsUsed() throws IOException, InterruptedException {
+    void shouldSendNoAnalytics() throws IOException, InterruptedException {
         Path home = Files.createDirectory(directory.resolve("home"));
         AtomicInteger calls = new AtomicInteger();
         ServerSocket proxy = new ServerSocket(0);
@@ -50,7 +50,7 @@ class JvmFlagsTest {
                 flags.add("-D" + scheme + ".proxyPort=" + proxy.getLocalPort());
             }
             ProcessBuilder process = JavaProcess.of(
-                    flags, OneKey.class, directory.resolve("data").toString());
+                    flags, OffloadApp.class, directory.resolve("data").toString());
             process.environment().put("HOME", home.toString());
 
             assertThat(JavaProcess.run(process)).isEqualToIgnoringNewLines("read 1000");

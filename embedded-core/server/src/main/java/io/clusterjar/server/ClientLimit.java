@@ -2,7 +2,7 @@ package io.clusterjar.server;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ConfigRefused;
+import io.clusterjar.config.InvalidConfigException;
 import io.clusterjar.config.ServerConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +31,7 @@ final class ClientLimit {
         }
         config.onChange(ConfigKey.MAXCLIENTS, () -> {
             if (config.number(ConfigKey.MAXCLIENTS) > allowed) {
-                throw new ConfigRefused(
+                throw new InvalidConfigException(
                         "The operating system is not able to handle the specified number of clients, try with "
                                 + allowed);
             }

@@ -36,12 +36,12 @@ final class IncludePattern {
 
     private static Stream<Path> matching(Path folder, String pattern) {
         String[] names = folder.toFile().list();
-        byte[] wanted = Bytes.utf8(pattern.replace("[!", "[^"));
+        byte[] glob = Bytes.utf8(pattern.replace("[!", "[^"));
         return names == null // not a directory, or not readable
                 ? Stream.empty()
                 : Arrays.stream(names)
                         .filter(name -> pattern.startsWith(".") || !name.startsWith("."))
-                        .filter(name -> Glob.matches(wanted, Bytes.utf8(name)))
+                        .filter(name -> Glob.matches(glob, Bytes.utf8(name)))
                         .sorted()
                         .map(folder::resolve);
     }

@@ -4,7 +4,7 @@ import io.clusterjar.base.RedisVersion;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
-import io.clusterjar.engine.BadRenaming;
+import io.clusterjar.engine.InvalidRenameException;
 import io.clusterjar.launch.ConfigFiles;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,10 +47,10 @@ public final class Main {
 
     private final PrintStream out;
     private final PrintStream err;
-    private final List<LoneServer> servers = new ArrayList<>();
+    private final List<ServerRunner> servers = new ArrayList<>();
     private final List<PidFile> pidFiles = new ArrayList<>();
     /** The content of standard input, which can be read only once. */
-    private byte[] typed = {};
+    private byte[] stdin = {};
 
     private Main(PrintStream out, PrintStream err) {
         this.out = out;
@@ -71,9 +71,9 @@ public final class Main {
         Runtime.getRuntime().halt(status);
     }
 
-    private int run(List<String> words) throws IOException, InterruptedException {
-        if (!words.isEmpty()) {
-            switch (words.get(0)) {
+    private int run(List<String> args) throws IOException, InterruptedException {
+        if (!args.isEmpty()) {
+            switch (args.get(0)) {
                 case "-v", "--version" -> {
                     out.println("Redis server v=" + RedisVersion.TEXT + " sha=00000000:0 malloc=jvm bits=64 build=0");
                     return 0;
@@ -83,24 +83,24 @@ public final class Main {
                     return 0;
                 }
                 case "--test-memory", "--check-system" -> {
-                    err.println(words.get(0) + " is not supported");
+                    err.println(args.get(0) + " is not supported");
                     return 1;
                 }
                 default -> {}
             }
         }
-        List<Told> all = new ArrayList<>();
+        List<NodeOptions> all = new ArrayList<>();
         try {
-            all.addAll(read(Arguments.parse(words), words.contains(Arguments.SENTINEL)));
-        } catch (ConfigError e) {
+            all.addAll(read(ServerCommandLine.parse(args), args.contains(ServerCommandLine.SENTINEL)));
+        } catch (FatalConfigException e) {
             err.print(e.report(RedisVersion.TEXT));
             return 1;
         } catch (IllegalArgumentException e) {
             err.println("Fatal error, " + e.getMessage());
             return 1;
         }
-        if (!Daemon.isThis() && all.stream().anyMatch(Told::wantsBackground)) {
-            Optional<Integer> status = Daemon.start(typed, err);
+        if (!Daemon.isCurrentProcess() && all.stream().anyMatch(NodeOptions::shouldDaemonize)) {
+            Optional<Integer> status = Daemon.start(stdin, err);
             if (status.isPresent()) {
                 return status.get();
             }
@@ -110,95 +110,98 @@ public final class Main {
     }
 
     /** The parsed configuration of one node. */
-    private record Told(
+    private record NodeOptions(
             ServerConfig config,
             Path directory,
-            List<Directives.Line> renamings,
+            List<RedisConfParser.Line> renameLines,
             boolean sentinel,
-            List<Directives.Line> sentinelLines) {
-        boolean wantsBackground() {
+            List<RedisConfParser.Line> sentinelLines) {
+        boolean shouldDaemonize() {
             return config.flag(ConfigKey.DAEMONIZE)
                     && config.text(ConfigKey.SUPERVISED).equals("no");
         }
     }
 
-    private List<Told> read(Arguments arguments, boolean sentinel) throws IOException {
-        Path here = Path.of("").toAbsolutePath();
-        if (arguments.reads()) {
-            typed = ConfigFiles.readBytes(System.in);
+    private List<NodeOptions> read(ServerCommandLine arguments, boolean sentinel) throws IOException {
+        Path workingDirectory = Path.of("").toAbsolutePath();
+        if (arguments.readsStdin()) {
+            stdin = ConfigFiles.readBytes(System.in);
         }
-        List<ConfigSource> more = List.of( // later lines override earlier ones
-                ConfigSource.decode("standard input", typed), ConfigSource.of("the command line", arguments.options()));
-        List<Told> all = new ArrayList<>();
+        List<ConfigSource> overrides = List.of( // later lines override earlier ones
+                ConfigSource.decode("standard input", stdin), ConfigSource.of("the command line", arguments.options()));
+        List<NodeOptions> all = new ArrayList<>();
         if (arguments.files().isEmpty()) {
-            all.add(told(here, null, more, sentinel));
+            all.add(parseOptions(workingDirectory, null, overrides, sentinel));
         }
         for (String file : arguments.files()) {
-            all.add(told(here, here.resolve(file).normalize(), more, sentinel));
+            all.add(parseOptions(
+                    workingDirectory, workingDirectory.resolve(file).normalize(), overrides, sentinel));
         }
         return all;
     }
 
-    private static Told told(Path here, @Nullable Path file, List<ConfigSource> more, boolean sentinel) {
+    private static NodeOptions parseOptions(
+            Path workingDirectory, @Nullable Path file, List<ConfigSource> overrides, boolean sentinel) {
         ServerConfig config = ServerConfig.redisDefaults().copy();
-        config.tolerate(true);
+        config.setLenient(true);
         if (sentinel) {
-            SentinelProcess.preset(config);
+            SentinelRunner.applyDefaults(config);
         }
-        Directives directives = new Directives(config, here, sentinel);
+        RedisConfParser directives = new RedisConfParser(config, workingDirectory, sentinel);
         if (file != null) {
             directives.read(file);
         }
-        more.forEach(directives::read);
-        directives.checkTogether();
+        overrides.forEach(directives::read);
+        directives.validate();
         if (file != null) {
             config.filePath(file.toString());
         }
         config.set(ConfigKey.DIR, directives.directory().toString());
-        return new Told(config, directives.directory(), directives.renamings(), sentinel, directives.sentinelLines());
+        return new NodeOptions(
+                config, directives.directory(), directives.renameLines(), sentinel, directives.sentinelLines());
     }
 
-    private int serve(List<Told> all) throws IOException {
+    private int serve(List<NodeOptions> all) throws IOException {
         NodeLogs.install();
         try {
-            for (Told told : all) {
-                start(told);
+            for (NodeOptions options : all) {
+                start(options);
             }
-            hearSignals(); // install first, so that a signal can interrupt a long load
-            servers.forEach(LoneServer::load);
+            installSignalHandlers(); // install first, so that a signal can interrupt a long load
+            servers.forEach(ServerRunner::load);
         } catch (RuntimeException e) {
-            end();
-            return LoneServer.FAILED; // the cause is in the node's log
+            cleanUp();
+            return ServerRunner.FAILED; // the cause is in the node's log
         }
-        if (Daemon.isThis()) {
-            Daemon.ready();
+        if (Daemon.isCurrentProcess()) {
+            Daemon.signalReady();
         }
         int status = 0;
-        for (LoneServer server : servers) {
+        for (ServerRunner server : servers) {
             status = Math.max(status, server.await());
         }
-        if (status != LoneServer.CRASHED) {
-            end();
+        if (status != ServerRunner.CRASHED) {
+            cleanUp();
         }
         return status;
     }
 
-    private void start(Told told) {
-        ServerConfig config = told.config();
+    private void start(NodeOptions options) {
+        ServerConfig config = options.config();
         ServerLog log = new ServerLog(ProcessHandle.current().pid(), out);
         String file = config.text(ConfigKey.LOGFILE);
         if (!file.isEmpty()) {
-            log.writeTo(told.directory().resolve(file));
+            log.writeTo(options.directory().resolve(file));
         }
-        if (told.sentinel()) {
-            log.role('X');
+        if (options.sentinel()) {
+            log.setRole('X');
         }
-        log.least(config.integer(ConfigKey.LOGLEVEL));
+        log.setMinLevel(config.integer(ConfigKey.LOGLEVEL));
         log.notice("oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
         log.notice("Redis version=" + RedisVersion.TEXT + ", bits=64, commit=00000000, modified=0, pid="
                 + ProcessHandle.current().pid() + ", just started");
         String path = config.filePath();
-        if (path == null && told.sentinel()) {
+        if (path == null && options.sentinel()) {
             log.warning("Sentinel needs config file on disk to save state. Exiting...");
             throw new IllegalArgumentException("no configuration file");
         }
@@ -208,43 +211,44 @@ public final class Main {
         } else {
             log.notice("Configuration loaded");
         }
-        PidFile.write(config, told.directory(), log).ifPresent(pidFiles::add);
+        PidFile.write(config, options.directory(), log).ifPresent(pidFiles::add);
         try {
             servers.add(
-                    path != null && told.sentinel()
-                            ? SentinelProcess.start(config, told.directory(), Path.of(path), told.sentinelLines(), log)
-                            : RedisServer.start(config, told.directory(), log));
-        } catch (BadRenaming e) {
-            int index = config.renamed().indexOf(e.renaming());
-            err.print(told.renamings().get(index).error(e.reason()).report(RedisVersion.TEXT));
+                    path != null && options.sentinel()
+                            ? SentinelRunner.start(
+                                    config, options.directory(), Path.of(path), options.sentinelLines(), log)
+                            : RedisRunner.start(config, options.directory(), log));
+        } catch (InvalidRenameException e) {
+            int index = config.commandRenames().indexOf(e.renaming());
+            err.print(options.renameLines().get(index).error(e.reason()).report(RedisVersion.TEXT));
             throw e;
-        } catch (ConfigError e) {
+        } catch (FatalConfigException e) {
             err.print(e.report(RedisVersion.TEXT));
             throw e;
         }
     }
 
-    private void end() {
-        servers.forEach(LoneServer::close);
+    private void cleanUp() {
+        servers.forEach(ServerRunner::close);
         pidFiles.forEach(PidFile::remove);
     }
 
-    private void hearSignals() {
-        boolean heard = Signals.hear("TERM", () -> servers.forEach(server -> server.signal(false)));
-        Signals.hear("INT", () -> {
-            if (servers.stream().anyMatch(LoneServer::isEnding)) {
+    private void installSignalHandlers() {
+        boolean installed = Signals.handle("TERM", () -> servers.forEach(server -> server.signal(false)));
+        Signals.handle("INT", () -> {
+            if (servers.stream().anyMatch(ServerRunner::isShuttingDown)) {
                 err.println("You insist... exiting now.");
                 pidFiles.forEach(PidFile::remove);
                 Runtime.getRuntime().halt(1);
             }
             servers.forEach(server -> server.signal(true));
         });
-        Signals.hear("HUP", () -> {}); // survive the terminal closing
-        if (!heard) {
+        Signals.handle("HUP", () -> {}); // survive the terminal closing
+        if (!installed) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 servers.forEach(server -> server.signal(false));
-                servers.forEach(LoneServer::await);
-                end();
+                servers.forEach(ServerRunner::await);
+                cleanUp();
             }));
         }
     }

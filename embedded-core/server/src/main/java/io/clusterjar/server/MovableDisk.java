@@ -1,7 +1,7 @@
 package io.clusterjar.server;
 
+import io.clusterjar.persistence.ByteSource;
 import io.clusterjar.persistence.Disk;
-import io.clusterjar.persistence.Source;
 import io.clusterjar.runtime.real.FileDisk;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class MovableDisk implements Disk {
     }
 
     @Override
-    public @Nullable Source open(String name) {
+    public @Nullable ByteSource open(String name) {
         return diskOf(name).open(name);
     }
 
@@ -79,24 +79,24 @@ final class MovableDisk implements Disk {
 
     @Override
     public void rename(String from, String to) {
-        renameNow(from, to).run();
+        startRename(from, to).run();
     }
 
     @Override
-    public Runnable renameNow(String from, String to) {
-        Runnable sync = diskOf(from).renameNow(from, to);
+    public Runnable startRename(String from, String to) {
+        Runnable sync = diskOf(from).startRename(from, to);
         temporaryFiles.remove(from);
         return sync;
     }
 
     @Override
     public void delete(String name) {
-        deleteNow(name).run();
+        startDelete(name).run();
     }
 
     @Override
-    public Runnable deleteNow(String name) {
-        Runnable sync = diskOf(name).deleteNow(name);
+    public Runnable startDelete(String name) {
+        Runnable sync = diskOf(name).startDelete(name);
         temporaryFiles.remove(name);
         return sync;
     }

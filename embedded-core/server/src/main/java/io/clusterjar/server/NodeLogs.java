@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class NodeLogs {
-    private static final InheritableThreadLocal<ServerLog> OF_THREAD = new InheritableThreadLocal<>();
+    private static final InheritableThreadLocal<ServerLog> THREAD_LOG = new InheritableThreadLocal<>();
     private static final String ROOT = "io.clusterjar";
 
     /** A strong reference, because the logger and its handler would otherwise be garbage-collected. */
@@ -25,7 +25,7 @@ public final class NodeLogs {
     public NodeLogs() {
         logger = Logger.getLogger(ROOT);
         logger.setUseParentHandlers(false);
-        logger.addHandler(new ToNode());
+        logger.addHandler(new NodeHandler());
     }
 
     /** Registers this class as the logging configuration. Has no effect if logging is already initialised. */
@@ -34,24 +34,24 @@ public final class NodeLogs {
     }
 
     /** Runs {@code action}. It and the threads that it creates log to {@code log}. */
-    static void during(ServerLog log, Runnable making) {
-        OF_THREAD.set(log);
+    static void runWith(ServerLog log, Runnable action) {
+        THREAD_LOG.set(log);
         try {
-            making.run();
+            action.run();
         } finally {
-            OF_THREAD.remove();
+            THREAD_LOG.remove();
         }
     }
 
-    private static final class ToNode extends Handler {
+    private static final class NodeHandler extends Handler {
         @Override
         public void publish(@Nullable LogRecord line) {
-            ServerLog log = OF_THREAD.get();
+            ServerLog log = THREAD_LOG.get();
             if (line == null || log == null) {
                 return;
             }
-            boolean warns = line.getLevel().intValue() >= Level.WARNING.intValue();
-            log.log(warns ? ServerLog.Level.WARNING : ServerLog.Level.NOTICE, line.getMessage() + trace(line));
+            boolean isWarning = line.getLevel().intValue() >= Level.WARNING.intValue();
+            log.log(isWarning ? ServerLog.Level.WARNING : ServerLog.Level.NOTICE, line.getMessage() + trace(line));
         }
 
         private static String trace(LogRecord line) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The server's PID file. */
 final class PidFile {
-    private static final String OF_DAEMONS = "/var/run/redis.pid";
+    private static final String DEFAULT_PATH = "/var/run/redis.pid";
 
     private final Path path;
     private final ServerLog log;
@@ -22,10 +22,10 @@ final class PidFile {
     /** Writes the file that {@code pidfile} names. A daemon falls back to the default path. */
     static Optional<PidFile> write(ServerConfig config, Path directory, ServerLog log) {
         String name = config.text(ConfigKey.PIDFILE);
-        if (name.isEmpty() && !Daemon.isThis()) {
+        if (name.isEmpty() && !Daemon.isCurrentProcess()) {
             return Optional.empty();
         }
-        Path path = directory.resolve(name.isEmpty() ? OF_DAEMONS : name);
+        Path path = directory.resolve(name.isEmpty() ? DEFAULT_PATH : name);
         try {
             Files.writeString(path, ProcessHandle.current().pid() + "\n");
             return Optional.of(new PidFile(path, log));

@@ -1,6 +1,6 @@
 package io.clusterjar.server;
 
-import io.clusterjar.config.ConfigRefused;
+import io.clusterjar.config.InvalidConfigException;
 import io.clusterjar.config.WorkingDirectory;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -37,16 +37,16 @@ final class ServerDirectory implements WorkingDirectory {
         try {
             target = path.resolve(name).normalize();
         } catch (InvalidPathException e) {
-            throw new ConfigRefused(e.getReason());
+            throw new InvalidConfigException(e.getReason());
         }
         if (name.isEmpty() || !Files.exists(target)) {
-            throw new ConfigRefused("No such file or directory");
+            throw new InvalidConfigException("No such file or directory");
         }
         if (!Files.isDirectory(target)) {
-            throw new ConfigRefused("Not a directory");
+            throw new InvalidConfigException("Not a directory");
         }
         if (!Files.isExecutable(target)) {
-            throw new ConfigRefused("Permission denied");
+            throw new InvalidConfigException("Permission denied");
         }
         return target.toString();
     }

@@ -38,7 +38,7 @@ final class ServerLog {
     private final PrintStream console;
     private volatile @Nullable Path file;
     private volatile char role = 'C';
-    private volatile int least = Level.NOTICE.ordinal();
+    private volatile int minLevel = Level.NOTICE.ordinal();
 
     /** Writes to {@code console} until a file is set. */
     ServerLog(long processId, PrintStream console) {
@@ -51,13 +51,13 @@ final class ServerLog {
     }
 
     /** Sets the role letter: {@code M} master, {@code S} replica, {@code X} sentinel, {@code C} during start-up. */
-    void role(char letter) {
+    void setRole(char letter) {
         role = letter;
     }
 
     /** Sets the lowest level to log, by ordinal. A value above all levels disables logging. */
-    void least(int level) {
-        least = level;
+    void setMinLevel(int level) {
+        minLevel = level;
     }
 
     void notice(String text) {
@@ -69,7 +69,7 @@ final class ServerLog {
     }
 
     void log(Level level, String text) {
-        if (level.ordinal() < least) {
+        if (level.ordinal() < minLevel) {
             return;
         }
         String line = processId + ":" + role + " " + now() + " " + level.sign + " " + text + "\n";
@@ -94,12 +94,13 @@ final class ServerLog {
         long ms = System.currentTimeMillis();
         long localMs = ms + TimeZone.getDefault().getOffset(ms);
         LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(localMs, 1000), 0, ZoneOffset.UTC);
-        return two(time.getDayOfMonth()) + " " + MONTHS[time.getMonthValue() - 1] + " " + time.getYear() + " "
-                + two(time.getHour()) + ":" + two(time.getMinute()) + ":" + two(time.getSecond()) + "."
+        return twoDigits(time.getDayOfMonth()) + " " + MONTHS[time.getMonthValue() - 1] + " " + time.getYear() + " "
+                + twoDigits(time.getHour()) + ":" + twoDigits(time.getMinute()) + ":" + twoDigits(time.getSecond())
+                + "."
                 + Long.toString(1000 + Math.floorMod(localMs, 1000L)).substring(1);
     }
 
-    private static String two(int number) {
+    private static String twoDigits(int number) {
         return number < 10 ? "0" + number : Integer.toString(number);
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.server;
 
 import io.clusterjar.cluster.ClusterTrace;
-import io.clusterjar.election.Ballot;
+import io.clusterjar.election.VoteDecision;
 import io.clusterjar.gossip.KnownNode;
 import java.util.Locale;
 
@@ -74,12 +74,12 @@ final class ServerTrace implements ClusterTrace {
     }
 
     @Override
-    public void onTakenOver() {
+    public void onTakeover() {
         log.notice("Taking over the master (user request).");
     }
 
     @Override
-    public void onElectionBarred(String reason) {
+    public void onElectionBlocked(String reason) {
         log.notice("Currently unable to failover: " + reason);
     }
 
@@ -89,7 +89,7 @@ final class ServerTrace implements ClusterTrace {
     }
 
     @Override
-    public void onVoteRefused(String candidate, long epoch, Ballot refused) {
+    public void onVoteRefused(String candidate, long epoch, VoteDecision refused) {
         log.notice("Failover auth denied to " + candidate + " () for epoch " + epoch + ": "
                 + refused.name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }

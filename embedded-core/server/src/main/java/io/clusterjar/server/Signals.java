@@ -13,20 +13,20 @@ final class Signals {
     private Signals() {}
 
     /** Runs {@code action} on each SIG{@code name}. Returns false if the handler cannot be installed. */
-    static boolean hear(String name, Runnable action) {
+    static boolean handle(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            Object hearer = Proxy.newProxyInstance(
+            Object proxy = Proxy.newProxyInstance(
                     handler.getClassLoader(), new Class<?>[] {handler}, (self, method, arguments) -> {
                         if (method.getDeclaringClass() == Object.class) {
-                            return answer(self, method, arguments);
+                            return invokeObjectMethod(self, method, arguments);
                         }
                         action.run();
                         return null;
                     });
-            Object wanted = signal.getConstructor(String.class).newInstance(name);
-            signal.getMethod("handle", signal, handler).invoke(null, wanted, hearer);
+            Object signalInstance = signal.getConstructor(String.class).newInstance(name);
+            signal.getMethod("handle", signal, handler).invoke(null, signalInstance, proxy);
             return true;
         } catch (ReflectiveOperationException e) {
             if (e instanceof InvocationTargetException && !(e.getCause() instanceof IllegalArgumentException)) {
@@ -37,7 +37,7 @@ final class Signals {
     }
 
     /** Implements the methods of {@code Object} for the proxy. */
-    private static Object answer(Object self, Method method, Object[] arguments) {
+    private static Object invokeObjectMethod(Object self, Method method, Object[] arguments) {
         return switch (method.getName()) {
             case "equals" -> self == arguments[0];
             case "hashCode" -> System.identityHashCode(self);

@@ -45,11 +45,11 @@ class ClientLimitTest {
         long allowed =
                 ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getMaxFileDescriptorCount()
                         - 32;
-        int port = ServerProcess.freePorts(1).get(0);
+        int port = ForkedServer.freePorts(1).get(0);
         config.set(ConfigKey.BIND, "127.0.0.1");
         config.set(ConfigKey.PORT, port);
-        try (RedisServer server = RedisServer.start(config, directory, log);
-                Jedis jedis = ServerProcess.client(port)) {
+        try (RedisRunner server = RedisRunner.start(config, directory, log);
+                Jedis jedis = ForkedServer.client(port)) {
             server.load();
 
             assertThat(jedis.configSet("maxclients", Long.toString(allowed))).isEqualTo("OK");

@@ -20,10 +20,10 @@ class ClusterLogTest {
 
     @Test
     void shouldLogFailureReportWhenLevelIsVerbose() throws IOException {
-        List<Integer> ports = ServerProcess.freePorts(3);
-        try (ServerProcess observer = start(ports.get(0));
-                ServerProcess reporter = start(ports.get(1));
-                ServerProcess victim = start(ports.get(2))) {
+        List<Integer> ports = ForkedServer.freePorts(3);
+        try (ForkedServer observer = start(ports.get(0));
+                ForkedServer reporter = start(ports.get(1));
+                ForkedServer victim = start(ports.get(2))) {
             String reporterId = id(ports.get(1));
             String victimId = id(ports.get(2));
             meet(ports.get(0), ports.get(2));
@@ -40,22 +40,22 @@ class ClusterLogTest {
         }
     }
 
-    private ServerProcess start(int port) throws IOException {
+    private ForkedServer start(int port) throws IOException {
         String arguments = "--port %1$d --bind 127.0.0.1 --cluster-enabled yes --cluster-config-file %1$d.conf"
                 + " --cluster-node-timeout 1000 --loglevel verbose";
-        return ServerProcess.start(directory, arguments.formatted(port).split(" "))
+        return ForkedServer.start(directory, arguments.formatted(port).split(" "))
                 .awaitLine("Ready to accept connections");
     }
 
     /** Sends {@code CLUSTER MEET} to the node at {@code port}. */
     private static void meet(int port, int otherPort) {
-        try (Jedis jedis = ServerProcess.client(port)) {
+        try (Jedis jedis = ForkedServer.client(port)) {
             jedis.clusterMeet("127.0.0.1", otherPort);
         }
     }
 
     private static String id(int port) {
-        try (Jedis jedis = ServerProcess.client(port)) {
+        try (Jedis jedis = ForkedServer.client(port)) {
             return jedis.clusterMyId();
         }
     }

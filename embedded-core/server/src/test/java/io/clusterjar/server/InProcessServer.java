@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import redis.clients.jedis.Jedis;
 
 /** A server or sentinel that is started from a configuration file inside the test's JVM. */
-record InProcessServer(LoneServer server, int port, ByteArrayOutputStream output) implements AutoCloseable {
+record InProcessServer(ServerRunner server, int port, ByteArrayOutputStream output) implements AutoCloseable {
     static InProcessServer redis(Path file) {
         return start(file, false);
     }
@@ -20,23 +20,23 @@ record InProcessServer(LoneServer server, int port, ByteArrayOutputStream output
 
     private static InProcessServer start(Path file, boolean sentinel) {
         ServerConfig config = ServerConfig.redisDefaults();
-        config.tolerate(true);
+        config.setLenient(true);
         config.set(ConfigKey.BIND, "127.0.0.1");
-        Directives directives = new Directives(config, file.resolveSibling(""), sentinel);
+        RedisConfParser directives = new RedisConfParser(config, file.resolveSibling(""), sentinel);
         directives.read(file);
         config.filePath(file.toString());
         config.set(ConfigKey.DIR, directives.directory().toString());
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ServerLog log = new ServerLog(1, new PrintStream(output, true, StandardCharsets.UTF_8));
-        LoneServer server = sentinel
-                ? SentinelProcess.start(config, directives.directory(), file, directives.sentinelLines(), log)
-                : RedisServer.start(config, directives.directory(), log);
+        ServerRunner server = sentinel
+                ? SentinelRunner.start(config, directives.directory(), file, directives.sentinelLines(), log)
+                : RedisRunner.start(config, directives.directory(), log);
         server.load();
         return new InProcessServer(server, config.integer(ConfigKey.PORT), output);
     }
 
     Jedis client() {
-        return ServerProcess.client(port);
+        return ForkedServer.client(port);
     }
 
     String log() {

@@ -25,26 +25,26 @@ class ReleasedCommandLineTest {
     @ParameterizedTest
     @CsvSource({"-v, Redis server v=", "--version, Redis server v=", "-h, Usage:", "--help, Usage:"})
     void shouldPrintAndExitWhenTheOptionIsInformational(String option, String text) throws Exception {
-        try (ServerProcess server = ServerProcess.start(directory, option)) {
-            assertThat(server.awaitLine(text).awaitEnd()).isZero();
+        try (ForkedServer server = ForkedServer.start(directory, option)) {
+            assertThat(server.awaitLine(text).awaitExit()).isZero();
         }
     }
 
     @Test
     void shouldStartANodePerFileWhenOptionsAndStandardInputAddDirectives() throws Exception {
-        List<Integer> ports = ServerProcess.freePorts(2);
+        List<Integer> ports = ForkedServer.freePorts(2);
         Files.writeString(directory.resolve("a.conf"), "dbfilename a.rdb\nhz 11\nport " + ports.get(0));
         Files.writeString(directory.resolve("b.conf"), "dbfilename b.rdb\nhz 11\nport " + ports.get(1));
         String line = "a.conf b.conf --bind 127.0.0.1 --save --hz 12 --maxmemory-policy=allkeys-lru -";
 
-        try (ServerProcess server = ServerProcess.start(directory, line.split(" "))) {
+        try (ForkedServer server = ForkedServer.start(directory, line.split(" "))) {
             try (OutputStream in = server.process.getOutputStream()) {
                 in.write("timeout 77\n".getBytes(UTF_8));
             }
             server.awaitLine(READY).awaitLine(READY);
 
             for (int port : ports) {
-                try (Jedis client = ServerProcess.client(port)) {
+                try (Jedis client = ForkedServer.client(port)) {
                     assertThat(client.configGet("*"))
                             .containsKeys(releasedDirectives())
                             .containsEntry("save", "")
@@ -58,13 +58,13 @@ class ReleasedCommandLineTest {
 
     @Test
     void shouldStartASentinelWhenTheSentinelOptionIsGiven() throws Exception {
-        int port = ServerProcess.freePorts(1).get(0);
+        int port = ForkedServer.freePorts(1).get(0);
         Files.writeString(directory.resolve("sentinel.conf"), "bind 127.0.0.1\nport " + port + "\n");
 
-        try (ServerProcess server = ServerProcess.start(directory, "sentinel.conf", "--sentinel")) {
+        try (ForkedServer server = ForkedServer.start(directory, "sentinel.conf", "--sentinel")) {
             server.awaitLine("Sentinel ID is");
 
-            try (Jedis client = ServerProcess.client(port)) {
+            try (Jedis client = ForkedServer.client(port)) {
                 assertThat(client.info("server")).contains("redis_mode:sentinel");
             }
         }

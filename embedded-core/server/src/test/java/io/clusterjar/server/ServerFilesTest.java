@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.launch.RealSurroundings;
+import io.clusterjar.launch.SystemSentinelEnvironment;
 import io.clusterjar.sentinel.brain.ScriptProcess;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -33,7 +33,7 @@ class ServerFilesTest {
 
     @BeforeEach
     void choosePorts() throws IOException {
-        List<Integer> ports = ServerProcess.freePorts(2);
+        List<Integer> ports = ForkedServer.freePorts(2);
         port = "port " + ports.get(0) + "\n";
         monitor = "sentinel monitor cart 127.0.0.1 " + ports.get(1) + " 2\n";
     }
@@ -119,7 +119,7 @@ class ServerFilesTest {
         Path included = write("master.conf", monitor + "SENTINEL parallel-syncs \"shop\" 2\n");
         Path file = write("sentinel.conf", port + "include master.conf\n");
 
-        assertThatExceptionOfType(ConfigError.class)
+        assertThatExceptionOfType(FatalConfigException.class)
                 .isThrownBy(() -> InProcessServer.sentinel(file))
                 .satisfies(error -> assertThat(error.report("7.2.5"))
                         .endsWith("at line 2\n>>> 'SENTINEL parallel-syncs \"shop\" 2'\n"
@@ -162,7 +162,7 @@ class ServerFilesTest {
                             Protocol.Command.SENTINEL, "SET", "cart", "client-reconfig-script", "work/notify.sh"))
                     .hasMessageContaining("non existing or non executable");
         }
-        ScriptProcess script = new RealSurroundings(true, work).run(List.of("notify.sh", "event"));
+        ScriptProcess script = new SystemSentinelEnvironment(true, work).run(List.of("notify.sh", "event"));
         ProcessHandle.of(script.pid()).ifPresent(process -> process.onExit().join());
         assertThat(work.resolve("ran")).hasContent("event");
     }

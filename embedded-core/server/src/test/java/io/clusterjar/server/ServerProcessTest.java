@@ -25,7 +25,7 @@ class ServerProcessTest {
     private Path directory;
 
     private static int port() throws IOException {
-        return ServerProcess.freePorts(1).get(0);
+        return ForkedServer.freePorts(1).get(0);
     }
 
     private Path write(String... lines) throws IOException {
@@ -34,19 +34,18 @@ class ServerProcessTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
-    void shouldSaveAtSigtermAndGoOnWithWhatItSaved() throws Exception {
+    void shouldSaveOnSigtermAndReloadOnRestart() throws Exception {
         int port = port();
         write("port " + port, "pidfile redis.pid", "save 3600 1", "loglevel notice");
-        try (ServerProcess server =
-                        ServerProcess.start(directory, "./redis.conf").awaitLine(READY);
-                Jedis jedis = ServerProcess.client(port)) {
+        try (ForkedServer server = ForkedServer.start(directory, "./redis.conf").awaitLine(READY);
+                Jedis jedis = ForkedServer.client(port)) {
             assertThat(Files.readString(directory.resolve("redis.pid"))).isEqualTo(server.process.pid() + "\n");
             assertThat(jedis.info("server")).contains("process_id:" + server.process.pid() + "\r\n");
             jedis.set("cart", "book");
 
             server.process.toHandle().destroy(); // SIGTERM
 
-            assertThat(server.awaitEnd()).isZero();
+            assertThat(server.awaitExit()).isZero();
             assertThat(server.printed)
                     .anyMatch(
                             line -> line.matches(
@@ -57,8 +56,8 @@ class ServerProcessTest {
                     .anyMatch(line -> line.endsWith("# Redis is now ready to exit, bye bye..."));
             assertThat(directory.resolve("redis.pid")).doesNotExist();
         }
-        try (ServerProcess server = ServerProcess.start(directory, "redis.conf").awaitLine(READY);
-                Jedis jedis = ServerProcess.client(port)) {
+        try (ForkedServer server = ForkedServer.start(directory, "redis.conf").awaitLine(READY);
+                Jedis jedis = ForkedServer.client(port)) {
             assertThat(jedis.get("cart")).isEqualTo("book");
             assertThat(server.printed)
                     .anyMatch(line -> line.endsWith("* Loading RDB produced by version 7.2.8"))
@@ -66,17 +65,17 @@ class ServerProcessTest {
                     .anyMatch(line -> line.matches(".* \\* DB loaded from disk: \\d+\\.\\d{3} seconds"));
             assertThatThrownBy(() -> jedis.sendCommand(Protocol.Command.SHUTDOWN, "NOSAVE"))
                     .isInstanceOf(JedisConnectionException.class);
-            assertThat(server.awaitEnd()).isZero();
+            assertThat(server.awaitExit()).isZero();
         }
     }
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
-    void shouldSayWhyItLivesOnWhenItCannotSaveAtSigterm() throws Exception {
+    void shouldLogErrorAndKeepRunningWhenSaveOnSigtermFails() throws Exception {
         int port = port();
         write("port " + port, "save 3600 1");
-        try (ServerProcess server = ServerProcess.start(directory, "redis.conf").awaitLine(READY);
-                Jedis jedis = ServerProcess.client(port)) {
+        try (ForkedServer server = ForkedServer.start(directory, "redis.conf").awaitLine(READY);
+                Jedis jedis = ForkedServer.client(port)) {
             jedis.set("cart", "book");
             Files.createFile(
                     Files.createDirectory(directory.resolve("dump.rdb")).resolve("file"));
@@ -92,7 +91,7 @@ class ServerProcessTest {
     }
 
     @Test
-    void shouldWriteItsLogAndItsConfigurationWhereToldAndDieOfASegfault() throws Exception {
+    void shouldWriteLogAndConfigAndExitOnDebugSegfault() throws Exception {
         int port = port();
         write(
                 "port " + port,
@@ -102,9 +101,9 @@ class ServerProcessTest {
                 "enable-debug-command local",
                 "io-threads 4",
                 "user jos\u00e9 on >x ~caf\u00e9:* +@all");
-        try (ServerProcess server = ServerProcess.start(directory, "redis.conf", "--maxmemory", "32mb")) {
+        try (ForkedServer server = ForkedServer.start(directory, "redis.conf", "--maxmemory", "32mb")) {
             await(directory.resolve("redis.log"), READY);
-            try (Jedis jedis = ServerProcess.client(port)) {
+            try (Jedis jedis = ForkedServer.client(port)) {
                 assertThat(jedis.configGet("maxmemory")).containsEntry("maxmemory", "33554432");
                 assertThat(jedis.configGet("dir")).containsEntry("dir", directory.toString());
                 assertThat(jedis.configSet("timeout", "77")).isEqualTo("OK");
@@ -116,7 +115,7 @@ class ServerProcessTest {
 
                 assertThatThrownBy(() -> jedis.sendCommand(() -> "DEBUG".getBytes(), "SEGFAULT"))
                         .isInstanceOf(JedisConnectionException.class);
-                assertThat(server.awaitEnd()).isEqualTo(139);
+                assertThat(server.awaitExit()).isEqualTo(139);
             }
             assertThat(server.printed).isEmpty();
             assertThat(directory.resolve("redis.log"))
@@ -138,11 +137,11 @@ class ServerProcessTest {
      * Sentinel runs CONFIG REWRITE after a failover, so that a restarted master does not replicate from the old one.
      */
     @Test
-    void shouldWriteDownWhomItFollows() throws Exception {
+    void shouldPersistReplicaofOnConfigRewrite() throws Exception {
         int port = port();
         write("port " + port, "slaveof 127.0.0.1 1", "# kept", "save \"\"");
-        try (ServerProcess server = ServerProcess.start(directory, "redis.conf").awaitLine(READY);
-                Jedis jedis = ServerProcess.client(port)) {
+        try (ForkedServer server = ForkedServer.start(directory, "redis.conf").awaitLine(READY);
+                Jedis jedis = ForkedServer.client(port)) {
             assertThat(jedis.configGet("replicaof")).containsEntry("replicaof", "127.0.0.1 1");
             jedis.replicaofNoOne();
             jedis.set("cart", "book");
@@ -161,14 +160,14 @@ class ServerProcessTest {
     }
 
     @Test
-    void shouldRememberItsClusterInAFileWhereverThatIs() throws Exception {
+    void shouldPersistClusterConfigOutsideDataDirectory() throws Exception {
         Path nodes = Files.createDirectory(directory.resolve("etc")).resolve("nodes.conf");
         Files.createDirectory(directory.resolve("data"));
         write("port " + port(), "dir data", "cluster-enabled yes", "cluster-config-file " + nodes, "save \"\"");
         String id = "";
-        for (int life = 0; life < 2; life++) {
-            try (ServerProcess server =
-                    ServerProcess.start(directory, "redis.conf").awaitLine(READY)) {
+        for (int run = 0; run < 2; run++) {
+            try (ForkedServer server =
+                    ForkedServer.start(directory, "redis.conf").awaitLine(READY)) {
                 assertThat(Files.readString(nodes)).startsWith(id).contains(" myself,master ");
                 id = Files.readString(nodes).substring(0, 40);
                 assertThat(server.process.isAlive()).isTrue();
@@ -177,10 +176,10 @@ class ServerProcessTest {
     }
 
     @Test
-    void shouldRefuseALineThatItDoesNotKnow() throws Exception {
+    void shouldRejectUnknownDirective() throws Exception {
         write("port 7000", "", "maxclinets 7");
-        try (ServerProcess server = ServerProcess.start(directory, "redis.conf")) {
-            assertThat(server.awaitEnd()).isEqualTo(1);
+        try (ForkedServer server = ForkedServer.start(directory, "redis.conf")) {
+            assertThat(server.awaitExit()).isEqualTo(1);
             assertThat(server.printed)
                     .contains("Reading the configuration file, at line 3", ">>> 'maxclinets 7'")
                     .anyMatch(line -> line.contains("did you mean maxclients?"));
@@ -188,12 +187,12 @@ class ServerProcessTest {
     }
 
     @Test
-    void shouldHaveTheUsersOfAFileWhereverItIs() throws Exception {
+    void shouldLoadAclFileFromAnotherDirectory() throws Exception {
         int port = port();
         Path users = Files.createDirectory(directory.resolve("etc")).resolve("users.acl");
-        try (ServerProcess server =
-                ServerProcess.start(directory, "--port", Integer.toString(port), "--aclfile", users.toString())) {
-            assertThat(server.awaitEnd()).isEqualTo(1);
+        try (ForkedServer server =
+                ForkedServer.start(directory, "--port", Integer.toString(port), "--aclfile", users.toString())) {
+            assertThat(server.awaitExit()).isEqualTo(1);
             assertThat(server.printed)
                     .last()
                     .asString()
@@ -201,10 +200,10 @@ class ServerProcessTest {
                             + users + "': No such file or directory");
         }
         Files.writeString(users, "user alice on nopass ~\u00ab* +@all\n", StandardCharsets.ISO_8859_1);
-        try (ServerProcess server = ServerProcess.start(
+        try (ForkedServer server = ForkedServer.start(
                                 directory, "--port", Integer.toString(port), "--aclfile", "etc/users.acl")
                         .awaitLine(READY);
-                Jedis jedis = ServerProcess.client(port)) {
+                Jedis jedis = ForkedServer.client(port)) {
             assertThat(jedis.aclUsers()).containsExactly("alice", "default");
             jedis.aclSetUser("bob", "on");
             assertThat(jedis.aclSave()).isEqualTo("OK");
@@ -216,10 +215,10 @@ class ServerProcessTest {
     }
 
     @Test
-    void shouldRefuseToRenameWhatIsNotThere() throws Exception {
+    void shouldRejectRenameOfUnknownCommand() throws Exception {
         write("port " + port(), "rename-command CONFIG \"\"", "rename-command nosuch x");
-        try (ServerProcess server = ServerProcess.start(directory, "redis.conf")) {
-            assertThat(server.awaitEnd()).isEqualTo(1);
+        try (ForkedServer server = ForkedServer.start(directory, "redis.conf")) {
+            assertThat(server.awaitExit()).isEqualTo(1);
             assertThat(server.printed)
                     .containsSequence(
                             "Reading the configuration file, at line 3",
@@ -230,15 +229,15 @@ class ServerProcessTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
-    void shouldLeaveAProcessThatServesWhenDaemonized() throws Exception {
+    void shouldServeInBackgroundWhenDaemonized() throws Exception {
         int port = port();
         write("port " + port, "daemonize yes", "pidfile daemon.pid", "logfile redis.log");
-        try (ServerProcess first = ServerProcess.start(directory, "redis.conf")) {
-            assertThat(first.awaitEnd()).as(String.join("\n", first.printed)).isZero();
+        try (ForkedServer parent = ForkedServer.start(directory, "redis.conf")) {
+            assertThat(parent.awaitExit()).as(String.join("\n", parent.printed)).isZero();
             long pid = Long.parseLong(
                     Files.readString(directory.resolve("daemon.pid")).strip());
             ProcessHandle daemon = ProcessHandle.of(pid).orElseThrow();
-            try (Jedis jedis = ServerProcess.client(port)) {
+            try (Jedis jedis = ForkedServer.client(port)) {
                 assertThat(jedis.ping()).isEqualTo("PONG"); // immediately, because the parent waited for the daemon
             } finally {
                 daemon.destroy();
@@ -250,18 +249,18 @@ class ServerProcessTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
-    void shouldHandWhatWasTypedToTheProcessInTheBackground() throws Exception {
+    void shouldPassStandardInputToDaemon() throws Exception {
         int port = port();
-        try (ServerProcess first = ServerProcess.start(
+        try (ForkedServer parent = ForkedServer.start(
                 directory, "--port", "" + port, "--daemonize", "yes", "--pidfile", "daemon.pid", "-")) {
-            try (OutputStream typed = first.process.getOutputStream()) {
-                typed.write("requirepass secret\nport 1".getBytes(StandardCharsets.UTF_8)); // options take precedence
+            try (OutputStream stdin = parent.process.getOutputStream()) {
+                stdin.write("requirepass secret\nport 1".getBytes(StandardCharsets.UTF_8)); // options take precedence
             }
-            assertThat(first.awaitEnd()).as(String.join("\n", first.printed)).isZero();
+            assertThat(parent.awaitExit()).as(String.join("\n", parent.printed)).isZero();
             long pid = Long.parseLong(
                     Files.readString(directory.resolve("daemon.pid")).strip());
             ProcessHandle daemon = ProcessHandle.of(pid).orElseThrow();
-            try (Jedis jedis = ServerProcess.client(port)) {
+            try (Jedis jedis = ForkedServer.client(port)) {
                 assertThatThrownBy(jedis::ping).hasMessageStartingWith("NOAUTH");
                 assertThat(jedis.auth("secret")).isEqualTo("OK");
             } finally {
@@ -272,11 +271,11 @@ class ServerProcessTest {
     }
 
     @Test
-    void shouldSayWhyWhenItsPortIsTaken() throws Exception {
+    void shouldReportPortInUse() throws Exception {
         try (java.net.ServerSocket taken = new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
-            try (ServerProcess server = ServerProcess.start(directory, "--port", port, "--bind", "127.0.0.1")) {
-                assertThat(server.awaitEnd()).isEqualTo(1);
+            try (ForkedServer server = ForkedServer.start(directory, "--port", port, "--bind", "127.0.0.1")) {
+                assertThat(server.awaitExit()).isEqualTo(1);
                 assertThat(server.printed).last().asString().contains(port).contains("Address already in use");
             }
         }

@@ -71,15 +71,15 @@ class TutorialTest {
     }
 
     /** Waits until each parent process has exited and its daemon is serving. */
-    private void start(Map<Integer, ServerProcess> firsts) throws IOException, InterruptedException {
-        for (Map.Entry<Integer, ServerProcess> each : firsts.entrySet()) {
-            try (ServerProcess first = each.getValue()) {
-                int status = first.awaitEnd();
+    private void start(Map<Integer, ForkedServer> parents) throws IOException, InterruptedException {
+        for (Map.Entry<Integer, ForkedServer> each : parents.entrySet()) {
+            try (ForkedServer first = each.getValue()) {
+                int status = first.awaitExit();
                 assertThat(status)
                         .as("%s%n%s", String.join("\n", first.printed), status == 0 ? "" : log(each.getKey()))
                         .isZero();
             }
-            Matcher process = PROCESS.matcher(ask(each.getKey(), "INFO", "server"));
+            Matcher process = PROCESS.matcher(call(each.getKey(), "INFO", "server"));
             assertThat(process.find()).isTrue();
             daemons.put(
                     each.getKey(),
@@ -88,16 +88,16 @@ class TutorialTest {
     }
 
     private void startInTheirDirectories(List<Integer> ports) throws IOException, InterruptedException {
-        Map<Integer, ServerProcess> firsts = new LinkedHashMap<>();
+        Map<Integer, ForkedServer> parents = new LinkedHashMap<>();
         for (int port : ports) {
             Path home = directory.resolve(Integer.toString(port));
             if (!Files.exists(home)) {
                 Files.createDirectory(home);
                 Files.writeString(home.resolve("redis.conf"), CONFIGURATION.formatted(port));
             }
-            firsts.put(port, ServerProcess.start(home, "./redis.conf"));
+            parents.put(port, ForkedServer.start(home, "./redis.conf"));
         }
-        start(firsts);
+        start(parents);
     }
 
     private String log(int port) {
@@ -108,9 +108,9 @@ class TutorialTest {
         }
     }
 
-    private static String cli(String... words) throws IOException, InterruptedException {
+    private static String cli(String... args) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("redis-cli"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -119,17 +119,17 @@ class TutorialTest {
         return output;
     }
 
-    private static String cluster(String verb, int port, String... words) throws IOException, InterruptedException {
+    private static String cluster(String verb, int port, String... args) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("--cluster", verb, at(port)));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return cli(all.toArray(String[]::new));
     }
 
     private static String create(List<Integer> ports) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>();
-        ports.stream().skip(1).forEach(port -> words.add(at(port)));
-        words.addAll(List.of("--cluster-replicas", "1", "--cluster-yes"));
-        return cluster("create", ports.get(0), words.toArray(String[]::new));
+        List<String> args = new ArrayList<>();
+        ports.stream().skip(1).forEach(port -> args.add(at(port)));
+        args.addAll(List.of("--cluster-replicas", "1", "--cluster-yes"));
+        return cluster("create", ports.get(0), args.toArray(String[]::new));
     }
 
     private static String at(int port) {
@@ -137,42 +137,42 @@ class TutorialTest {
     }
 
     private static void requireTool() {
-        boolean there = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, "redis-cli")));
-        if (!there && "required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
+        boolean installed = Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(entry -> Files.isExecutable(Path.of(entry, "redis-cli")));
+        if (!installed && "required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
             throw new AssertionError("redis-cli is not installed");
         }
-        Assumptions.assumeTrue(there, "redis-cli is not installed");
+        Assumptions.assumeTrue(installed, "redis-cli is not installed");
     }
 
-    private static void await(String what, BooleanSupplier condition) {
+    private static void await(String description, BooleanSupplier condition) {
         long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(endNs);
+            assertThat(System.nanoTime()).as(description).isLessThan(endNs);
             LockSupport.parkNanos(10_000_000);
         }
     }
 
-    private static String ask(int port, String command, String... rest) {
-        try (Jedis jedis = ServerProcess.client(port)) {
+    private static String call(int port, String command, String... rest) {
+        try (Jedis jedis = ForkedServer.client(port)) {
             Object reply = jedis.sendCommand(() -> command.getBytes(StandardCharsets.UTF_8), rest);
             return reply instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : String.valueOf(reply);
         }
     }
 
     private static boolean isMaster(int port) {
-        return ask(port, "INFO", "replication").contains("role:master");
+        return call(port, "INFO", "replication").contains("role:master");
     }
 
     private static boolean serves(int port) {
-        return ask(port, "CLUSTER", "INFO").contains("cluster_state:ok");
+        return call(port, "CLUSTER", "INFO").contains("cluster_state:ok");
     }
 
-    private boolean isWhole() {
+    private boolean isConverged() {
         return daemons.keySet().stream()
                 .allMatch(port -> serves(port)
-                        && !ask(port, "CLUSTER", "NODES").contains("fail")
-                        && ask(port, "INFO", "replication").matches("(?s).*(state=online|master_link_status:up).*"));
+                        && !call(port, "CLUSTER", "NODES").contains("fail")
+                        && call(port, "INFO", "replication").matches("(?s).*(state=online|master_link_status:up).*"));
     }
 
     /**
@@ -186,7 +186,7 @@ class TutorialTest {
         private final long[] acknowledged = new long[COUNTERS];
         private final long[] unknown = new long[COUNTERS];
         private final Thread thread = new Thread(this::count, "consistency-test");
-        private volatile boolean isOver;
+        private volatile boolean stopped;
 
         Checker(Set<HostAndPort> nodes) {
             jedis = RedisClusterClient.builder()
@@ -201,7 +201,7 @@ class TutorialTest {
         }
 
         private void count() {
-            for (int i = 0; !isOver; i = (i + 1) % COUNTERS) {
+            for (int i = 0; !stopped; i = (i + 1) % COUNTERS) {
                 countOnce(i);
             }
         }
@@ -216,12 +216,12 @@ class TutorialTest {
         }
 
         /** Runs {@code action} while writes are paused. */
-        synchronized void during(Runnable what) {
-            what.run();
+        synchronized void whilePaused(Runnable action) {
+            action.run();
         }
 
-        void endWell() throws InterruptedException {
-            isOver = true;
+        void stopAndVerify() throws InterruptedException {
+            stopped = true;
             thread.join();
             for (int i = 0; i < COUNTERS; i++) {
                 assertThat(Long.parseLong(jedis.get("counter:" + i)))
@@ -232,7 +232,7 @@ class TutorialTest {
 
         @Override
         public void close() {
-            isOver = true;
+            stopped = true;
             jedis.close();
         }
     }
@@ -242,46 +242,46 @@ class TutorialTest {
      * Cluster</a>: six processes, a crash, a restart, a manual failover, and adding and removing two nodes.
      */
     @Test
-    void shouldDoAsTheTutorialSays() throws Exception {
+    void shouldCompleteClusterTutorial() throws Exception {
         requireTool();
-        List<Integer> all = ServerProcess.freePorts(8);
+        List<Integer> all = ForkedServer.freePorts(8);
         List<Integer> ports = all.subList(0, 6);
         startInTheirDirectories(ports);
         assertThat(create(ports)).contains("[OK] All 16384 slots covered.");
-        await("a whole cluster", this::isWhole);
+        await("a whole cluster", this::isConverged);
 
         Set<HostAndPort> nodes = new LinkedHashSet<>();
         ports.forEach(port -> nodes.add(new HostAndPort("127.0.0.1", port)));
         try (Checker checker = new Checker(nodes)) {
             int first = ports.get(0);
-            checker.during(() -> {
+            checker.whilePaused(() -> {
                 await("the replica has all", () -> hasReplicated(first));
-                assertThatThrownBy(() -> ask(first, "DEBUG", "SEGFAULT")).isInstanceOf(JedisConnectionException.class);
+                assertThatThrownBy(() -> call(first, "DEBUG", "SEGFAULT")).isInstanceOf(JedisConnectionException.class);
             });
             ProcessHandle crashed = daemons.remove(first);
             await("the first process is gone", () -> !crashed.isAlive());
-            int heir = heir(ports);
-            assertThat(log(heir))
+            int promoted = awaitPromotedReplica(ports);
+            assertThat(log(promoted))
                     .containsPattern(
                             ":S .* Start of election delayed for \\d+ milliseconds \\(rank #0, offset \\d+\\)\\.")
                     .contains("Failover election won: I'm the new master.");
 
             startInTheirDirectories(List.of(first));
-            await("a whole cluster again", this::isWhole);
+            await("a whole cluster again", this::isConverged);
             assertThat(isMaster(first)).isFalse();
             assertThat(log(first)).contains("MASTER <-> REPLICA sync: Finished with success");
             failOverTo(first);
-            await("a whole cluster with the first node as master", () -> !isMaster(heir) && isWhole());
+            await("a whole cluster with the first node as master", () -> !isMaster(promoted) && isConverged());
 
             growAndShrink(first, all.get(6), all.get(7));
-            checker.endWell();
+            checker.stopAndVerify();
         }
         assertThat(cluster("check", ports.get(1))).contains("[OK] All nodes agree", "[OK] All 16384 slots covered.");
     }
 
     /** Returns true if the master's only replica has acknowledged the current offset. */
     private static boolean hasReplicated(int master) {
-        String info = ask(master, "INFO", "replication");
+        String info = call(master, "INFO", "replication");
         Matcher offset = OFFSET.matcher(info);
         return offset.find() && info.contains(",offset=" + offset.group(1) + ",");
     }
@@ -291,14 +291,14 @@ class TutorialTest {
         long[] nextNs = {System.nanoTime()};
         await("the fail-over by hand", () -> {
             if (!isMaster(port) && System.nanoTime() - nextNs[0] >= 0) {
-                assertThat(ask(port, "CLUSTER", "FAILOVER")).isEqualTo("OK");
+                assertThat(call(port, "CLUSTER", "FAILOVER")).isEqualTo("OK");
                 nextNs[0] = System.nanoTime() + TimeUnit.SECONDS.toNanos(6);
             }
             return isMaster(port);
         });
     }
 
-    private int heir(List<Integer> ports) {
+    private int awaitPromotedReplica(List<Integer> ports) {
         List<Integer> replicas = ports.subList(3, 6);
         await(
                 "a replica has taken over",
@@ -310,23 +310,24 @@ class TutorialTest {
     private void growAndShrink(int first, int master, int replica) throws Exception {
         startInTheirDirectories(List.of(master, replica));
         assertThat(cluster("add-node", master, at(first))).contains("[OK] New node added correctly.");
-        String id = ask(master, "CLUSTER", "MYID");
+        String id = call(master, "CLUSTER", "MYID");
         await("all know the new master", () -> daemons.keySet().stream()
                 .filter(port -> port != replica)
-                .allMatch(port -> ask(port, "CLUSTER", "NODES").contains(id)));
+                .allMatch(port -> call(port, "CLUSTER", "NODES").contains(id)));
         assertThat(cluster("add-node", replica, at(first), "--cluster-slave", "--cluster-master-id", id))
                 .contains("[OK] New node added correctly.");
-        await("eight nodes", this::isWhole);
+        await("eight nodes", this::isConverged);
         reshard("all", id, first);
         assertThat(cluster("info", first)).contains("in 4 masters");
 
-        String target = ask(first, "CLUSTER", "MYID");
+        String target = call(first, "CLUSTER", "MYID");
         reshard(id, target, first);
         for (int port : List.of(replica, master)) {
-            assertThat(cluster("del-node", first, ask(port, "CLUSTER", "MYID"))).contains("CLUSTER RESET SOFT");
+            assertThat(cluster("del-node", first, call(port, "CLUSTER", "MYID")))
+                    .contains("CLUSTER RESET SOFT");
             daemons.remove(port).destroy();
         }
-        await("six nodes", this::isWhole);
+        await("six nodes", this::isConverged);
     }
 
     private void reshard(String from, String to, int port) throws Exception {
@@ -353,19 +354,19 @@ class TutorialTest {
     @Test
     void shouldBeStartedStoppedAndCleanedByCreateCluster() throws Exception {
         requireTool();
-        List<Integer> ports = ServerProcess.freePorts(6);
-        Map<Integer, ServerProcess> firsts = new LinkedHashMap<>();
+        List<Integer> ports = ForkedServer.freePorts(6);
+        Map<Integer, ForkedServer> parents = new LinkedHashMap<>();
         for (int port : ports) {
             String options =
                     "--port %1$d --protected-mode yes --cluster-enabled yes --cluster-config-file nodes-%1$d.conf"
                             + " --cluster-node-timeout 2000 --appendonly yes --appendfilename appendonly-%1$d.aof"
                             + " --appenddirname appendonlydir-%1$d --dbfilename dump-%1$d.rdb --logfile %1$d.log --daemonize yes";
-            firsts.put(
-                    port, ServerProcess.start(directory, options.formatted(port).split(" ")));
+            parents.put(
+                    port, ForkedServer.start(directory, options.formatted(port).split(" ")));
         }
-        start(firsts);
+        start(parents);
         assertThat(create(ports)).contains("[OK] All 16384 slots covered.");
-        await("a whole cluster", this::isWhole);
+        await("a whole cluster", this::isConverged);
 
         for (int port : ports) {
             cli("-p", Integer.toString(port), "shutdown", "nosave");

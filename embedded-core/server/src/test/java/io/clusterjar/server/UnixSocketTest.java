@@ -66,7 +66,7 @@ class UnixSocketTest {
     }
 
     private Path configure(String lines) throws IOException {
-        String port = "port " + ServerProcess.freePorts(1).get(0) + "\n";
+        String port = "port " + ForkedServer.freePorts(1).get(0) + "\n";
         return Files.writeString(directory.resolve("redis.conf"), port + "unixsocket r.sock\n" + lines);
     }
 
@@ -118,12 +118,12 @@ class UnixSocketTest {
 
     @Test
     void shouldOpenAPortLaterWhenItStartedWithTheSocketOnly() throws IOException {
-        int port = ServerProcess.freePorts(1).get(0);
+        int port = ForkedServer.freePorts(1).get(0);
         try (InProcessServer server = InProcessServer.redis(configure("port 0\n"));
                 Client unix = new Client()) {
             assertThat(server.port()).isZero();
             assertThat(unix.call("CONFIG SET port " + port)).isEqualTo("+OK");
-            try (Jedis tcp = ServerProcess.client(port)) {
+            try (Jedis tcp = ForkedServer.client(port)) {
                 assertThat(tcp.ping()).isEqualTo("PONG");
             }
         }

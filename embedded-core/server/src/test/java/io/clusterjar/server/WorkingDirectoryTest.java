@@ -32,7 +32,7 @@ class WorkingDirectoryTest {
     }
 
     private Path configure(String lines) throws IOException {
-        String port = "port " + ServerProcess.freePorts(1).get(0) + "\n";
+        String port = "port " + ForkedServer.freePorts(1).get(0) + "\n";
         return Files.writeString(directory.resolve("redis.conf"), port + lines);
     }
 

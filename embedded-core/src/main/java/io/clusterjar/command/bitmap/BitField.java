@@ -4,7 +4,7 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StringValue;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class BitField {
         INCRBY
     }
 
-    private record Step(Action action, FieldType type, long at, long operand, Overflow overflow) {
+    private record FieldOp(Action action, FieldType type, long at, long operand, Overflow overflow) {
         long lastBit() {
             return at + type.width() - 1;
         }
@@ -30,7 +30,7 @@ final class BitField {
 
     private final Call call;
     private final Args args;
-    private final List<Step> steps = new ArrayList<>();
+    private final List<FieldOp> ops = new ArrayList<>();
     private long lastWritten = -1;
 
     private BitField(Call call) {
@@ -40,7 +40,7 @@ final class BitField {
 
     static CallOutcome run(Call call, boolean readOnly) {
         BitField field = new BitField(call);
-        field.readSteps();
+        field.parseOps();
         if (field.lastWritten < 0) {
             return field.get(call.read(1, StringValue.class));
         }
@@ -50,65 +50,63 @@ final class BitField {
         return field.write();
     }
 
-
-    private void readSteps() {
+    private void parseOps() {
         Overflow overflow = Overflow.WRAP;
-        int word = 2;
-        while (word < args.count()) {
-            int left = args.count() - word - 1;
-            if (args.is(word, "get") && left >= 2) {
-                add(Action.GET, word, overflow);
-                word += 3;
-            } else if (args.is(word, "set") && left >= 3) {
-                add(Action.SET, word, overflow);
-                word += 4;
-            } else if (args.is(word, "incrby") && left >= 3) {
-                add(Action.INCRBY, word, overflow);
-                word += 4;
-            } else if (args.is(word, "overflow") && left >= 1) {
-                overflow = Overflow.read(args, word + 1);
-                word += 2;
+        int argIndex = 2;
+        while (argIndex < args.count()) {
+            int remaining = args.count() - argIndex - 1;
+            if (args.is(argIndex, "get") && remaining >= 2) {
+                add(Action.GET, argIndex, overflow);
+                argIndex += 3;
+            } else if (args.is(argIndex, "set") && remaining >= 3) {
+                add(Action.SET, argIndex, overflow);
+                argIndex += 4;
+            } else if (args.is(argIndex, "incrby") && remaining >= 3) {
+                add(Action.INCRBY, argIndex, overflow);
+                argIndex += 4;
+            } else if (args.is(argIndex, "overflow") && remaining >= 1) {
+                overflow = Overflow.parse(args, argIndex + 1);
+                argIndex += 2;
             } else {
                 throw CommandError.syntax();
             }
         }
     }
 
-    private void add(Action action, int word, Overflow overflow) {
-        FieldType type = FieldType.read(args, word + 1);
-        long at = BitOffset.read(call, word + 2, type.width());
-        long operand = action == Action.GET ? 0 : Words.integer(args, word + 3);
-        Step step = new Step(action, type, at, operand, overflow);
-        steps.add(step);
+    private void add(Action action, int argIndex, Overflow overflow) {
+        FieldType type = FieldType.parse(args, argIndex + 1);
+        long at = BitOffset.parseArg(call, argIndex + 2, type.width());
+        long operand = action == Action.GET ? 0 : NumericArgs.parseLong(args, argIndex + 3);
+        FieldOp op = new FieldOp(action, type, at, operand, overflow);
+        ops.add(op);
         if (action != Action.GET) {
-            lastWritten = Math.max(lastWritten, step.lastBit());
+            lastWritten = Math.max(lastWritten, op.lastBit());
         }
     }
 
-
     private CallOutcome get(@Nullable StringValue value) {
-        call.reply().array(steps.size());
-        for (Step step : steps) {
-            get(step, value);
+        call.reply().array(ops.size());
+        for (FieldOp op : ops) {
+            get(op, value);
         }
         return call.reply().done();
     }
 
-    private void get(Step step, @Nullable StringValue string) {
-        long bits = Bits.field(string, step.at(), step.type().width());
-        call.reply().integer(step.type().fromBits(bits));
+    private void get(FieldOp op, @Nullable StringValue string) {
+        long bits = Bits.field(string, op.at(), op.type().width());
+        call.reply().integer(op.type().fromBits(bits));
     }
 
     private CallOutcome write() {
         StringValue value = call.write(1, StringValue.class);
-        boolean grows = BitWrites.grows(value, lastWritten);
-        StringValue string = BitWrites.room(call, value, lastWritten);
-        call.reply().array(steps.size());
+        boolean grows = BitWrites.needsGrowth(value, lastWritten);
+        StringValue string = BitWrites.ensureLength(call, value, lastWritten);
+        call.reply().array(ops.size());
         int changes = 0;
-        for (Step step : steps) {
-            if (step.action() == Action.GET) {
-                get(step, string);
-            } else if (write(step, string, grows)) {
+        for (FieldOp op : ops) {
+            if (op.action() == Action.GET) {
+                get(op, string);
+            } else if (write(op, string, grows)) {
                 changes++;
             }
         }
@@ -120,18 +118,18 @@ final class BitField {
     }
 
     /** Executes a write. Returns true if it changed the string or the string was grown. */
-    private boolean write(Step step, StringValue string, boolean grown) {
-        FieldType type = step.type();
-        long old = type.fromBits(Bits.field(string, step.at(), type.width()));
-        long base = step.action() == Action.SET ? step.operand() : old;
-        long increment = step.action() == Action.SET ? 0 : step.operand();
-        if (step.overflow() == Overflow.FAIL && type.overflows(base, increment)) {
+    private boolean write(FieldOp op, StringValue string, boolean grown) {
+        FieldType type = op.type();
+        long old = type.fromBits(Bits.field(string, op.at(), type.width()));
+        long base = op.action() == Action.SET ? op.operand() : old;
+        long increment = op.action() == Action.SET ? 0 : op.operand();
+        if (op.overflow() == Overflow.FAIL && type.overflows(base, increment)) {
             call.reply().nullBulk();
             return false;
         }
-        long value = type.sum(base, increment, step.overflow());
-        Bits.setField(string, step.at(), type.width(), value);
-        call.reply().integer(step.action() == Action.SET ? old : value);
+        long value = type.sum(base, increment, op.overflow());
+        Bits.setField(string, op.at(), type.width(), value);
+        call.reply().integer(op.action() == Action.SET ? old : value);
         return grown || old != value;
     }
 }

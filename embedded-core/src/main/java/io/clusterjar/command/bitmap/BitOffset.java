@@ -1,6 +1,6 @@
 package io.clusterjar.command.bitmap;
 
-import io.clusterjar.base.NotANumber;
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.Numbers;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CommandError;
@@ -11,16 +11,16 @@ import io.clusterjar.protocol.Args;
 final class BitOffset {
     private BitOffset() {}
 
-    static long read(Call call, int word) {
+    static long parseArg(Call call, int argIndex) {
         Args args = call.args();
-        return check(call, parse(args, args.offset(word), args.length(word)));
+        return check(call, parse(args, args.offset(argIndex), args.length(argIndex)));
     }
 
     /** Parses an offset. With a {@code #} prefix, it is in units of {@code width} bits. */
-    static long read(Call call, int word, int width) {
+    static long parseArg(Call call, int argIndex, int width) {
         Args args = call.args();
-        int offset = args.offset(word);
-        int length = args.length(word);
+        int offset = args.offset(argIndex);
+        int length = args.length(argIndex);
         if (length > 0 && args.buffer()[offset] == '#') {
             return check(call, parse(args, offset + 1, length - 1) * width);
         }
@@ -30,7 +30,7 @@ final class BitOffset {
     private static long parse(Args args, int offset, int length) {
         try {
             return Numbers.parseLong(args.buffer(), offset, length);
-        } catch (NotANumber e) {
+        } catch (InvalidNumberException e) {
             throw outOfRange();
         }
     }

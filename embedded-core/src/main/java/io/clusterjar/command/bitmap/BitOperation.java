@@ -21,11 +21,11 @@ enum BitOperation {
     NOT;
 
     private static final int FIRST_SOURCE = 3;
-    private static final int PART_BYTES = 1 << 16;
+    private static final int CHUNK_BYTES = 1 << 16;
 
     static CallOutcome run(Call call) {
         Args args = call.args();
-        BitOperation operation = read(args);
+        BitOperation operation = parse(args);
         int count = args.count() - FIRST_SOURCE;
         if (operation == NOT && count != 1) {
             throw new CommandError("ERR BITOP NOT must be called with a single source key.");
@@ -38,8 +38,8 @@ enum BitOperation {
             longest = Math.max(longest, value == null ? 0 : value.lengthBytes());
         }
         if (longest > 0) {
-            call.claim(longest);
-            call.put(2, operation.of(sources, longest), false);
+            call.reserveMemory(longest);
+            call.put(2, operation.compute(sources, longest), false);
             call.changed(2, KeyEvent.STRING, "set");
         } else if (call.remove(2)) {
             call.changed(2, KeyEvent.GENERIC, "del");
@@ -47,7 +47,7 @@ enum BitOperation {
         return call.reply().integer(longest);
     }
 
-    private static BitOperation read(Args args) {
+    private static BitOperation parse(Args args) {
         if (args.is(1, "and")) {
             return AND;
         } else if (args.is(1, "or")) {
@@ -61,24 +61,24 @@ enum BitOperation {
     }
 
     /** Computes the result in chunks, so that long sparse strings are not materialised. */
-    private StringValue of(@Nullable StringValue[] sources, int longest) {
+    private StringValue compute(@Nullable StringValue[] sources, int longest) {
         StringValue result = StringValue.zeros(longest);
         byte[][] parts = new byte[sources.length][];
         int[] lengths = new int[sources.length];
-        for (int from = 0; from < longest; from += PART_BYTES) {
+        for (int from = 0; from < longest; from += CHUNK_BYTES) {
             for (int i = 0; i < sources.length; i++) {
                 StringValue source = sources[i];
                 int rest = source == null ? 0 : source.lengthBytes() - from;
-                lengths[i] = Math.max(0, Math.min(PART_BYTES, rest));
+                lengths[i] = Math.max(0, Math.min(CHUNK_BYTES, rest));
                 parts[i] = source == null || rest <= 0 ? Bytes.EMPTY : source.toBytes(from, lengths[i]);
             }
-            byte[] part = of(parts, lengths, Math.min(PART_BYTES, longest - from));
+            byte[] part = compute(parts, lengths, Math.min(CHUNK_BYTES, longest - from));
             result.overwrite(from, part, 0, part.length);
         }
         return result;
     }
 
-    private byte[] of(byte[][] sources, int[] lengths, int longest) {
+    private byte[] compute(byte[][] sources, int[] lengths, int longest) {
         byte[] result = new byte[longest];
         System.arraycopy(sources[0], 0, result, 0, lengths[0]);
         if (this == NOT) {

@@ -3,7 +3,7 @@ package io.clusterjar.command.bitmap;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StringValue;
 
@@ -12,7 +12,7 @@ final class BitReads {
     private BitReads() {}
 
     static CallOutcome getBit(Call call) {
-        long at = BitOffset.read(call, 2);
+        long at = BitOffset.parseArg(call, 2);
         StringValue value = call.read(1, StringValue.class);
         if (value == null || at >>> 3 >= value.lengthBytes()) {
             return call.reply().integer(0);
@@ -28,20 +28,20 @@ final class BitReads {
             return call.reply().integer(0); // Redis 7.2 does not validate the other arguments here.
         }
         Args args = call.args();
-        int words = args.count();
+        int argCount = args.count();
         long totalBits = 8L * value.lengthBytes();
-        if (words == 2) {
+        if (argCount == 2) {
             return call.reply().integer(Bits.count(value, 0, totalBits));
         }
-        if (words != 4 && words != 5) {
+        if (argCount != 4 && argCount != 5) {
             throw CommandError.syntax();
         }
-        long start = Words.integer(args, 2);
-        long end = Words.integer(args, 3);
+        long start = NumericArgs.parseLong(args, 2);
+        long end = NumericArgs.parseLong(args, 3);
         if (start < 0 && end < 0 && start > end) {
             return call.reply().integer(0);
         }
-        Range range = Range.of(start, end, words == 5 && countsBits(args, 4), value.lengthBytes());
+        Range range = Range.of(start, end, argCount == 5 && isBitUnit(args, 4), value.lengthBytes());
         return call.reply().integer(Bits.count(value, range.from, range.end));
     }
 
@@ -49,7 +49,7 @@ final class BitReads {
 
     static CallOutcome bitPos(Call call) {
         Args args = call.args();
-        long bit = Words.integer(args, 2);
+        long bit = NumericArgs.parseLong(args, 2);
         if (bit != 0 && bit != 1) {
             throw new CommandError("ERR The bit argument must be 1 or 0.");
         }
@@ -57,29 +57,29 @@ final class BitReads {
         if (value == null) {
             return call.reply().integer(bit == 1 ? -1 : 0);
         }
-        int words = args.count();
-        if (words > 6) {
+        int argCount = args.count();
+        if (argCount > 6) {
             throw CommandError.syntax();
         }
-        long start = words > 3 ? Words.integer(args, 3) : 0;
-        boolean bits = words == 6 && countsBits(args, 5);
-        long end = words > 4 ? Words.integer(args, 4) : -1;
+        long start = argCount > 3 ? NumericArgs.parseLong(args, 3) : 0;
+        boolean bits = argCount == 6 && isBitUnit(args, 5);
+        long end = argCount > 4 ? NumericArgs.parseLong(args, 4) : -1;
         Range range = Range.of(start, end, bits, value.lengthBytes());
         if (range.from >= range.end) {
             return call.reply().integer(-1);
         }
         long found = Bits.find(value, range.from, range.end, (int) bit);
-        if (found < 0 && bit == 0 && words <= 4) {
+        if (found < 0 && bit == 0 && argCount <= 4) {
             found = range.end; // Without an explicit end, the string is padded with zeros.
         }
         return call.reply().integer(found);
     }
 
-    private static boolean countsBits(Args args, int word) {
-        if (args.is(word, "bit")) {
+    private static boolean isBitUnit(Args args, int argIndex) {
+        if (args.is(argIndex, "bit")) {
             return true;
         }
-        if (args.is(word, "byte")) {
+        if (args.is(argIndex, "byte")) {
             return false;
         }
         throw CommandError.syntax();

@@ -3,23 +3,23 @@ package io.clusterjar.command.bitmap;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.KeyEvent;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.StringLimits;
-import io.clusterjar.command.Words;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
 /** {@code SETBIT}, and string growth for bit writes. */
 final class BitWrites {
-    private static final String NO_BIT = "ERR bit is not an integer or out of range";
+    private static final String INVALID_BIT = "ERR bit is not an integer or out of range";
 
     private BitWrites() {}
 
     static CallOutcome setBit(Call call) {
-        long at = BitOffset.read(call, 2);
-        int bit = (int) Words.integer(call.args(), 3, 0, 1, NO_BIT);
+        long at = BitOffset.parseArg(call, 2);
+        int bit = (int) NumericArgs.parseLong(call.args(), 3, 0, 1, INVALID_BIT);
         StringValue value = call.write(1, StringValue.class);
-        boolean grows = grows(value, at);
-        StringValue bits = room(call, value, at);
+        boolean grows = needsGrowth(value, at);
+        StringValue bits = ensureLength(call, value, at);
         int old = Bits.get(bits, at);
         if (grows || old != bit) {
             Bits.set(bits, at, bit);
@@ -29,16 +29,16 @@ final class BitWrites {
     }
 
     /** Returns true if the string is missing or too short for {@code bit}. */
-    static boolean grows(@Nullable StringValue value, long bit) {
+    static boolean needsGrowth(@Nullable StringValue value, long bit) {
         return value == null || value.lengthBytes() <= bit >>> 3;
     }
 
     /** Creates or grows the string at argument 1 to contain {@code bit}, and converts it to {@code raw}. */
-    static StringValue room(Call call, @Nullable StringValue value, long bit) {
+    static StringValue ensureLength(Call call, @Nullable StringValue value, long bit) {
         int minLengthBytes = Math.toIntExact((bit >>> 3) + 1);
-        StringLimits.claim(call, value, minLengthBytes, 1);
+        StringLimits.reserveMemory(call, value, minLengthBytes, 1);
         if (value != null) {
-            value.widen(minLengthBytes);
+            value.ensureLength(minLengthBytes);
             return value;
         }
         StringValue zeros = StringValue.zeros(minLengthBytes);

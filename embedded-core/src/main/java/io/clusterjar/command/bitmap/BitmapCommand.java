@@ -12,19 +12,20 @@ import static io.clusterjar.command.KeyFlag.UPDATE;
 import static io.clusterjar.command.KeyFlag.VARIABLE_FLAGS;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 import io.clusterjar.protocol.Args;
 
 /** Metadata of the bitmap commands. */
-enum BitmapCommand implements CommandRow {
+enum BitmapCommand implements CommandDefinition {
     BITCOUNT("bitcount", -2, READONLY, KeySpec.key(1, RO | ACCESS)),
     BITFIELD(
             "bitfield",
             -2,
             DENYOOM | WRITE,
-            new KeySpec.Varying(KeySpec.key(1, RW | UPDATE | ACCESS | VARIABLE_FLAGS), BitmapCommand::doneByBitField)),
+            new KeySpec.Varying(
+                    KeySpec.key(1, RW | UPDATE | ACCESS | VARIABLE_FLAGS), BitmapCommand::bitFieldKeyFlags)),
     BITFIELD_RO("bitfield_ro", -2, FAST | READONLY, KeySpec.key(1, RO | ACCESS)),
     BITOP("bitop", -4, DENYOOM | WRITE, KeySpec.key(2, OW | UPDATE), KeySpec.keys(3, -1, RO | ACCESS)),
     BITPOS("bitpos", -3, READONLY, KeySpec.key(1, RO | ACCESS)),
@@ -43,13 +44,13 @@ enum BitmapCommand implements CommandRow {
     }
 
     /** Returns read-only key flags if all operations are GET. A malformed request counts as a write. */
-    private static int doneByBitField(Args args) {
-        for (int word = 2; word < args.count(); word++) {
-            int left = args.count() - word - 1;
-            if (args.is(word, "get") && left >= 2) {
-                word += 2;
-            } else if (args.is(word, "overflow") && left >= 1) {
-                word++;
+    private static int bitFieldKeyFlags(Args args) {
+        for (int argIndex = 2; argIndex < args.count(); argIndex++) {
+            int remaining = args.count() - argIndex - 1;
+            if (args.is(argIndex, "get") && remaining >= 2) {
+                argIndex += 2;
+            } else if (args.is(argIndex, "overflow") && remaining >= 1) {
+                argIndex++;
             } else {
                 return RW | ACCESS | UPDATE;
             }

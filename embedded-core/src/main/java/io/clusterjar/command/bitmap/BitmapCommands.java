@@ -2,19 +2,19 @@ package io.clusterjar.command.bitmap;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 
 /** Dispatches the bitmap commands. */
 public final class BitmapCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return BitmapCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((BitmapCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((BitmapCommand) definition) {
             case BITCOUNT -> BitReads.bitCount(call);
             case BITFIELD -> BitField.run(call, false);
             case BITFIELD_RO -> BitField.run(call, true);

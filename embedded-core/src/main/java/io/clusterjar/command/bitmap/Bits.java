@@ -32,7 +32,6 @@ final class Bits {
         string.setByte(index, (byte) (string.byteAt(index) & ~(1 << shift) | bit << shift));
     }
 
-
     /** Counts the set bits in {@code [from, end)}. */
     static long count(StringValue string, long from, long end) {
         long[] count = {0};
@@ -113,9 +112,9 @@ final class Bits {
             at = skip(bytes, at, end, flip);
         }
         for (; at <= end - Long.SIZE; at += Long.SIZE) {
-            long word = Bytes.longBe(bytes, (int) (at >>> 3)) ^ flip;
-            if (word != 0) {
-                return at + Long.numberOfLeadingZeros(word);
+            long block = Bytes.longBe(bytes, (int) (at >>> 3)) ^ flip;
+            if (block != 0) {
+                return at + Long.numberOfLeadingZeros(block);
             }
         }
         for (; at < end; at++) {
@@ -127,14 +126,14 @@ final class Bits {
     }
 
     /** Skips 32-byte blocks that consist of {@code filler}. {@code from} must be byte-aligned. */
-    private static long skip(byte[] bytes, long from, long end, long uninteresting) {
+    private static long skip(byte[] bytes, long from, long end, long filler) {
         int at = (int) (from >>> 3);
         int last = (int) (end >>> 3) - 4 * Long.BYTES;
         for (; at <= last; at += 4 * Long.BYTES) {
-            long different = Bytes.longLe(bytes, at) ^ uninteresting;
-            different |= Bytes.longLe(bytes, at + 8) ^ uninteresting;
-            different |= Bytes.longLe(bytes, at + 16) ^ uninteresting;
-            different |= Bytes.longLe(bytes, at + 24) ^ uninteresting;
+            long different = Bytes.longLe(bytes, at) ^ filler;
+            different |= Bytes.longLe(bytes, at + 8) ^ filler;
+            different |= Bytes.longLe(bytes, at + 16) ^ filler;
+            different |= Bytes.longLe(bytes, at + 24) ^ filler;
             if (different != 0) {
                 break;
             }
@@ -148,33 +147,33 @@ final class Bits {
     static long field(@Nullable StringValue string, long at, int width) {
         int lengthBytes = string == null ? 0 : string.lengthBytes();
         long value = 0;
-        int left = width;
-        for (long bit = at; left > 0; ) {
+        int remaining = width;
+        for (long bit = at; remaining > 0; ) {
             int index = (int) Math.min(bit >>> 3, Integer.MAX_VALUE);
-            int within = (int) (bit & 7);
-            int take = Math.min(8 - within, left);
+            int bitInByte = (int) (bit & 7);
+            int take = Math.min(8 - bitInByte, remaining);
             int bits = string == null || index >= lengthBytes ? 0 : string.byteAt(index);
-            int part = (bits & 0xff >>> within) >>> (8 - within - take);
+            int part = (bits & 0xff >>> bitInByte) >>> (8 - bitInByte - take);
             value = value << take | part;
             bit += take;
-            left -= take;
+            remaining -= take;
         }
         return value;
     }
 
     /** Writes the low {@code width} bits (1 to 64) of {@code value}. */
     static void setField(StringValue string, long at, int width, long value) {
-        int left = width;
-        for (long bit = at; left > 0; ) {
+        int remaining = width;
+        for (long bit = at; remaining > 0; ) {
             int index = (int) (bit >>> 3);
-            int within = (int) (bit & 7);
-            int take = Math.min(8 - within, left);
-            int shift = 8 - within - take;
+            int bitInByte = (int) (bit & 7);
+            int take = Math.min(8 - bitInByte, remaining);
+            int shift = 8 - bitInByte - take;
             int mask = (1 << take) - 1;
-            int part = (int) (value >>> (left - take)) & mask;
+            int part = (int) (value >>> (remaining - take)) & mask;
             string.setByte(index, (byte) (string.byteAt(index) & ~(mask << shift) | part << shift));
             bit += take;
-            left -= take;
+            remaining -= take;
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.command.bitmap;
 
-import io.clusterjar.base.NotANumber;
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.Numbers;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.protocol.Args;
@@ -15,9 +15,9 @@ record FieldType(boolean signed, int width) {
     private static final int MAX_SIGNED_WIDTH = 64;
     private static final int MAX_UNSIGNED_WIDTH = 63;
 
-    static FieldType read(Args args, int word) {
-        int offset = args.offset(word);
-        int length = args.length(word);
+    static FieldType parse(Args args, int argIndex) {
+        int offset = args.offset(argIndex);
+        int length = args.length(argIndex);
         int sign = length > 0 ? args.buffer()[offset] : 0;
         if (sign != 'i' && sign != 'u') {
             throw invalid();
@@ -29,7 +29,7 @@ record FieldType(boolean signed, int width) {
                 throw invalid();
             }
             return new FieldType(signed, (int) width);
-        } catch (NotANumber e) {
+        } catch (InvalidNumberException e) {
             throw invalid();
         }
     }
@@ -49,39 +49,39 @@ record FieldType(boolean signed, int width) {
         return signed ? (1L << (width - 1)) - 1 : -1L >>> (Long.SIZE - width);
     }
 
-    private boolean isAbove(long value, long increment) {
-        long room = max() - value;
+    private boolean isAboveMax(long value, long increment) {
+        long headroom = max() - value;
         if (!signed) {
-            return Long.compareUnsigned(value, max()) > 0 || (increment > 0 && increment > room);
+            return Long.compareUnsigned(value, max()) > 0 || (increment > 0 && increment > headroom);
         }
         return value > max()
-                || (width != Long.SIZE && increment > room)
-                || (value >= 0 && increment > 0 && increment > room);
+                || (width != Long.SIZE && increment > headroom)
+                || (value >= 0 && increment > 0 && increment > headroom);
     }
 
     /** Returns true if the sum underflows. Assumes that it does not exceed the maximum. */
-    private boolean isBelow(long value, long increment) {
+    private boolean isBelowMin(long value, long increment) {
         if (!signed) {
             return increment < 0 && increment < -value;
         }
         long min = -max() - 1;
-        long room = min - value;
+        long headroom = min - value;
         return value < min
-                || (width != Long.SIZE && increment < room)
-                || (value < 0 && increment < 0 && increment < room);
+                || (width != Long.SIZE && increment < headroom)
+                || (value < 0 && increment < 0 && increment < headroom);
     }
 
     boolean overflows(long value, long increment) {
-        return isAbove(value, increment) || isBelow(value, increment);
+        return isAboveMax(value, increment) || isBelowMin(value, increment);
     }
 
     /** Returns the sum, saturated or wrapped to this type. */
     long sum(long value, long increment, Overflow overflow) {
         if (overflow == Overflow.SAT) {
-            if (isAbove(value, increment)) {
+            if (isAboveMax(value, increment)) {
                 return max();
             }
-            if (isBelow(value, increment)) {
+            if (isBelowMin(value, increment)) {
                 return signed ? -max() - 1 : 0;
             }
         }

@@ -12,12 +12,12 @@ enum Overflow {
     /** Skips the write and replies with null. */
     FAIL;
 
-    static Overflow read(Args args, int word) {
-        if (args.is(word, "wrap")) {
+    static Overflow parse(Args args, int argIndex) {
+        if (args.is(argIndex, "wrap")) {
             return WRAP;
-        } else if (args.is(word, "sat")) {
+        } else if (args.is(argIndex, "sat")) {
             return SAT;
-        } else if (args.is(word, "fail")) {
+        } else if (args.is(argIndex, "fail")) {
             return FAIL;
         }
         throw new CommandError("ERR Invalid OVERFLOW type specified");

@@ -7,13 +7,13 @@ import static io.clusterjar.command.CommandFlag.WRITE;
 import static io.clusterjar.command.KeySpec.key;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of the serialisation commands. */
-enum DumpCommand implements CommandRow {
+enum DumpCommand implements CommandDefinition {
     DUMP("dump", 2, READONLY, AclCategory.KEYSPACE, key(1, KeyFlag.RO | KeyFlag.ACCESS)),
     RESTORE(
             "restore",

@@ -2,9 +2,9 @@ package io.clusterjar.command.dump;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.persistence.DumpPayload;
 import io.clusterjar.store.KeyEntry;
@@ -13,13 +13,13 @@ import java.io.UncheckedIOException;
 /** Dispatches the serialisation commands and implements {@code DUMP}. */
 public final class DumpCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return DumpCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((DumpCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((DumpCommand) definition) {
             case DUMP -> dump(call);
             case RESTORE, RESTORE_ASKING -> Restore.run(call);
         };
@@ -32,7 +32,8 @@ public final class DumpCommands implements CommandGroup {
         }
         byte[] payload;
         try {
-            payload = DumpPayload.encode(entry.value(), call.config().flag(ConfigKey.RDBCOMPRESSION), call::lends);
+            payload =
+                    DumpPayload.encode(entry.value(), call.config().flag(ConfigKey.RDBCOMPRESSION), call::hasMemoryFor);
         } catch (UncheckedIOException e) { // Reported to the client, so not logged.
             throw CommandError.outOfMemory();
         }

@@ -5,14 +5,14 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.persistence.CorruptRdb;
+import io.clusterjar.persistence.CorruptRdbException;
 import io.clusterjar.persistence.DumpPayload;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.EncodingLimits;
-import io.clusterjar.store.Frequency;
 import io.clusterjar.store.KeyEntry;
+import io.clusterjar.store.LfuCounter;
 import io.clusterjar.store.Value;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -22,38 +22,38 @@ import org.jspecify.annotations.Nullable;
  */
 final class Restore {
     private static final int MAX_FREQUENCY = 255;
-    private static final int UNSAID = -1;
+    private static final int UNSET = -1;
     private static final byte[] ABSTTL = Bytes.latin1("ABSTTL");
     private static final byte[] DEL = Bytes.latin1("DEL");
     private static final byte[] UNLINK = Bytes.latin1("UNLINK");
 
     private boolean replace;
     private boolean absolute;
-    private long idleSeconds = UNSAID;
-    private long frequency = UNSAID;
+    private long idleSeconds = UNSET;
+    private long frequency = UNSET;
 
     private Restore() {}
 
     static CallOutcome run(Call call) {
         Restore options = new Restore();
-        options.read(call.args());
+        options.parse(call.args());
         return options.restore(call);
     }
 
-    private void read(Args args) {
-        for (int word = 4; word < args.count(); word++) {
-            boolean more = word + 1 < args.count();
-            if (args.is(word, "replace")) {
+    private void parse(Args args) {
+        for (int argIndex = 4; argIndex < args.count(); argIndex++) {
+            boolean more = argIndex + 1 < args.count();
+            if (args.is(argIndex, "replace")) {
                 replace = true;
-            } else if (args.is(word, "absttl")) {
+            } else if (args.is(argIndex, "absttl")) {
                 absolute = true;
-            } else if (args.is(word, "idletime") && more && frequency == UNSAID) {
-                idleSeconds = Words.integer(args, ++word);
+            } else if (args.is(argIndex, "idletime") && more && frequency == UNSET) {
+                idleSeconds = NumericArgs.parseLong(args, ++argIndex);
                 if (idleSeconds < 0) {
                     throw new CommandError("ERR Invalid IDLETIME value, must be >= 0");
                 }
-            } else if (args.is(word, "freq") && more && idleSeconds == UNSAID) {
-                frequency = Words.integer(args, ++word);
+            } else if (args.is(argIndex, "freq") && more && idleSeconds == UNSET) {
+                frequency = NumericArgs.parseLong(args, ++argIndex);
                 if (frequency < 0 || frequency > MAX_FREQUENCY) {
                     throw new CommandError("ERR Invalid FREQ value, must be >= 0 and <= 255");
                 }
@@ -68,17 +68,17 @@ final class Restore {
         if (!replace && call.writeEntry(1) != null) {
             throw new CommandError("BUSYKEY Target key name already exists.");
         }
-        long ttlMs = Words.integer(args, 2);
+        long ttlMs = NumericArgs.parseLong(args, 2);
         if (ttlMs < 0) {
             throw new CommandError("ERR Invalid TTL value, must be >= 0");
         }
         Value value = decode(args.copy(3), call);
         boolean deleted = replace && call.remove(1); // An expired key counts as replaced, not as expired.
         long expireAtMs = ttlMs == 0 || absolute ? ttlMs : ttlMs + call.nowMs();
-        if (ttlMs != 0 && expireAtMs <= call.nowMs() && !call.obeysMaster()) {
+        if (ttlMs != 0 && expireAtMs <= call.nowMs() && !call.mustObey()) {
             if (deleted) {
-                boolean lazily = call.config().flag(ConfigKey.LAZYFREE_LAZY_SERVER_DEL);
-                call.propagateAs(lazily ? UNLINK : DEL, args.copy(1));
+                boolean lazy = call.config().flag(ConfigKey.LAZYFREE_LAZY_SERVER_DEL);
+                call.propagateAs(lazy ? UNLINK : DEL, args.copy(1));
                 call.changed(1, KeyEvent.GENERIC, "del");
             }
             return call.reply().ok();
@@ -87,12 +87,12 @@ final class Restore {
         if (ttlMs != 0) {
             call.db().setExpire(entry, expireAtMs);
             if (!absolute) {
-                call.propagateAs(absoluteWords(args, expireAtMs));
+                call.propagateAs(withAbsoluteTtl(args, expireAtMs));
             }
         }
-        if (call.config().usesFrequency()) {
-            entry.access(Frequency.note(frequency == UNSAID ? Frequency.FIRST : (int) frequency, call.nowMs()));
-        } else if (idleSeconds != UNSAID) {
+        if (call.config().isLfu()) {
+            entry.access(LfuCounter.encode(frequency == UNSET ? LfuCounter.INITIAL : (int) frequency, call.nowMs()));
+        } else if (idleSeconds != UNSET) {
             entry.access((int) (call.nowMs() / 1000 - idleSeconds));
         }
         call.changed(1, KeyEvent.GENERIC, "restore");
@@ -105,8 +105,8 @@ final class Restore {
         }
         @Nullable Value value;
         try {
-            value = DumpPayload.decode(payload, EncodingLimits.of(call.config()), call::claim);
-        } catch (CorruptRdb corrupt) {
+            value = DumpPayload.decode(payload, EncodingLimits.of(call.config()), call::reserveMemory);
+        } catch (CorruptRdbException corrupt) {
             value = null; // As in Redis, the client gets no details.
         }
         if (value == null) {
@@ -115,10 +115,10 @@ final class Restore {
         return value;
     }
 
-    private static byte[][] absoluteWords(Args args, long expireAtMs) {
-        byte[][] words = Arrays.copyOf(args.toArray(), args.count() + 1);
-        words[2] = Bytes.decimal(expireAtMs);
-        words[args.count()] = ABSTTL;
-        return words;
+    private static byte[][] withAbsoluteTtl(Args args, long expireAtMs) {
+        byte[][] argv = Arrays.copyOf(args.toArray(), args.count() + 1);
+        argv[2] = Bytes.decimal(expireAtMs);
+        argv[args.count()] = ABSTTL;
+        return argv;
     }
 }

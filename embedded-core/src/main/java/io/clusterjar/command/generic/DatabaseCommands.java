@@ -3,7 +3,7 @@ package io.clusterjar.command.generic;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.Database;
@@ -32,7 +32,7 @@ final class DatabaseCommands {
             databases.add(call.db(index));
         }
         clear(call, databases);
-        call.flushedAll();
+        call.afterFlushAll();
         return call.reply().ok();
     }
 
@@ -43,14 +43,14 @@ final class DatabaseCommands {
     }
 
     private static void clear(Call call, List<Database> databases) {
-        boolean lazily = call.args().count() == 1
+        boolean lazy = call.args().count() == 1
                 ? call.config().flag(ConfigKey.LAZYFREE_LAZY_USER_FLUSH)
                 : call.args().is(1, "async");
-        call.flushing(databases);
+        call.beforeFlush(databases);
         for (Database db : databases) {
             if (db.size() > 0) {
                 call.dirty(db.size());
-                call.lazilyFreed(lazily ? db.size() : 0);
+                call.countLazyFreed(lazy ? db.size() : 0);
                 db.clear();
             }
         }
@@ -70,16 +70,16 @@ final class DatabaseCommands {
         if (first != second) {
             Database one = call.db((int) first);
             Database other = call.db((int) second);
-            call.swapping(one, other);
+            call.beforeSwap(one, other);
             one.swapContent(other);
-            call.databaseFilled(one);
-            call.databaseFilled(other);
+            call.signalDatabaseReady(one);
+            call.signalDatabaseReady(other);
         }
         call.dirty(1);
         return call.reply().ok();
     }
 
-    private static long index(Args args, int word, String error) {
-        return Words.integer(args, word, Integer.MIN_VALUE, Integer.MAX_VALUE, error);
+    private static long index(Args args, int argIndex, String error) {
+        return NumericArgs.parseLong(args, argIndex, Integer.MIN_VALUE, Integer.MAX_VALUE, error);
     }
 }

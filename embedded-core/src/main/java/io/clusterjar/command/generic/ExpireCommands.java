@@ -7,7 +7,7 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.KeyEntry;
@@ -16,22 +16,22 @@ import io.clusterjar.store.KeyEntry;
 final class ExpireCommands {
     /** The NX, XX, GT and LT options. */
     private record Condition(boolean nx, boolean xx, boolean gt, boolean lt) {
-        static Condition of(Args args) {
+        static Condition parse(Args args) {
             boolean nx = false;
             boolean xx = false;
             boolean gt = false;
             boolean lt = false;
-            for (int word = 3; word < args.count(); word++) {
-                if (args.is(word, "nx")) {
+            for (int argIndex = 3; argIndex < args.count(); argIndex++) {
+                if (args.is(argIndex, "nx")) {
                     nx = true;
-                } else if (args.is(word, "xx")) {
+                } else if (args.is(argIndex, "xx")) {
                     xx = true;
-                } else if (args.is(word, "gt")) {
+                } else if (args.is(argIndex, "gt")) {
                     gt = true;
-                } else if (args.is(word, "lt")) {
+                } else if (args.is(argIndex, "lt")) {
                     lt = true;
                 } else {
-                    throw new CommandError("ERR Unsupported option " + args.text(word));
+                    throw new CommandError("ERR Unsupported option " + args.text(argIndex));
                 }
             }
             if (nx && (xx || gt || lt)) {
@@ -43,7 +43,7 @@ final class ExpireCommands {
             return new Condition(nx, xx, gt, lt);
         }
 
-        boolean holds(long oldMs, long newMs) {
+        boolean isMet(long oldMs, long newMs) {
             boolean expires = oldMs != KeyEntry.NEVER;
             return !(nx && expires)
                     && !(xx && !expires)
@@ -57,33 +57,33 @@ final class ExpireCommands {
     /** Implements the {@code EXPIRE} family. The argument is in units of {@code unitMs}, relative to {@code baseMs}. */
     static CallOutcome expire(Call call, long unitMs, long baseMs, String command) {
         Args args = call.args();
-        Condition condition = Condition.of(args);
-        long expireAtMs = time(args, unitMs, baseMs, command);
+        Condition condition = Condition.parse(args);
+        long expireAtMs = parseExpireAtMs(args, unitMs, baseMs, command);
         KeyEntry entry = call.writeEntry(1);
-        if (entry == null || !condition.holds(entry.expireAtMs(), expireAtMs)) {
+        if (entry == null || !condition.isMet(entry.expireAtMs(), expireAtMs)) {
             return call.reply().integer(0);
         }
-        if (expireAtMs <= call.nowMs() && !call.obeysMaster()) {
+        if (expireAtMs <= call.nowMs() && !call.mustObey()) {
             byte[] key = entry.key();
             call.remove(1);
             call.changed(1, KeyEvent.GENERIC, "del");
-            boolean lazily = call.config().flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
-            call.propagateAs(latin1(lazily ? "UNLINK" : "DEL"), key);
+            boolean lazy = call.config().flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
+            call.propagateAs(latin1(lazy ? "UNLINK" : "DEL"), key);
             return call.reply().integer(1);
         }
         call.db().setExpire(entry, expireAtMs);
         call.changed(1, KeyEvent.GENERIC, "expire");
         if (unitMs != 1 || baseMs != 0) {
-            byte[][] words = args.toArray();
-            words[0] = latin1("PEXPIREAT");
-            words[2] = decimal(expireAtMs);
-            call.propagateAs(words);
+            byte[][] argv = args.toArray();
+            argv[0] = latin1("PEXPIREAT");
+            argv[2] = decimal(expireAtMs);
+            call.propagateAs(argv);
         }
         return call.reply().integer(1);
     }
 
-    private static long time(Args args, long unitMs, long baseMs, String command) {
-        long units = Words.integer(args, 2);
+    private static long parseExpireAtMs(Args args, long unitMs, long baseMs, String command) {
+        long units = NumericArgs.parseLong(args, 2);
         if (units > Long.MAX_VALUE / unitMs
                 || units < Long.MIN_VALUE / unitMs
                 || units * unitMs > Long.MAX_VALUE - baseMs) {
@@ -106,7 +106,7 @@ final class ExpireCommands {
      * time.
      */
     static CallOutcome timeToLive(Call call, boolean absolute, long unitMs) {
-        KeyEntry entry = KeyCommands.readUntouched(call, 1);
+        KeyEntry entry = KeyCommands.readNoTouch(call, 1);
         if (entry == null) {
             return call.reply().integer(-2);
         }
@@ -114,9 +114,9 @@ final class ExpireCommands {
         if (expireAtMs == KeyEntry.NEVER) {
             return call.reply().integer(-1);
         }
-        long shownMs = absolute ? expireAtMs : Math.max(0, expireAtMs - call.nowMs());
+        long resultMs = absolute ? expireAtMs : Math.max(0, expireAtMs - call.nowMs());
         return call.reply()
                 // Unsigned, so that the maximum time does not overflow.
-                .integer(Long.divideUnsigned(shownMs + unitMs / 2, unitMs));
+                .integer(Long.divideUnsigned(resultMs + unitMs / 2, unitMs));
     }
 }

@@ -13,7 +13,7 @@ import static io.clusterjar.command.KeySpec.key;
 import static io.clusterjar.command.KeySpec.keys;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFinder;
 import io.clusterjar.command.KeyFlag;
@@ -21,7 +21,7 @@ import io.clusterjar.command.KeySpec;
 import io.clusterjar.protocol.Args;
 
 /** Metadata of the generic commands. */
-enum GenericCommand implements CommandRow {
+enum GenericCommand implements CommandDefinition {
     DEL("del", -2, WRITE, AclCategory.KEYSPACE, keys(1, -1, KeyFlag.RM | KeyFlag.DELETE)),
     UNLINK("unlink", -2, WRITE | FAST, AclCategory.KEYSPACE, keys(1, -1, KeyFlag.RM | KeyFlag.DELETE)),
     EXISTS("exists", -2, READONLY | FAST, AclCategory.KEYSPACE, keys(1, -1, KeyFlag.RO)),
@@ -100,19 +100,19 @@ enum GenericCommand implements CommandRow {
     }
 
     /** Finds the destination key of {@code SORT}. The last STORE option applies. */
-    private static void findStore(KeyFinder finder, Args args, KeySpec shown, boolean used) {
+    private static void findStore(KeyFinder finder, Args args, KeySpec reported, boolean effectiveOnly) {
         int store = 0;
-        for (int word = 2; word < args.count(); word++) {
-            if (args.is(word, "limit")) {
-                word += 2;
-            } else if (args.is(word, "get") || args.is(word, "by")) {
-                word++;
-            } else if (args.is(word, "store") && word + 1 < args.count()) {
-                store = ++word;
+        for (int argIndex = 2; argIndex < args.count(); argIndex++) {
+            if (args.is(argIndex, "limit")) {
+                argIndex += 2;
+            } else if (args.is(argIndex, "get") || args.is(argIndex, "by")) {
+                argIndex++;
+            } else if (args.is(argIndex, "store") && argIndex + 1 < args.count()) {
+                store = ++argIndex;
             }
         }
         if (store > 0) {
-            finder.add(store, shown.flags());
+            finder.add(store, reported.flags());
         }
     }
 }

@@ -2,22 +2,22 @@ package io.clusterjar.command.generic;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
 import io.clusterjar.config.ConfigKey;
 
 /** Dispatches the generic commands. */
 public final class GenericCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return GenericCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((GenericCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((GenericCommand) definition) {
             case DEL -> KeyCommands.del(call, call.config().flag(ConfigKey.LAZYFREE_LAZY_USER_DEL));
             case UNLINK -> KeyCommands.del(call, true);
             case EXISTS -> KeyCommands.exists(call);

@@ -4,7 +4,7 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.Database;
@@ -37,7 +37,7 @@ final class MoveCommands {
         long expireAtMs = entry.expireAtMs();
         call.remove(1);
         add(call, db, target, value, expireAtMs);
-        call.touched(db, entry.key());
+        call.signalModified(db, entry.key());
         call.notify(db, entry.key(), KeyEvent.GENERIC, "rename_from");
         call.changed(2, KeyEvent.GENERIC, "rename_to");
         return onlyIfNew ? call.reply().integer(1) : call.reply().ok();
@@ -61,7 +61,7 @@ final class MoveCommands {
         call.remove(1);
         byte[] key = entry.key();
         add(call, target, key, value, expireAtMs);
-        call.touched(source, key);
+        call.signalModified(source, key);
         call.notify(source, key, KeyEvent.GENERIC, "move_from");
         call.changed(target, key, KeyEvent.GENERIC, "move_to");
         return call.reply().integer(1);
@@ -71,11 +71,11 @@ final class MoveCommands {
         Args args = call.args();
         boolean replace = false;
         int targetIndex = call.db().index();
-        for (int word = 3; word < args.count(); word++) {
-            if (args.is(word, "replace")) {
+        for (int argIndex = 3; argIndex < args.count(); argIndex++) {
+            if (args.is(argIndex, "replace")) {
                 replace = true;
-            } else if (args.is(word, "db") && word + 1 < args.count()) {
-                targetIndex = databaseIndex(call, ++word);
+            } else if (args.is(argIndex, "db") && argIndex + 1 < args.count()) {
+                targetIndex = databaseIndex(call, ++argIndex);
             } else {
                 throw CommandError.syntax();
             }
@@ -93,7 +93,7 @@ final class MoveCommands {
         if (replaces && !replace) {
             return call.reply().integer(0);
         }
-        call.claim(entry.value().memoryBytes());
+        call.reserveMemory(entry.value().memoryBytes());
         if (replaces) {
             call.remove(target, key);
         }
@@ -110,8 +110,8 @@ final class MoveCommands {
     }
 
     /** Parses a database index and checks it against the {@code databases} parameter. */
-    private static int databaseIndex(Call call, int word) {
-        int index = Words.shortInteger(call.args(), word);
+    private static int databaseIndex(Call call, int argIndex) {
+        int index = NumericArgs.parseInt(call.args(), argIndex);
         if (index < 0 || index >= call.config().number(ConfigKey.DATABASES)) {
             throw new CommandError("ERR DB index is out of range");
         }

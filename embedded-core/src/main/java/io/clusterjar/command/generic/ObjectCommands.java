@@ -4,8 +4,8 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.store.Frequency;
 import io.clusterjar.store.KeyEntry;
+import io.clusterjar.store.LfuCounter;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +22,9 @@ final class ObjectCommands {
 
     private ObjectCommands() {}
 
-    /** Same as {@link KeyCommands#readUntouched}, but without the key-miss notification. */
+    /** Same as {@link KeyCommands#readNoTouch}, but without the key-miss notification. */
     private static @Nullable KeyEntry entry(Call call) {
-        return call.peekEntry(2) == null ? call.readEntryUntold(2) : KeyCommands.readUntouched(call, 2);
+        return call.peekEntry(2) == null ? call.readEntryNoNotify(2) : KeyCommands.readNoTouch(call, 2);
     }
 
     static CallOutcome encoding(Call call) {
@@ -50,22 +50,25 @@ final class ObjectCommands {
         if (entry == null) {
             return call.reply().nullBulk();
         }
-        if (call.config().usesFrequency()) {
+        if (call.config().isLfu()) {
             throw new CommandError(NO_IDLE_TIME);
         }
         long seconds = call.nowMs() / 1000;
-        long used = entry.access() & 0xFFFFFFFFL;
+        long lastAccess = entry.access() & 0xFFFFFFFFL;
         return call.reply()
-                .integer(Frequency.isNote(entry.access()) ? misread(seconds, used) : Math.max(0, seconds - used));
+                .integer(
+                        LfuCounter.isLfuState(entry.access())
+                                ? idleTimeFromLfu(seconds, lastAccess)
+                                : Math.max(0, seconds - lastAccess));
     }
 
     /**
      * Interprets LFU data as a 24-bit LRU clock. After a policy change, Redis reports this meaningless idle time until
      * the key is accessed again.
      */
-    private static long misread(long seconds, long note) {
+    private static long idleTimeFromLfu(long seconds, long lfuData) {
         long clock = seconds & CLOCK_MAX;
-        return clock >= note ? clock - note : clock + CLOCK_MAX - note;
+        return clock >= lfuData ? clock - lfuData : clock + CLOCK_MAX - lfuData;
     }
 
     static CallOutcome freq(Call call) {
@@ -73,10 +76,10 @@ final class ObjectCommands {
         if (entry == null) {
             return call.reply().nullBulk();
         }
-        if (!call.config().usesFrequency()) {
+        if (!call.config().isLfu()) {
             throw new CommandError(NO_FREQUENCY);
         }
         int decayMinutes = call.config().integer(ConfigKey.LFU_DECAY_TIME);
-        return call.reply().integer(Frequency.counter(entry.access(), call.nowMs(), decayMinutes));
+        return call.reply().integer(LfuCounter.counter(entry.access(), call.nowMs(), decayMinutes));
     }
 }

@@ -2,7 +2,7 @@ package io.clusterjar.command.generic;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
-import io.clusterjar.command.Growth;
+import io.clusterjar.command.MemoryBudget;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.ScanOptions;
 import io.clusterjar.store.Database;
@@ -16,15 +16,15 @@ final class ScanCommand {
 
     static CallOutcome scan(Call call) {
         long cursor = ScanOptions.cursor(call.args(), 1);
-        ScanOptions options = ScanOptions.of(call.args(), 2, true);
+        ScanOptions options = ScanOptions.parse(call.args(), 2, true);
         Database db = call.db();
         List<KeyEntry> visited = new ArrayList<>();
-        Growth growth = Growth.toReply(call, null);
+        MemoryBudget budget = MemoryBudget.forReply(call, null);
         cursor = db.scan(cursor, options.count(), entry -> {
-            growth.add(entry.key().length);
+            budget.add(entry.key().length);
             visited.add(entry);
         });
-        visited.removeIf(entry -> !isShown(call, options, entry));
+        visited.removeIf(entry -> !isIncluded(call, options, entry));
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(Long.toUnsignedString(cursor));
@@ -35,7 +35,7 @@ final class ScanCommand {
         return reply.done();
     }
 
-    private static boolean isShown(Call call, ScanOptions options, KeyEntry entry) {
+    private static boolean isIncluded(Call call, ScanOptions options, KeyEntry entry) {
         if (!options.matches(entry.key())) {
             return false;
         }

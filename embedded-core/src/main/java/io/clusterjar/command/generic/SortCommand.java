@@ -1,15 +1,15 @@
 package io.clusterjar.command.generic;
 
 import io.clusterjar.base.Bytes;
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.Memory;
-import io.clusterjar.base.NotANumber;
 import io.clusterjar.base.Numbers;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Encodings;
-import io.clusterjar.command.Growth;
 import io.clusterjar.command.KeyEvent;
+import io.clusterjar.command.MemoryBudget;
 import io.clusterjar.command.PartialSort;
 import io.clusterjar.command.Reply;
 import io.clusterjar.store.KeyEntry;
@@ -35,35 +35,35 @@ final class SortCommand {
     private static final long MAX_RESULTS = Integer.MAX_VALUE - 8;
 
     /** An element and its weight: {@code score}, or {@code text} with ALPHA. */
-    private record Weighed(byte[] element, double score, byte @Nullable [] text) {}
+    private record SortItem(byte[] element, double score, byte @Nullable [] text) {}
 
     private SortCommand() {}
 
     static CallOutcome sort(Call call, boolean readOnly) {
-        SortOptions options = SortOptions.read(call, readOnly);
+        SortOptions options = SortOptions.parse(call, readOnly);
         KeyEntry entry = call.readEntry(1);
         if (entry != null) {
             expand(call, entry);
         }
-        List<byte[]> chosen = entry == null ? List.of() : chosen(call, options, entry.value());
-        return options.storeWord > 0 ? store(call, options, chosen) : reply(call, options, chosen);
+        List<byte[]> selected = entry == null ? List.of() : select(call, options, entry.value());
+        return options.storeArg > 0 ? store(call, options, selected) : reply(call, options, selected);
     }
 
     /** Converts a sorted set to the skiplist encoding, as {@code SORT} does in Redis. */
     private static void expand(Call call, KeyEntry entry) {
         if (entry.value() instanceof SortedSetValue zset && zset.encoding().equals("listpack")) {
-            zset.expand();
-            call.db().weigh(entry);
+            zset.toTable();
+            call.db().updateSize(entry);
         }
     }
 
-    private static List<byte[]> chosen(Call call, SortOptions options, Value value) {
+    private static List<byte[]> select(Call call, SortOptions options, Value value) {
         long size = size(value);
         int from = (int) Math.min(Math.max(options.offset, 0), size);
         int to = options.count < 0 ? (int) size : (int) Math.min(from + Math.min(options.count, size), size);
         // Sets are unordered, but stored results and scripts must be deterministic.
-        boolean ordered = value instanceof SetValue && (options.storeWord > 0 || call.isOfScript());
-        borrow(call, value, options.unsorted && !ordered ? to - from : size, size);
+        boolean ordered = value instanceof SetValue && (options.storeArg > 0 || call.isFromScript());
+        checkMemory(call, value, options.unsorted && !ordered ? to - from : size, size);
         if (!options.unsorted) {
             return sorted(call, options, elements(value, 0, (int) size, false), from, to);
         } else if (ordered) {
@@ -78,12 +78,12 @@ final class SortCommand {
     }
 
     /** Checks that there is memory to sort {@code count} elements of the value. */
-    private static void borrow(Call call, Value value, long count, long size) {
-        borrow(call, count == 0 ? 0 : count * (ELEMENT_BYTES + value.memoryBytes() / size));
+    private static void checkMemory(Call call, Value value, long count, long size) {
+        checkMemory(call, count == 0 ? 0 : count * (ELEMENT_BYTES + value.memoryBytes() / size));
     }
 
-    private static void borrow(Call call, long bytes) {
-        if (bytes > Memory.SMALL_BYTES && !call.obeysMaster() && !call.lends(bytes)) {
+    private static void checkMemory(Call call, long bytes) {
+        if (bytes > Memory.SMALL_BYTES && !call.mustObey() && !call.hasMemoryFor(bytes)) {
             throw CommandError.outOfMemory();
         }
     }
@@ -125,51 +125,50 @@ final class SortCommand {
         return elements;
     }
 
-
     private static List<byte[]> sorted(Call call, SortOptions options, List<byte[]> elements, int from, int to) {
-        List<Weighed> weighed = new ArrayList<>(elements.size());
-        Growth texts = Growth.toReply(call, null);
+        List<SortItem> items = new ArrayList<>(elements.size());
+        MemoryBudget budget = MemoryBudget.forReply(call, null);
         boolean numeric = true;
         for (byte[] element : elements) {
             SortPattern by = options.by;
-            byte[] weight = by == null ? element : by.find(call, element);
+            byte[] weight = by == null ? element : by.lookup(call, element);
             if (options.alpha) {
-                byte[] text = options.storeWord > 0 ? weight : collated(weight);
+                byte[] text = options.storeArg > 0 ? weight : truncateAtNul(weight);
                 if (by != null && text != null) {
-                    texts.add(text.length);
+                    budget.add(text.length);
                 }
-                weighed.add(new Weighed(element, 0, text));
+                items.add(new SortItem(element, 0, text));
                 continue;
             }
             try {
-                weighed.add(new Weighed(element, weight == null ? 0 : score(weight), null));
-            } catch (NotANumber e) {
+                items.add(new SortItem(element, weight == null ? 0 : parseScore(weight), null));
+            } catch (InvalidNumberException e) {
                 numeric = false; // Continue, because the remaining lookups count as key accesses.
             }
         }
         if (!numeric) {
             throw new CommandError("ERR One or more scores can't be converted into double");
         }
-        Comparator<Weighed> order = options.alpha ? SortCommand::byText : SortCommand::byScore;
+        Comparator<SortItem> order = options.alpha ? SortCommand::byText : SortCommand::byScore;
         order = options.descending ? order.reversed() : order;
-        if (options.by != null && to - from < weighed.size()) {
-            PartialSort.sort(weighed, order, from, to);
+        if (options.by != null && to - from < items.size()) {
+            PartialSort.sort(items, order, from, to);
         } else {
-            weighed.sort(order);
+            items.sort(order);
         }
         List<byte[]> sorted = new ArrayList<>(to - from);
-        weighed.subList(from, to).forEach(item -> sorted.add(item.element));
+        items.subList(from, to).forEach(item -> sorted.add(item.element));
         return sorted;
     }
 
-    private static int byScore(Weighed a, Weighed b) {
+    private static int byScore(SortItem a, SortItem b) {
         if (a.score != b.score) {
             return a.score < b.score ? -1 : 1;
         }
         return Bytes.compare(a.element, b.element);
     }
 
-    private static int byText(Weighed a, Weighed b) {
+    private static int byText(SortItem a, SortItem b) {
         if (a.text == null || b.text == null) {
             return (a.text == null ? 0 : 1) - (b.text == null ? 0 : 1);
         }
@@ -177,7 +176,7 @@ final class SortCommand {
     }
 
     /** Truncates at the first NUL byte, like {@code strcoll}. */
-    private static byte @Nullable [] collated(byte @Nullable [] text) {
+    private static byte @Nullable [] truncateAtNul(byte @Nullable [] text) {
         for (int i = 0; text != null && i < text.length; i++) {
             if (text[i] == 0) {
                 return java.util.Arrays.copyOf(text, i);
@@ -187,7 +186,7 @@ final class SortCommand {
     }
 
     /** Parses like {@code strtod}: skips leading whitespace, stops at a NUL byte and reads an empty string as 0. */
-    private static double score(byte[] text) {
+    private static double parseScore(byte[] text) {
         int end = 0;
         while (end < text.length && text[end] != 0) {
             end++;
@@ -202,7 +201,6 @@ final class SortCommand {
         return Numbers.parseDouble(text, begin, end - begin);
     }
 
-
     private static CallOutcome reply(Call call, SortOptions options, List<byte[]> elements) {
         Reply reply = call.reply();
         if (options.gets.isEmpty()) {
@@ -213,7 +211,7 @@ final class SortCommand {
         reply.array((long) elements.size() * options.gets.size());
         for (byte[] element : elements) {
             for (SortPattern get : options.gets) {
-                byte[] found = get.find(call, element);
+                byte[] found = get.lookup(call, element);
                 if (found == null) {
                     reply.nullBulk();
                 } else {
@@ -231,23 +229,23 @@ final class SortCommand {
             if (count > MAX_RESULTS) {
                 throw CommandError.outOfMemory();
             }
-            borrow(call, count * Long.BYTES);
+            checkMemory(call, count * Long.BYTES);
             results = new ArrayList<>((int) count);
-            Growth growth = Growth.toReply(call, null);
+            MemoryBudget budget = MemoryBudget.forReply(call, null);
             for (byte[] element : elements) {
                 for (SortPattern get : options.gets) {
-                    byte[] found = get.find(call, element);
+                    byte[] found = get.lookup(call, element);
                     results.add(found == null ? Bytes.EMPTY : found);
-                    growth.add(found == null ? 0 : found.length);
+                    budget.add(found == null ? 0 : found.length);
                 }
             }
         }
         if (!results.isEmpty()) {
-            call.put(options.storeWord, list(call, results), false);
-            call.changed(options.storeWord, KeyEvent.LIST, "sortstore");
+            call.put(options.storeArg, list(call, results), false);
+            call.changed(options.storeArg, KeyEvent.LIST, "sortstore");
             call.dirty(results.size() - 1L);
-        } else if (call.remove(options.storeWord)) {
-            call.changed(options.storeWord, KeyEvent.GENERIC, "del");
+        } else if (call.remove(options.storeArg)) {
+            call.changed(options.storeArg, KeyEvent.GENERIC, "del");
         }
         return call.reply().integer(results.size());
     }
@@ -258,8 +256,8 @@ final class SortCommand {
             bytes += element.length;
         }
         if (bytes > Memory.SMALL_BYTES) {
-            call.claim(bytes);
+            call.reserveMemory(bytes);
         }
-        return ListValue.filled(elements, Encodings.listNodeLimit(call.config()));
+        return ListValue.fromElements(elements, Encodings.listNodeLimit(call.config()));
     }
 }

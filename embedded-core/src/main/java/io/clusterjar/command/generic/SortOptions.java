@@ -2,7 +2,7 @@ package io.clusterjar.command.generic;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The options of {@code SORT}. A repeated option overrides the earlier one, except that GET accumulates. */
 final class SortOptions {
-    private static final int FIRST_WORD = 2;
+    private static final int FIRST_ARG = 2;
 
     boolean descending;
     boolean alpha;
@@ -26,68 +26,68 @@ final class SortOptions {
     /** The GET patterns; empty to return the elements themselves. */
     final List<SortPattern> gets = new ArrayList<>(0);
     /** Argument index of the STORE key, or 0. */
-    int storeWord;
+    int storeArg;
 
     private SortOptions() {}
 
     /** Parses the options. STORE is a syntax error if {@code readOnly} is set. */
-    static SortOptions read(Call call, boolean readOnly) {
+    static SortOptions parse(Call call, boolean readOnly) {
         SortOptions options = new SortOptions();
         Args args = call.args();
-        int word = FIRST_WORD;
-        while (word < args.count()) {
-            word = options.readOne(call, word, args.count() - word - 1, readOnly);
+        int argIndex = FIRST_ARG;
+        while (argIndex < args.count()) {
+            argIndex = options.parseOption(call, argIndex, args.count() - argIndex - 1, readOnly);
         }
         return options;
     }
 
     /** Parses one option and returns the index of the next. */
-    private int readOne(Call call, int word, int left, boolean readOnly) {
+    private int parseOption(Call call, int argIndex, int remaining, boolean readOnly) {
         Args args = call.args();
-        if (args.is(word, "asc")) {
+        if (args.is(argIndex, "asc")) {
             descending = false;
-            return word + 1;
+            return argIndex + 1;
         }
-        if (args.is(word, "desc")) {
+        if (args.is(argIndex, "desc")) {
             descending = true;
-            return word + 1;
+            return argIndex + 1;
         }
-        if (args.is(word, "alpha")) {
+        if (args.is(argIndex, "alpha")) {
             alpha = true;
-            return word + 1;
+            return argIndex + 1;
         }
-        if (args.is(word, "limit") && left >= 2) {
-            offset = Words.integer(args, word + 1);
-            count = Words.integer(args, word + 2);
-            return word + 3;
+        if (args.is(argIndex, "limit") && remaining >= 2) {
+            offset = NumericArgs.parseLong(args, argIndex + 1);
+            count = NumericArgs.parseLong(args, argIndex + 2);
+            return argIndex + 3;
         }
-        if (args.is(word, "store") && left >= 1 && !readOnly) {
-            storeWord = word + 1;
-            return word + 2;
+        if (args.is(argIndex, "store") && remaining >= 1 && !readOnly) {
+            storeArg = argIndex + 1;
+            return argIndex + 2;
         }
-        if (args.is(word, "by") && left >= 1) {
-            by(call, new SortPattern(args.copy(word + 1)));
-            return word + 2;
+        if (args.is(argIndex, "by") && remaining >= 1) {
+            setBy(call, new SortPattern(args.copy(argIndex + 1)));
+            return argIndex + 2;
         }
-        if (args.is(word, "get") && left >= 1) {
+        if (args.is(argIndex, "get") && remaining >= 1) {
             if (call.clusterEnabled()) {
                 throw new CommandError("ERR GET option of SORT denied in Cluster mode.");
-            } else if (!call.mayReadAnyKey()) {
+            } else if (!call.canReadAllKeys()) {
                 throw new CommandError("ERR GET option of SORT denied due to insufficient ACL permissions.");
             }
-            gets.add(new SortPattern(args.copy(word + 1)));
-            return word + 2;
+            gets.add(new SortPattern(args.copy(argIndex + 1)));
+            return argIndex + 2;
         }
         throw CommandError.syntax();
     }
 
-    private void by(Call call, SortPattern pattern) {
+    private void setBy(Call call, SortPattern pattern) {
         by = pattern;
         if (pattern.isConstant()) {
             unsorted = true; // As in Redis, a later BY does not reset this.
         } else if (call.clusterEnabled()) {
             throw new CommandError("ERR BY option of SORT denied in Cluster mode.");
-        } else if (!call.mayReadAnyKey()) {
+        } else if (!call.canReadAllKeys()) {
             throw new CommandError("ERR BY option of SORT denied due to insufficient ACL permissions.");
         }
     }

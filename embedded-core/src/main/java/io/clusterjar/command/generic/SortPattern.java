@@ -24,11 +24,11 @@ final class SortPattern {
         int end = indexOf(pattern, 0, pattern.length, (byte) 0);
         int visible = end < 0 ? pattern.length : end;
         star = indexOf(pattern, 0, visible, (byte) '*');
-        arrow = star < 0 ? pattern.length : arrow(pattern, star + 1, visible);
+        arrow = star < 0 ? pattern.length : findArrow(pattern, star + 1, visible);
     }
 
     /** Returns the index of the first {@code ->} if a field name follows it, otherwise the pattern length. */
-    private static int arrow(byte[] pattern, int from, int end) {
+    private static int findArrow(byte[] pattern, int from, int end) {
         for (int i = from; i + 1 < end; i++) {
             if (pattern[i] == '-' && pattern[i + 1] == '>') {
                 return i + 2 < end ? i : pattern.length;
@@ -37,9 +37,9 @@ final class SortPattern {
         return pattern.length;
     }
 
-    private static int indexOf(byte[] bytes, int from, int to, byte wanted) {
+    private static int indexOf(byte[] bytes, int from, int to, byte target) {
         for (int i = from; i < to; i++) {
-            if (bytes[i] == wanted) {
+            if (bytes[i] == target) {
                 return i;
             }
         }
@@ -51,7 +51,7 @@ final class SortPattern {
     }
 
     /** Returns the value for an element, or null if it is missing or has the wrong type. */
-    byte @Nullable [] find(Call call, byte[] element) {
+    byte @Nullable [] lookup(Call call, byte[] element) {
         if (pattern.length == 1 && pattern[0] == '#') {
             return element;
         }
@@ -72,7 +72,7 @@ final class SortPattern {
 
     /** Copies a string. A chunked string can be sparse, so free memory is checked first. */
     private static byte[] copy(Call call, StringValue string) {
-        if (string.isChunked() && !call.obeysMaster() && !call.lends(string.lengthBytes())) {
+        if (string.isChunked() && !call.mustObey() && !call.hasMemoryFor(string.lengthBytes())) {
             throw CommandError.outOfMemory();
         }
         return string.toBytes();

@@ -33,11 +33,11 @@ final class GeoAdd {
 
     static CallOutcome run(Call call) {
         GeoAdd add = new GeoAdd(call);
-        add.readOptions();
+        add.parseOptions();
         return add.add(add.scores());
     }
 
-    private void readOptions() {
+    private void parseOptions() {
         for (; first < args.count(); first++) {
             if (args.is(first, "nx")) {
                 onlyNew = true;
@@ -57,7 +57,7 @@ final class GeoAdd {
     private long[] scores() {
         long[] scores = new long[(args.count() - first) / 3];
         for (int i = 0; i < scores.length; i++) {
-            scores[i] = GeoCell.of(GeoPoint.read(args, first + 3 * i), GeoCell.MAX_STEP)
+            scores[i] = GeoCell.of(GeoPoint.parse(args, first + 3 * i), GeoCell.MAX_STEP)
                     .bits();
         }
         return scores;
@@ -65,7 +65,7 @@ final class GeoAdd {
 
     private CallOutcome add(long[] scores) {
         SortedSetValue set = call.write(1, SortedSetValue.class);
-        boolean fresh = set == null;
+        boolean created = set == null;
         if (set == null) {
             if (onlyExisting) {
                 return call.reply().integer(0);
@@ -74,7 +74,7 @@ final class GeoAdd {
             call.put(1, set, false);
         }
         EncodingLimits limits = Encodings.limits(call.config());
-        set.willGrow(scores.length, fresh ? args.length(first + 2) : 0, limits);
+        set.beforeGrow(scores.length, created ? args.length(first + 2) : 0, limits);
         for (int i = 0; i < scores.length; i++) {
             addOne(set, first + 3 * i + 2, scores[i], limits);
         }
@@ -86,10 +86,10 @@ final class GeoAdd {
         return call.reply().integer(countChanged ? added + updated : added);
     }
 
-    private void addOne(SortedSetValue set, int word, long score, EncodingLimits limits) {
+    private void addOne(SortedSetValue set, int argIndex, long score, EncodingLimits limits) {
         byte[] buffer = args.buffer();
-        int offset = args.offset(word);
-        int length = args.length(word);
+        int offset = args.offset(argIndex);
+        int length = args.length(argIndex);
         double old = set.score(buffer, offset, length);
         boolean isNew = Double.isNaN(old);
         if (score == old || (isNew ? onlyExisting : onlyNew)) {
@@ -104,15 +104,15 @@ final class GeoAdd {
     }
 
     private byte[][] asZadd(long[] scores) {
-        byte[][] words = new byte[first + 2 * scores.length][];
-        words[0] = latin1("zadd");
-        for (int word = 1; word < first; word++) {
-            words[word] = args.copy(word);
+        byte[][] argv = new byte[first + 2 * scores.length][];
+        argv[0] = latin1("zadd");
+        for (int argIndex = 1; argIndex < first; argIndex++) {
+            argv[argIndex] = args.copy(argIndex);
         }
         for (int i = 0; i < scores.length; i++) {
-            words[first + 2 * i] = decimal(scores[i]);
-            words[first + 2 * i + 1] = args.copy(first + 3 * i + 2);
+            argv[first + 2 * i] = decimal(scores[i]);
+            argv[first + 2 * i + 1] = args.copy(first + 3 * i + 2);
         }
-        return words;
+        return argv;
     }
 }

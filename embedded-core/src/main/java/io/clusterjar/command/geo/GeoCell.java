@@ -17,17 +17,17 @@ record GeoCell(long bits, int step) {
     private static final double TWO_TO_64 = 0x1p64;
 
     /** Encodes a point within the Mercator latitude limits. */
-    static GeoCell of(GeoPoint place, int step) {
-        return of(place, step, GeoPoint.MAX_LATITUDE);
+    static GeoCell of(GeoPoint point, int step) {
+        return of(point, step, GeoPoint.MAX_LATITUDE);
     }
 
     /** Encodes a point on a grid from {@code -maxLatitude} to {@code maxLatitude}. */
-    static GeoCell of(GeoPoint place, int step, double maxLatitude) {
-        double row = (place.latitude() - -maxLatitude) / (maxLatitude - -maxLatitude);
+    static GeoCell of(GeoPoint point, int step, double maxLatitude) {
+        double definition = (point.latitude() - -maxLatitude) / (maxLatitude - -maxLatitude);
         double column =
-                (place.longitude() - -GeoPoint.MAX_LONGITUDE) / (GeoPoint.MAX_LONGITUDE - -GeoPoint.MAX_LONGITUDE);
+                (point.longitude() - -GeoPoint.MAX_LONGITUDE) / (GeoPoint.MAX_LONGITUDE - -GeoPoint.MAX_LONGITUDE);
         long count = 1L << step;
-        return new GeoCell(spread((long) (row * count)) | spread((long) (column * count)) << 1, step);
+        return new GeoCell(spread((long) (definition * count)) | spread((long) (column * count)) << 1, step);
     }
 
     /** Converts any score to geohash bits, like a C cast to {@code uint64_t}. */
@@ -39,22 +39,22 @@ record GeoCell(long bits, int step) {
     }
 
     /** Returns the centre of the cell that a score encodes. */
-    static GeoPoint placeOf(double score) {
+    static GeoPoint decode(double score) {
         long bits = bitsOf(score);
         return new GeoPoint(longitude(bits), latitude(bits));
     }
 
     static double longitude(long bits) {
-        return middle(squash(bits >>> 1), GeoPoint.MAX_LONGITUDE);
+        return center(deinterleave(bits >>> 1), GeoPoint.MAX_LONGITUDE);
     }
 
     static double latitude(long bits) {
-        return middle(squash(bits), GeoPoint.MAX_LATITUDE);
+        return center(deinterleave(bits), GeoPoint.MAX_LATITUDE);
     }
 
-    private static double middle(long index, double max) {
-        double middle = (edge(index, MAX_STEP, max) + edge(index + 1 & 0xffffffffL, MAX_STEP, max)) / 2;
-        return Math.max(-max, Math.min(max, middle));
+    private static double center(long index, double max) {
+        double center = (edge(index, MAX_STEP, max) + edge(index + 1 & 0xffffffffL, MAX_STEP, max)) / 2;
+        return Math.max(-max, Math.min(max, center));
     }
 
     private static long spread(long value) {
@@ -66,7 +66,7 @@ record GeoCell(long bits, int step) {
         return (x | x << 1) & ROWS;
     }
 
-    private static long squash(long interleaved) {
+    private static long deinterleave(long interleaved) {
         long x = interleaved & ROWS;
         x = (x | x >>> 1) & 0x3333333333333333L;
         x = (x | x >>> 2) & 0x0f0f0f0f0f0f0f0fL;
@@ -78,25 +78,24 @@ record GeoCell(long bits, int step) {
     // ---- Bounds in degrees
 
     double south() {
-        return edge(squash(bits), step, GeoPoint.MAX_LATITUDE);
+        return edge(deinterleave(bits), step, GeoPoint.MAX_LATITUDE);
     }
 
     double north() {
-        return edge(squash(bits) + 1 & 0xffffffffL, step, GeoPoint.MAX_LATITUDE);
+        return edge(deinterleave(bits) + 1 & 0xffffffffL, step, GeoPoint.MAX_LATITUDE);
     }
 
     double west() {
-        return edge(squash(bits >>> 1), step, GeoPoint.MAX_LONGITUDE);
+        return edge(deinterleave(bits >>> 1), step, GeoPoint.MAX_LONGITUDE);
     }
 
     double east() {
-        return edge(squash(bits >>> 1) + 1 & 0xffffffffL, step, GeoPoint.MAX_LONGITUDE);
+        return edge(deinterleave(bits >>> 1) + 1 & 0xffffffffL, step, GeoPoint.MAX_LONGITUDE);
     }
 
     private static double edge(long index, int step, double max) {
         return -max + (double) index / (1L << step) * (max - -max);
     }
-
 
     /** Returns the lowest score in this cell. */
     long firstScore() {
@@ -107,7 +106,6 @@ record GeoCell(long bits, int step) {
     long endScore() {
         return bits + 1 << 2 * (MAX_STEP - step);
     }
-
 
     /** Returns the cell at the given offsets, each -1, 0 or 1. The grid wraps around in both directions. */
     GeoCell neighbor(int east, int north) {
@@ -120,15 +118,15 @@ record GeoCell(long bits, int step) {
      * Increments or decrements one interleaved coordinate. The other coordinate's bits are set so that carries
      * propagate.
      */
-    private long move(long own, long others, long mask, int direction) {
+    private long move(long coordinate, long others, long mask, int direction) {
         int unused = Long.SIZE - 2 * step;
         long between = others >>> unused;
-        long moved = own;
+        long moved = coordinate;
         if (direction > 0) {
-            moved = own + between + 1;
+            moved = coordinate + between + 1;
         } else if (direction < 0) {
-            moved = (own | between) - between - 1;
+            moved = (coordinate | between) - between - 1;
         }
-        return direction == 0 ? own : moved & mask >>> unused;
+        return direction == 0 ? coordinate : moved & mask >>> unused;
     }
 }

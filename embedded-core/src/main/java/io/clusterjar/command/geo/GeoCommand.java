@@ -11,14 +11,14 @@ import static io.clusterjar.command.KeyFlag.RW;
 import static io.clusterjar.command.KeyFlag.UPDATE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFinder;
 import io.clusterjar.command.KeySpec;
 import io.clusterjar.protocol.Args;
 
 /** Metadata of the geospatial commands. */
-enum GeoCommand implements CommandRow {
+enum GeoCommand implements CommandDefinition {
     GEOADD("geoadd", -5, DENYOOM | WRITE, KeySpec.key(1, RW | UPDATE)),
     GEODIST("geodist", -4, READONLY, KeySpec.key(1, RO | ACCESS)),
     GEOHASH("geohash", -2, READONLY, KeySpec.key(1, RO | ACCESS)),
@@ -29,7 +29,7 @@ enum GeoCommand implements CommandRow {
             DENYOOM | MOVABLEKEYS | WRITE,
             KeySpec.key(1, RO | ACCESS),
             new KeySpec.Custom(target("STORE", 6), GeoCommand::findStore),
-            new KeySpec.Custom(target("STOREDIST", 6), GeoCommand::findStoreOfDistances)),
+            new KeySpec.Custom(target("STOREDIST", 6), GeoCommand::findStoreDist)),
     GEORADIUS_RO("georadius_ro", -6, READONLY, KeySpec.key(1, RO | ACCESS)),
     GEORADIUSBYMEMBER(
             "georadiusbymember",
@@ -37,7 +37,7 @@ enum GeoCommand implements CommandRow {
             DENYOOM | MOVABLEKEYS | WRITE,
             KeySpec.key(1, RO | ACCESS),
             new KeySpec.Custom(target("STORE", 5), GeoCommand::findStore),
-            new KeySpec.Custom(target("STOREDIST", 5), GeoCommand::findStoreOfDistances)),
+            new KeySpec.Custom(target("STOREDIST", 5), GeoCommand::findStoreDist)),
     GEORADIUSBYMEMBER_RO("georadiusbymember_ro", -5, READONLY, KeySpec.key(1, RO | ACCESS)),
     GEOSEARCH("geosearch", -7, READONLY, KeySpec.key(1, RO | ACCESS)),
     GEOSEARCHSTORE("geosearchstore", -8, DENYOOM | WRITE, KeySpec.key(1, OW | UPDATE), KeySpec.key(2, RO | ACCESS));
@@ -59,25 +59,25 @@ enum GeoCommand implements CommandRow {
     }
 
     /** Finds the destination key. Only the last STORE or STOREDIST option is effective. */
-    private static void findStore(KeyFinder finder, Args args, KeySpec shown, boolean used) {
-        if (!used) {
-            finder.findAs(shown, args);
+    private static void findStore(KeyFinder finder, Args args, KeySpec reported, boolean effectiveOnly) {
+        if (!effectiveOnly) {
+            finder.findBySpec(reported, args);
             return;
         }
         int store = 0;
-        for (int word = 5; word < args.count() - 1; word++) {
-            if (args.is(word, "store") || args.is(word, "storedist")) {
-                store = ++word;
+        for (int argIndex = 5; argIndex < args.count() - 1; argIndex++) {
+            if (args.is(argIndex, "store") || args.is(argIndex, "storedist")) {
+                store = ++argIndex;
             }
         }
         if (store > 0) {
-            finder.add(store, shown.flags());
+            finder.add(store, reported.flags());
         }
     }
 
-    private static void findStoreOfDistances(KeyFinder finder, Args args, KeySpec shown, boolean used) {
-        if (!used) {
-            finder.findAs(shown, args);
+    private static void findStoreDist(KeyFinder finder, Args args, KeySpec reported, boolean effectiveOnly) {
+        if (!effectiveOnly) {
+            finder.findBySpec(reported, args);
         }
     }
 }

@@ -2,19 +2,19 @@ package io.clusterjar.command.geo;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 
 /** Dispatches the geospatial commands. */
 public final class GeoCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return GeoCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((GeoCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((GeoCommand) definition) {
             case GEOADD -> GeoAdd.run(call);
             case GEODIST -> GeoReads.distance(call);
             case GEOHASH -> GeoReads.hash(call);

@@ -1,8 +1,8 @@
 package io.clusterjar.command.geo;
 
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -26,18 +26,18 @@ record GeoPoint(double longitude, double latitude) {
     private static final int FRACTION_SHIFT = 1075;
 
     /** Parses a longitude and latitude from two consecutive arguments. */
-    static GeoPoint read(Args args, int word) {
-        double longitude = Words.number(args, word);
-        double latitude = Words.number(args, word + 1);
+    static GeoPoint parse(Args args, int argIndex) {
+        double longitude = NumericArgs.parseDouble(args, argIndex);
+        double latitude = NumericArgs.parseDouble(args, argIndex + 1);
         if (Math.abs(longitude) > MAX_LONGITUDE || Math.abs(latitude) > MAX_LATITUDE) {
-            throw new CommandError(
-                    "ERR invalid longitude,latitude pair " + inError(longitude) + "," + inError(latitude));
+            throw new CommandError("ERR invalid longitude,latitude pair " + formatForError(longitude) + ","
+                    + formatForError(latitude));
         }
         return new GeoPoint(longitude, latitude);
     }
 
     /** Formats like C's {@code %f}. */
-    private static String inError(double value) {
+    private static String formatForError(double value) {
         String sign = value < 0 || (value == 0 && 1 / value < 0) ? "-" : "";
         if (Double.isInfinite(value)) {
             return sign + "inf";
@@ -55,12 +55,12 @@ record GeoPoint(double longitude, double latitude) {
 
     static void reply(Reply reply, double longitude, double latitude) {
         reply.array(2);
-        reply.out().dbl(inReply(longitude));
-        reply.out().dbl(inReply(latitude));
+        reply.out().dbl(formatForReply(longitude));
+        reply.out().dbl(formatForReply(latitude));
     }
 
     /** Formats like {@code %.17Lf}, without trailing zeros. */
-    private static String inReply(double value) {
+    private static String formatForReply(double value) {
         long bits = Double.doubleToRawLongBits(Math.abs(value));
         int fractionBits = FRACTION_SHIFT - (int) (bits >>> MANTISSA_BITS);
         if (value == Math.rint(value)) {
@@ -73,18 +73,18 @@ record GeoPoint(double longitude, double latitude) {
                     .toPlainString();
         }
         long mantissa = bits & (1L << MANTISSA_BITS) - 1 | 1L << MANTISSA_BITS;
-        long whole = mantissa >>> fractionBits;
+        long integerPart = mantissa >>> fractionBits;
         long digits = scaled(mantissa & (1L << fractionBits) - 1, fractionBits);
         if (digits == REPLY_SCALE) {
-            return (value < 0 ? "-" : "") + (whole + 1);
+            return (value < 0 ? "-" : "") + (integerPart + 1);
         }
         int count = REPLY_DIGITS;
         while (digits % 10 == 0) {
             digits /= 10;
             count--;
         }
-        String shown = Long.toString(digits);
-        return (value < 0 ? "-" : "") + whole + "." + "0".repeat(count - shown.length()) + shown;
+        String text = Long.toString(digits);
+        return (value < 0 ? "-" : "") + integerPart + "." + "0".repeat(count - text.length()) + text;
     }
 
     /** Returns {@code fraction / 2^bits * 10^17}, rounded half to even. */
@@ -92,8 +92,8 @@ record GeoPoint(double longitude, double latitude) {
         long high = Math.multiplyHigh(fraction, REPLY_SCALE);
         long low = fraction * REPLY_SCALE;
         long quotient = bits == 0 ? low : high << Long.SIZE - bits | low >>> bits;
-        long rest = low & (1L << bits) - 1;
+        long remainder = low & (1L << bits) - 1;
         long half = 1L << bits - 1;
-        return rest > half || (rest == half && (quotient & 1) != 0) ? quotient + 1 : quotient;
+        return remainder > half || (remainder == half && (quotient & 1) != 0) ? quotient + 1 : quotient;
     }
 }

@@ -3,8 +3,8 @@ package io.clusterjar.command.geo;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.Encodings;
-import io.clusterjar.command.Growth;
 import io.clusterjar.command.KeyEvent;
+import io.clusterjar.command.MemoryBudget;
 import io.clusterjar.command.PartialSort;
 import io.clusterjar.command.Reply;
 import io.clusterjar.store.EncodingLimits;
@@ -15,18 +15,18 @@ import java.util.List;
 
 /** {@code GEOSEARCH}, {@code GEOSEARCHSTORE}, {@code GEORADIUS} and {@code GEORADIUSBYMEMBER}. */
 final class GeoSearch {
-    private static final Comparator<Found> NEAREST_FIRST = Comparator.comparingDouble(Found::meters);
-    private static final Comparator<Found> FARTHEST_FIRST = NEAREST_FIRST.reversed();
+    private static final Comparator<Match> NEAREST_FIRST = Comparator.comparingDouble(Match::meters);
+    private static final Comparator<Match> FARTHEST_FIRST = NEAREST_FIRST.reversed();
 
-    private record Found(byte[] member, double score, double longitude, double latitude, double meters) {}
+    private record Match(byte[] member, double score, double longitude, double latitude, double meters) {}
 
     /** Approximate overhead per match. */
-    private static final int FOUND_BYTES = 24;
+    private static final int MATCH_BYTES = 24;
 
     private final Call call;
     private final SearchForm form;
     private final SearchOptions options;
-    private final List<Found> found = new ArrayList<>();
+    private final List<Match> matches = new ArrayList<>();
 
     private GeoSearch(Call call, SearchForm form, SearchOptions options) {
         this.call = call;
@@ -35,26 +35,26 @@ final class GeoSearch {
     }
 
     static CallOutcome run(Call call, SearchForm form) {
-        SortedSetValue source = call.read(form.sourceWord, SortedSetValue.class);
-        SearchOptions options = SearchOptions.read(call.args(), form, source);
+        SortedSetValue source = call.read(form.sourceArg, SortedSetValue.class);
+        SearchOptions options = SearchOptions.parse(call.args(), form, source);
         GeoSearch search = new GeoSearch(call, form, options);
         GeoPoint center = options.center;
         SearchShape shape = options.shape;
         if (source == null || center == null || shape == null) {
-            return options.storeWord != 0 ? search.store(0, 1) : call.reply().array(0);
+            return options.storeArg != 0 ? search.store(0, 1) : call.reply().array(0);
         }
         search.collect(source, center, shape);
-        int count = search.arrange();
+        int count = search.sortAndLimit();
         double unit = shape.unit().meters();
-        return options.storeWord != 0 ? search.store(count, unit) : search.reply(count, unit);
+        return options.storeArg != 0 ? search.store(count, unit) : search.reply(count, unit);
     }
 
     private void collect(SortedSetValue source, GeoPoint center, SearchShape shape) {
-        Reach reach = new Reach(center, shape);
-        Growth growth = Growth.toReply(call, null);
-        long enough = options.any ? options.count : Long.MAX_VALUE;
+        ShapeFilter filter = new ShapeFilter(center, shape);
+        MemoryBudget budget = MemoryBudget.forReply(call, null);
+        long limit = options.any ? options.count : Long.MAX_VALUE;
         for (GeoCell cell : SearchArea.cells(center, shape)) {
-            if (found.size() >= enough) {
+            if (matches.size() >= limit) {
                 return;
             }
             int first = source.countBelow((double) cell.firstScore(), false);
@@ -66,26 +66,26 @@ final class GeoSearch {
                 long bits = GeoCell.bitsOf(score);
                 double longitude = GeoCell.longitude(bits);
                 double latitude = GeoCell.latitude(bits);
-                double meters = reach.meters(longitude, latitude);
+                double meters = filter.distanceMeters(longitude, latitude);
                 if (!Double.isNaN(meters)) {
-                    found.add(new Found(member, score, longitude, latitude, meters));
-                    growth.add(member.length + FOUND_BYTES);
+                    matches.add(new Match(member, score, longitude, latitude, meters));
+                    budget.add(member.length + MATCH_BYTES);
                 }
-                return found.size() < enough;
+                return matches.size() < limit;
             });
         }
     }
 
     /** Sorts the matches as far as COUNT requires and returns the number of results. */
-    private int arrange() {
-        int all = found.size();
+    private int sortAndLimit() {
+        int all = matches.size();
         int count = options.count == 0 ? all : (int) Math.min(all, options.count);
         if (options.order != 0) {
-            Comparator<Found> order = options.order > 0 ? NEAREST_FIRST : FARTHEST_FIRST;
+            Comparator<Match> order = options.order > 0 ? NEAREST_FIRST : FARTHEST_FIRST;
             if (count == all) {
-                found.sort(order);
+                matches.sort(order);
             } else {
-                PartialSort.sort(found, order, 0, count);
+                PartialSort.sort(matches, order, 0, count);
             }
         }
         return count;
@@ -94,44 +94,44 @@ final class GeoSearch {
     private CallOutcome reply(int count, double unit) {
         Reply reply = call.reply();
         reply.array(count);
-        int parts = (options.withDistance ? 1 : 0) + (options.withHash ? 1 : 0) + (options.withPlace ? 1 : 0);
+        int parts = (options.withDistance ? 1 : 0) + (options.withHash ? 1 : 0) + (options.withCoord ? 1 : 0);
         for (int i = 0; i < count; i++) {
-            Found one = found.get(i);
+            Match match = matches.get(i);
             if (parts > 0) {
                 reply.array(1L + parts);
             }
-            reply.bulk(one.member());
+            reply.bulk(match.member());
             if (options.withDistance) {
-                GeoUnit.reply(reply, one.meters() / unit);
+                GeoUnit.reply(reply, match.meters() / unit);
             }
             if (options.withHash) {
-                reply.integer((long) one.score());
+                reply.integer((long) match.score());
             }
-            if (options.withPlace) {
-                GeoPoint.reply(reply, one.longitude(), one.latitude());
+            if (options.withCoord) {
+                GeoPoint.reply(reply, match.longitude(), match.latitude());
             }
         }
         return reply.done();
     }
 
     private CallOutcome store(int count, double unit) {
-        int word = options.storeWord;
+        int argIndex = options.storeArg;
         if (count > 0) {
             EncodingLimits limits = Encodings.limits(call.config());
             SortedSetValue result = new SortedSetValue();
-            result.expand();
-            Growth growth = Growth.toStore(call, result);
-            for (Found one : found.subList(0, count)) {
-                double score = options.storeDistance ? one.meters() / unit : one.score();
-                result.put(one.member(), 0, one.member().length, score, limits);
-                growth.add(one.member().length);
+            result.toTable();
+            MemoryBudget budget = MemoryBudget.forStore(call, result);
+            for (Match match : matches.subList(0, count)) {
+                double score = options.storeDistance ? match.meters() / unit : match.score();
+                result.put(match.member(), 0, match.member().length, score, limits);
+                budget.add(match.member().length);
             }
             result.compact(limits);
-            call.put(word, result, false);
-            call.changed(word, KeyEvent.ZSET, form.isSearch() ? "geosearchstore" : "georadiusstore");
+            call.put(argIndex, result, false);
+            call.changed(argIndex, KeyEvent.ZSET, form.isSearch() ? "geosearchstore" : "georadiusstore");
             call.dirty(count - 1L);
-        } else if (call.remove(word)) {
-            call.changed(word, KeyEvent.GENERIC, "del");
+        } else if (call.remove(argIndex)) {
+            call.changed(argIndex, KeyEvent.GENERIC, "del");
         }
         return call.reply().integer(count);
     }

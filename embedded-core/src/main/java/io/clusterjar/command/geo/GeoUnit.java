@@ -12,23 +12,23 @@ enum GeoUnit {
     MI("mi", 1609.34);
 
     private static final GeoUnit[] ALL = values();
-    private static final int SHOWN_DIGITS = 4;
+    private static final int DECIMALS = 4;
 
-    private static final double SHOWN_PARTS = 10_000;
-    private static final int SHOWN_MAX_BYTES = 20;
+    private static final double SCALE = 10_000;
+    private static final int MAX_TEXT_BYTES = 20;
     private static final String NOT_A_NUMBER = "-922337203685477.5808";
 
-    private final String word;
+    private final String symbol;
     private final double meters;
 
-    GeoUnit(String word, double meters) {
-        this.word = word;
+    GeoUnit(String symbol, double meters) {
+        this.symbol = symbol;
         this.meters = meters;
     }
 
-    static GeoUnit read(Args args, int word) {
+    static GeoUnit parse(Args args, int argIndex) {
         for (GeoUnit unit : ALL) {
-            if (args.is(word, unit.word)) {
+            if (args.is(argIndex, unit.symbol)) {
                 return unit;
             }
         }
@@ -45,16 +45,16 @@ enum GeoUnit {
             reply.bulk(NOT_A_NUMBER); // Redis' output for NaN.
             return;
         }
-        long parts = (long) Math.rint(distance * SHOWN_PARTS);
-        byte[] shown = new byte[SHOWN_MAX_BYTES];
-        int at = shown.length;
+        long scaled = (long) Math.rint(distance * SCALE);
+        byte[] text = new byte[MAX_TEXT_BYTES];
+        int at = text.length;
         int digits = 0;
-        for (long rest = parts; rest > 0 || digits <= SHOWN_DIGITS; rest /= 10) {
-            if (digits++ == SHOWN_DIGITS) {
-                shown[--at] = '.';
+        for (long rest = scaled; rest > 0 || digits <= DECIMALS; rest /= 10) {
+            if (digits++ == DECIMALS) {
+                text[--at] = '.';
             }
-            shown[--at] = (byte) ('0' + rest % 10);
+            text[--at] = (byte) ('0' + rest % 10);
         }
-        reply.bulk(shown, at, shown.length - at);
+        reply.bulk(text, at, text.length - at);
     }
 }

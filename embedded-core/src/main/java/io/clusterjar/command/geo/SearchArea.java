@@ -13,14 +13,15 @@ final class SearchArea {
     private static final int NEAR_POLE = 66;
     private static final int VERY_NEAR_POLE = 80;
     /** East and north offsets of the cells, in search order. */
-    private static final int[][] AROUND = {{0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}
+    private static final int[][] NEIGHBOR_OFFSETS = {
+        {0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}
     };
 
     private final double west;
     private final double east;
     private final double south;
     private final double north;
-    private GeoCell middle;
+    private GeoCell centerCell;
 
     private SearchArea(GeoPoint center, SearchShape shape) {
         double latitude = center.latitude();
@@ -33,10 +34,10 @@ final class SearchArea {
         east = center.longitude() + longitudeDelta;
         south = latitude - latitudeDelta;
         north = latitude + latitudeDelta;
-        int step = step(shape.reachMeters(), latitude);
-        middle = GeoCell.of(center, step);
+        int step = step(shape.boundingRadiusMeters(), latitude);
+        centerCell = GeoCell.of(center, step);
         if (step > 1 && !isCovered()) {
-            middle = GeoCell.of(center, step - 1);
+            centerCell = GeoCell.of(center, step - 1);
         }
     }
 
@@ -45,12 +46,12 @@ final class SearchArea {
     }
 
     /** Estimates the precision for a radius, like {@code geohashEstimateStepsByRadius}. */
-    private static int step(double reachMeters, double latitude) {
-        if (reachMeters == 0) {
+    private static int step(double radiusMeters, double latitude) {
+        if (radiusMeters == 0) {
             return GeoCell.MAX_STEP;
         }
         int step = 1;
-        for (double reach = reachMeters; reach < MERCATOR_MAX; reach *= 2) {
+        for (double range = radiusMeters; range < MERCATOR_MAX; range *= 2) {
             step++;
         }
         step -= 2;
@@ -64,18 +65,18 @@ final class SearchArea {
     }
 
     private boolean isCovered() {
-        return middle.neighbor(0, 1).north() >= north
-                && middle.neighbor(0, -1).south() <= south
-                && middle.neighbor(1, 0).east() >= east
-                && middle.neighbor(-1, 0).west() <= west;
+        return centerCell.neighbor(0, 1).north() >= north
+                && centerCell.neighbor(0, -1).south() <= south
+                && centerCell.neighbor(1, 0).east() >= east
+                && centerCell.neighbor(-1, 0).west() <= west;
     }
 
     private List<GeoCell> cells() {
-        List<GeoCell> cells = new ArrayList<>(AROUND.length);
+        List<GeoCell> cells = new ArrayList<>(NEIGHBOR_OFFSETS.length);
         @Nullable GeoCell last = null;
-        for (int[] way : AROUND) {
-            GeoCell cell = middle.neighbor(way[0], way[1]);
-            if (isOutOfReach(way[0], way[1]) || cell.equals(last)) {
+        for (int[] offset : NEIGHBOR_OFFSETS) {
+            GeoCell cell = centerCell.neighbor(offset[0], offset[1]);
+            if (isOutsideBounds(offset[0], offset[1]) || cell.equals(last)) {
                 continue; // With very large cells, neighbours often coincide.
             }
             cells.add(cell);
@@ -84,11 +85,11 @@ final class SearchArea {
         return cells;
     }
 
-    private boolean isOutOfReach(int eastward, int northward) {
-        return middle.step() >= 2
-                && ((northward < 0 && middle.south() < south)
-                        || (northward > 0 && middle.north() > north)
-                        || (eastward < 0 && middle.west() < west)
-                        || (eastward > 0 && middle.east() > east));
+    private boolean isOutsideBounds(int eastward, int northward) {
+        return centerCell.step() >= 2
+                && ((northward < 0 && centerCell.south() < south)
+                        || (northward > 0 && centerCell.north() > north)
+                        || (eastward < 0 && centerCell.west() < west)
+                        || (eastward > 0 && centerCell.east() > east));
     }
 }

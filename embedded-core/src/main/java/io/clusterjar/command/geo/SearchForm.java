@@ -14,16 +14,16 @@ enum SearchForm {
     SEARCH_STORE(2, 3, false);
 
     /** Argument index of the source key. */
-    final int sourceWord;
+    final int sourceArg;
     /** Argument index of the first option. */
     final int firstOption;
     /** True if {@code STORE key} and {@code STOREDIST key} are accepted. */
-    final boolean mayStore;
+    final boolean allowsStore;
 
-    SearchForm(int sourceWord, int firstOption, boolean mayStore) {
-        this.sourceWord = sourceWord;
+    SearchForm(int sourceArg, int firstOption, boolean allowsStore) {
+        this.sourceArg = sourceArg;
         this.firstOption = firstOption;
-        this.mayStore = mayStore;
+        this.allowsStore = allowsStore;
     }
 
     boolean isSearch() {

@@ -1,7 +1,7 @@
 package io.clusterjar.command.geo;
 
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SortedSetValue;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ final class SearchOptions {
     private final SearchForm form;
     private final @Nullable SortedSetValue source;
     private boolean fromMember;
-    private boolean fromPlace;
+    private boolean fromLonLat;
 
     /** Null if the centre is a member of a missing key. */
     @Nullable
@@ -26,7 +26,7 @@ final class SearchOptions {
 
     boolean withDistance;
     boolean withHash;
-    boolean withPlace;
+    boolean withCoord;
     /** The ANY option: return the first matches found instead of the nearest. */
     boolean any;
     /** 1 for ascending distance, -1 for descending, 0 for unsorted. */
@@ -34,7 +34,7 @@ final class SearchOptions {
     /** Maximum number of results, or 0 for all. */
     long count;
     /** Argument index of the destination key, or 0. */
-    int storeWord;
+    int storeArg;
     /** True to store distances instead of geohashes as scores. */
     boolean storeDistance;
 
@@ -44,100 +44,102 @@ final class SearchOptions {
         this.source = source;
     }
 
-    static SearchOptions read(Args args, SearchForm form, @Nullable SortedSetValue source) {
+    static SearchOptions parse(Args args, SearchForm form, @Nullable SortedSetValue source) {
         SearchOptions options = new SearchOptions(args, form, source);
-        options.readBase();
-        int word = form.firstOption;
-        while (word < args.count()) {
-            word = options.readOption(word);
+        options.parsePositional();
+        int argIndex = form.firstOption;
+        while (argIndex < args.count()) {
+            argIndex = options.parseOption(argIndex);
         }
-        options.check();
+        options.validate();
         return options;
     }
 
-    private void readBase() {
+    private void parsePositional() {
         if (form == SearchForm.SEARCH_STORE) {
-            storeWord = 1;
+            storeArg = 1;
         }
         if (form.isSearch() || (form.isByMember() && source == null)) {
             return;
         }
-        center = form.isByMember() ? place(2) : GeoPoint.read(args, 2);
-        shape = SearchShape.readCircle(args, form.firstOption - 2);
+        center = form.isByMember() ? memberPosition(2) : GeoPoint.parse(args, 2);
+        shape = SearchShape.parseCircle(args, form.firstOption - 2);
     }
 
     /** Returns a member's position, or null if the key is missing. */
-    private @Nullable GeoPoint place(int word) {
+    private @Nullable GeoPoint memberPosition(int argIndex) {
         if (source == null) {
             return null;
         }
-        double score = source.score(args.buffer(), args.offset(word), args.length(word));
+        double score = source.score(args.buffer(), args.offset(argIndex), args.length(argIndex));
         if (Double.isNaN(score)) {
             throw new CommandError("ERR could not decode requested zset member");
         }
-        return GeoCell.placeOf(score);
+        return GeoCell.decode(score);
     }
 
     /** Parses one option and returns the index of the next. */
-    private int readOption(int word) {
-        int left = args.count() - word - 1;
-        if (args.is(word, "withdist")) {
+    private int parseOption(int argIndex) {
+        int remaining = args.count() - argIndex - 1;
+        if (args.is(argIndex, "withdist")) {
             withDistance = true;
-        } else if (args.is(word, "withhash")) {
+        } else if (args.is(argIndex, "withhash")) {
             withHash = true;
-        } else if (args.is(word, "withcoord")) {
-            withPlace = true;
-        } else if (args.is(word, "any")) {
+        } else if (args.is(argIndex, "withcoord")) {
+            withCoord = true;
+        } else if (args.is(argIndex, "any")) {
             any = true;
-        } else if (args.is(word, "asc")) {
+        } else if (args.is(argIndex, "asc")) {
             order = 1;
-        } else if (args.is(word, "desc")) {
+        } else if (args.is(argIndex, "desc")) {
             order = -1;
-        } else if (args.is(word, "count") && left >= 1) {
-            count = Words.integer(args, word + 1);
+        } else if (args.is(argIndex, "count") && remaining >= 1) {
+            count = NumericArgs.parseLong(args, argIndex + 1);
             if (count <= 0) {
                 throw new CommandError("ERR COUNT must be > 0");
             }
-            return word + 2;
-        } else if (form.mayStore && left >= 1 && (args.is(word, "store") || args.is(word, "storedist"))) {
-            storeWord = word + 1;
-            storeDistance = args.is(word, "storedist");
-            return word + 2;
-        } else if (form == SearchForm.SEARCH_STORE && args.is(word, "storedist")) {
+            return argIndex + 2;
+        } else if (form.allowsStore
+                && remaining >= 1
+                && (args.is(argIndex, "store") || args.is(argIndex, "storedist"))) {
+            storeArg = argIndex + 1;
+            storeDistance = args.is(argIndex, "storedist");
+            return argIndex + 2;
+        } else if (form == SearchForm.SEARCH_STORE && args.is(argIndex, "storedist")) {
             storeDistance = true;
         } else if (form.isSearch()) {
-            return readShape(word, left);
+            return parseShape(argIndex, remaining);
         } else {
             throw CommandError.syntax();
         }
-        return word + 1;
+        return argIndex + 1;
     }
 
-    private int readShape(int word, int left) {
-        if (args.is(word, "frommember") && left >= 1 && !fromPlace) {
-            center = place(word + 1);
+    private int parseShape(int argIndex, int remaining) {
+        if (args.is(argIndex, "frommember") && remaining >= 1 && !fromLonLat) {
+            center = memberPosition(argIndex + 1);
             fromMember = true;
-            return word + 2;
-        } else if (args.is(word, "fromlonlat") && left >= 2 && !fromMember) {
-            center = GeoPoint.read(args, word + 1);
-            fromPlace = true;
-            return word + 3;
-        } else if (args.is(word, "byradius") && left >= 2 && (shape == null || shape.circle())) {
-            shape = SearchShape.readCircle(args, word + 1);
-            return word + 3;
-        } else if (args.is(word, "bybox") && left >= 3 && (shape == null || !shape.circle())) {
-            shape = SearchShape.readBox(args, word + 1);
-            return word + 4;
+            return argIndex + 2;
+        } else if (args.is(argIndex, "fromlonlat") && remaining >= 2 && !fromMember) {
+            center = GeoPoint.parse(args, argIndex + 1);
+            fromLonLat = true;
+            return argIndex + 3;
+        } else if (args.is(argIndex, "byradius") && remaining >= 2 && (shape == null || shape.circle())) {
+            shape = SearchShape.parseCircle(args, argIndex + 1);
+            return argIndex + 3;
+        } else if (args.is(argIndex, "bybox") && remaining >= 3 && (shape == null || !shape.circle())) {
+            shape = SearchShape.parseBox(args, argIndex + 1);
+            return argIndex + 4;
         }
         throw CommandError.syntax();
     }
 
-    private void check() {
-        if (storeWord != 0 && (withDistance || withHash || withPlace)) {
+    private void validate() {
+        if (storeArg != 0 && (withDistance || withHash || withCoord)) {
             throw new CommandError("ERR " + (form.isSearch() ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
                     + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
-        if (form.isSearch() && !fromMember && !fromPlace) {
+        if (form.isSearch() && !fromMember && !fromLonLat) {
             throw new CommandError("ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for " + args.text(0));
         }
         if (form.isSearch() && shape == null) {

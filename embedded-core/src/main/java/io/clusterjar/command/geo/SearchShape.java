@@ -1,7 +1,7 @@
 package io.clusterjar.command.geo;
 
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 
 /**
@@ -10,22 +10,22 @@ import io.clusterjar.protocol.Args;
  */
 record SearchShape(boolean circle, double width, double height, GeoUnit unit) {
     /** Parses {@code radius unit}. */
-    static SearchShape readCircle(Args args, int word) {
-        double radius = Words.number(args, word, "ERR need numeric radius");
+    static SearchShape parseCircle(Args args, int argIndex) {
+        double radius = NumericArgs.parseDouble(args, argIndex, "ERR need numeric radius");
         if (radius < 0) {
             throw new CommandError("ERR radius cannot be negative");
         }
-        return new SearchShape(true, radius, radius, GeoUnit.read(args, word + 1));
+        return new SearchShape(true, radius, radius, GeoUnit.parse(args, argIndex + 1));
     }
 
     /** Parses {@code width height unit}. */
-    static SearchShape readBox(Args args, int word) {
-        double width = Words.number(args, word, "ERR need numeric width");
-        double height = Words.number(args, word + 1, "ERR need numeric height");
+    static SearchShape parseBox(Args args, int argIndex) {
+        double width = NumericArgs.parseDouble(args, argIndex, "ERR need numeric width");
+        double height = NumericArgs.parseDouble(args, argIndex + 1, "ERR need numeric height");
         if (height < 0 || width < 0) {
             throw new CommandError("ERR height or width cannot be negative");
         }
-        return new SearchShape(false, width, height, GeoUnit.read(args, word + 2));
+        return new SearchShape(false, width, height, GeoUnit.parse(args, argIndex + 2));
     }
 
     double halfWidthMeters() {
@@ -37,8 +37,8 @@ record SearchShape(boolean circle, double width, double height, GeoUnit unit) {
     }
 
     /** Returns the distance from the centre to the farthest point of the shape. */
-    double reachMeters() {
-        double reach = circle ? width : Math.sqrt(width / 2 * (width / 2) + height / 2 * (height / 2));
-        return reach * unit.meters();
+    double boundingRadiusMeters() {
+        double radius = circle ? width : Math.sqrt(width / 2 * (width / 2) + height / 2 * (height / 2));
+        return radius * unit.meters();
     }
 }

@@ -7,13 +7,13 @@ import static io.clusterjar.command.CommandFlag.WRITE;
 import static io.clusterjar.command.KeySpec.key;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of the hash commands. */
-enum HashCommand implements CommandRow {
+enum HashCommand implements CommandDefinition {
     HDEL("hdel", -3, WRITE | FAST, AclCategory.HASH, key(1, KeyFlag.RW | KeyFlag.DELETE)),
     HEXISTS("hexists", 3, READONLY | FAST, AclCategory.HASH, key(1, KeyFlag.RO)),
     HGET("hget", 3, READONLY | FAST, AclCategory.HASH, key(1, KeyFlag.RO | KeyFlag.ACCESS)),

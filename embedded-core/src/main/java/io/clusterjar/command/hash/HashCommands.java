@@ -2,19 +2,19 @@ package io.clusterjar.command.hash;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 
 /** Dispatches the hash commands. */
 public final class HashCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return HashCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((HashCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((HashCommand) definition) {
             case HDEL -> HashWrites.hdel(call);
             case HEXISTS -> HashReads.hexists(call);
             case HGET -> HashReads.hget(call);

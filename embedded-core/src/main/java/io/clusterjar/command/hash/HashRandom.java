@@ -3,9 +3,9 @@ package io.clusterjar.command.hash;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Growth;
+import io.clusterjar.command.MemoryBudget;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.HashValue;
 import io.clusterjar.store.HashValue.Field;
@@ -21,16 +21,16 @@ import java.util.Map;
 final class HashRandom {
     private static final String OUT_OF_RANGE = "ERR value is out of range";
     /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
-    private static final long MAX_DRAWS = 1L << 24;
+    private static final long MAX_SAMPLES = 1L << 24;
     /** If at least 1/3 of the fields is requested, they are selected in one pass over the hash. */
-    private static final int FEW = 3;
+    private static final int SAMPLING_RATIO = 3;
 
     private HashRandom() {}
 
     static CallOutcome hrandField(Call call) {
         Args args = call.args();
         if (args.count() >= 3) {
-            return several(call);
+            return hrandFieldCount(call);
         }
         HashValue hash = call.read(1, HashValue.class);
         return hash == null
@@ -38,9 +38,9 @@ final class HashRandom {
                 : call.reply().bulk(hash.random(call.random()).name());
     }
 
-    private static CallOutcome several(Call call) {
+    private static CallOutcome hrandFieldCount(Call call) {
         Args args = call.args();
-        long count = Words.integer(args, 2);
+        long count = NumericArgs.parseLong(args, 2);
         if (count == Long.MIN_VALUE) {
             throw new CommandError(
                     "ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807");
@@ -62,31 +62,31 @@ final class HashRandom {
     }
 
     private static CallOutcome replyRepeating(Call call, HashValue hash, long count, boolean withValues) {
-        if (count > MAX_DRAWS) {
+        if (count > MAX_SAMPLES) {
             throw new CommandError(OUT_OF_RANGE);
         }
         Reply reply = call.reply();
-        head(reply, count, withValues);
-        for (long left = count; left > 0; left--) {
-            entry(reply, hash.random(call.random()), withValues);
+        writeHeader(reply, count, withValues);
+        for (long remaining = count; remaining > 0; remaining--) {
+            writeField(reply, hash.random(call.random()), withValues);
         }
         return reply.done();
     }
 
     private static CallOutcome reply(Reply reply, Collection<Field> fields, boolean withValues) {
-        head(reply, fields.size(), withValues);
+        writeHeader(reply, fields.size(), withValues);
         for (Field field : fields) {
-            entry(reply, field, withValues);
+            writeField(reply, field, withValues);
         }
         return reply.done();
     }
 
-    private static void head(Reply reply, long count, boolean withValues) {
+    private static void writeHeader(Reply reply, long count, boolean withValues) {
         boolean flat = withValues && reply.out().version() == 2;
         reply.array(flat ? count * 2 : count);
     }
 
-    private static void entry(Reply reply, Field field, boolean withValues) {
+    private static void writeField(Reply reply, Field field, boolean withValues) {
         if (withValues && reply.out().version() > 2) {
             reply.array(2);
         }
@@ -105,29 +105,29 @@ final class HashRandom {
      */
     private static Collection<Field> distinct(Call call, HashValue hash, long count) {
         RandomSource random = call.random();
-        Growth growth = Growth.toReply(call, null);
-        if (hash.listpack() == null && count < hash.size() / FEW) {
-            Map<ByteBuffer, Field> drawn = new LinkedHashMap<>();
-            while (drawn.size() < count) {
+        MemoryBudget budget = MemoryBudget.forReply(call, null);
+        if (hash.listpack() == null && count < hash.size() / SAMPLING_RATIO) {
+            Map<ByteBuffer, Field> sampled = new LinkedHashMap<>();
+            while (sampled.size() < count) {
                 Field field = hash.random(random);
-                if (drawn.put(ByteBuffer.wrap(field.name()), field) == null) {
-                    growth.add(field.name().length);
+                if (sampled.put(ByteBuffer.wrap(field.name()), field) == null) {
+                    budget.add(field.name().length);
                 }
             }
-            return drawn.values();
+            return sampled.values();
         }
-        List<Field> chosen = new ArrayList<>();
+        List<Field> selected = new ArrayList<>();
         // Fields not yet visited, and fields still to select.
-        long[] left = {hash.size(), Math.min(count, hash.size())};
-        hash.showWhile((field, value) -> {
-            if (left[0] <= left[1] || random.nextInt((int) left[0]) < left[1]) {
-                growth.add(field.length());
-                chosen.add(new Field(field.toBytes(), value));
-                left[1]--;
+        long[] remaining = {hash.size(), Math.min(count, hash.size())};
+        hash.forEachSliceWhile((field, value) -> {
+            if (remaining[0] <= remaining[1] || random.nextInt((int) remaining[0]) < remaining[1]) {
+                budget.add(field.length());
+                selected.add(new Field(field.toBytes(), value));
+                remaining[1]--;
             }
-            left[0]--;
-            return left[1] > 0;
+            remaining[0]--;
+            return remaining[1] > 0;
         });
-        return chosen;
+        return selected;
     }
 }

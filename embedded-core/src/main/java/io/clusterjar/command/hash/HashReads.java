@@ -14,21 +14,21 @@ final class HashReads {
     private HashReads() {}
 
     static CallOutcome hget(Call call) {
-        return value(call, call.read(1, HashValue.class), 2);
+        return replyValue(call, call.read(1, HashValue.class), 2);
     }
 
     static CallOutcome hmget(Call call) {
         HashValue hash = call.read(1, HashValue.class);
         int count = call.args().count();
         call.reply().array(count - 2L);
-        for (int word = 2; word < count; word++) {
-            value(call, hash, word);
+        for (int argIndex = 2; argIndex < count; argIndex++) {
+            replyValue(call, hash, argIndex);
         }
         return call.reply().done();
     }
 
     /** Replies with a field's value without an intermediate copy. */
-    private static CallOutcome value(Call call, @Nullable HashValue hash, int word) {
+    private static CallOutcome replyValue(Call call, @Nullable HashValue hash, int argIndex) {
         Reply reply = call.reply();
         Args args = call.args();
         if (hash == null) {
@@ -36,10 +36,10 @@ final class HashReads {
         }
         Listpack pack = hash.listpack();
         if (pack == null) {
-            Slice value = hash.slice(args.buffer(), args.offset(word), args.length(word));
+            Slice value = hash.slice(args.buffer(), args.offset(argIndex), args.length(argIndex));
             return value == null ? reply.nullBulk() : reply.bulk(value.buffer(), value.offset(), value.length());
         }
-        int at = hash.valueAt(args.buffer(), args.offset(word), args.length(word));
+        int at = hash.valueAt(args.buffer(), args.offset(argIndex), args.length(argIndex));
         return at == Listpack.NONE ? reply.nullBulk() : bulk(reply, pack, at);
     }
 
@@ -77,22 +77,22 @@ final class HashReads {
     static CallOutcome hgetAll(Call call) {
         HashValue hash = call.read(1, HashValue.class);
         call.reply().map(hash == null ? 0 : hash.size());
-        return all(call.reply(), hash, true, true);
+        return replyAll(call.reply(), hash, true, true);
     }
 
     static CallOutcome hkeys(Call call) {
         HashValue hash = call.read(1, HashValue.class);
         call.reply().array(hash == null ? 0 : hash.size());
-        return all(call.reply(), hash, true, false);
+        return replyAll(call.reply(), hash, true, false);
     }
 
     static CallOutcome hvals(Call call) {
         HashValue hash = call.read(1, HashValue.class);
         call.reply().array(hash == null ? 0 : hash.size());
-        return all(call.reply(), hash, false, true);
+        return replyAll(call.reply(), hash, false, true);
     }
 
-    private static CallOutcome all(Reply reply, @Nullable HashValue hash, boolean fields, boolean values) {
+    private static CallOutcome replyAll(Reply reply, @Nullable HashValue hash, boolean fields, boolean values) {
         Listpack pack = hash == null ? null : hash.listpack();
         if (pack != null) {
             boolean field = true;
@@ -103,7 +103,7 @@ final class HashReads {
                 field = !field;
             }
         } else if (hash != null) {
-            hash.showWhile((field, value) -> {
+            hash.forEachSliceWhile((field, value) -> {
                 if (fields) {
                     reply.bulk(field.buffer(), field.offset(), field.length());
                 }

@@ -2,7 +2,7 @@ package io.clusterjar.command.hash;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
-import io.clusterjar.command.Growth;
+import io.clusterjar.command.MemoryBudget;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.ScanOptions;
 import io.clusterjar.store.HashValue;
@@ -20,11 +20,11 @@ final class HashScan {
         List<Slice> found = new ArrayList<>();
         long next = 0;
         if (hash != null) {
-            ScanOptions options = ScanOptions.of(call.args(), 3, false);
-            Growth growth = Growth.toReply(call, null);
+            ScanOptions options = ScanOptions.parse(call.args(), 3, false);
+            MemoryBudget budget = MemoryBudget.forReply(call, null);
             next = hash.scan(cursor, options.count(), (field, value) -> {
                 if (options.matches(field.toBytes())) {
-                    growth.add(0); // Slices do not copy their bytes.
+                    budget.add(0); // Slices do not copy their bytes.
                     found.add(field);
                     found.add(value);
                 }

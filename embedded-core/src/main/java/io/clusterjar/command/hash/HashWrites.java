@@ -28,11 +28,11 @@ final class HashWrites {
         if (count % 2 != 0) {
             throw new CommandError("ERR wrong number of arguments for '" + name + "' command");
         }
-        HashValue hash = toWrite(call);
-        makeFit(call, hash, 2, count - 1);
+        HashValue hash = getOrCreate(call);
+        convertForArgs(call, hash, 2, count - 1);
         int added = 0;
-        for (int word = 2; word < count; word += 2) {
-            added += set(call, hash, word, word + 1) ? 1 : 0;
+        for (int argIndex = 2; argIndex < count; argIndex += 2) {
+            added += set(call, hash, argIndex, argIndex + 1) ? 1 : 0;
         }
         call.changed(1, KeyEvent.HASH, "hset");
         call.dirty((count - 2) / 2 - 1L);
@@ -41,11 +41,11 @@ final class HashWrites {
 
     static CallOutcome hsetNx(Call call) {
         Args args = call.args();
-        HashValue hash = toWrite(call);
+        HashValue hash = getOrCreate(call);
         if (hash.contains(args.buffer(), args.offset(2), args.length(2))) {
             return call.reply().integer(0);
         }
-        makeFit(call, hash, 2, 3);
+        convertForArgs(call, hash, 2, 3);
         set(call, hash, 2, 3);
         call.changed(1, KeyEvent.HASH, "hset");
         return call.reply().integer(1);
@@ -58,8 +58,8 @@ final class HashWrites {
         }
         Args args = call.args();
         int removed = 0;
-        for (int word = 2; word < args.count() && hash.size() > 0; word++) {
-            removed += hash.remove(args.buffer(), args.offset(word), args.length(word)) ? 1 : 0;
+        for (int argIndex = 2; argIndex < args.count() && hash.size() > 0; argIndex++) {
+            removed += hash.remove(args.buffer(), args.offset(argIndex), args.length(argIndex)) ? 1 : 0;
         }
         if (removed > 0) {
             call.changed(1, KeyEvent.HASH, "hdel");
@@ -73,9 +73,8 @@ final class HashWrites {
         return call.reply().integer(removed);
     }
 
-
     /** Returns the hash at argument 1, creating it if necessary. */
-    static HashValue toWrite(Call call) {
+    static HashValue getOrCreate(Call call) {
         HashValue hash = call.write(1, HashValue.class);
         if (hash == null) {
             hash = new HashValue();
@@ -88,44 +87,44 @@ final class HashWrites {
      * Converts a listpack to a hash table if the arguments are too long or too many, like
      * {@code hashTypeTryConversion}.
      */
-    static void makeFit(Call call, HashValue hash, int firstWord, int lastWord) {
+    static void convertForArgs(Call call, HashValue hash, int firstArg, int lastArg) {
         if (hash.listpack() == null) {
             return;
         }
-        if ((lastWord - firstWord + 1) / 2 > call.config().number(ConfigKey.HASH_MAX_LISTPACK_ENTRIES)) {
+        if ((lastArg - firstArg + 1) / 2 > call.config().number(ConfigKey.HASH_MAX_LISTPACK_ENTRIES)) {
             hash.toTable(); // Duplicate fields are counted too.
             return;
         }
         long limitBytes = call.config().number(ConfigKey.HASH_MAX_LISTPACK_VALUE);
         long sumBytes = 0;
-        for (int word = firstWord; word <= lastWord; word++) {
-            int lengthBytes = call.args().length(word);
+        for (int argIndex = firstArg; argIndex <= lastArg; argIndex++) {
+            int lengthBytes = call.args().length(argIndex);
             sumBytes += lengthBytes;
             if (lengthBytes > limitBytes) {
                 hash.toTable();
                 return;
             }
         }
-        if (hash.wouldBurst((int) Math.min(sumBytes, Integer.MAX_VALUE))) {
+        if (hash.wouldOverflow((int) Math.min(sumBytes, Integer.MAX_VALUE))) {
             hash.toTable();
         }
     }
 
-    private static boolean set(Call call, HashValue hash, int fieldWord, int valueWord) {
+    private static boolean set(Call call, HashValue hash, int fieldArg, int valueArg) {
         Args args = call.args();
         boolean added = hash.set(
                 args.buffer(),
-                args.offset(fieldWord),
-                args.length(fieldWord),
+                args.offset(fieldArg),
+                args.length(fieldArg),
                 args.buffer(),
-                args.offset(valueWord),
-                args.length(valueWord));
-        keepFew(call, hash);
+                args.offset(valueArg),
+                args.length(valueArg));
+        convertIfTooLarge(call, hash);
         return added;
     }
 
     /** Converts a listpack to a hash table if it exceeds {@code hash-max-listpack-entries}. */
-    static void keepFew(Call call, HashValue hash) {
+    static void convertIfTooLarge(Call call, HashValue hash) {
         if (hash.listpack() != null && hash.size() > call.config().number(ConfigKey.HASH_MAX_LISTPACK_ENTRIES)) {
             hash.toTable();
         }

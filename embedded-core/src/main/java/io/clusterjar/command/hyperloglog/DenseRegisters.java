@@ -28,7 +28,7 @@ final class DenseRegisters {
         if ((pair >>> shift & MASK) >= value) {
             return false;
         }
-        int at = at(index);
+        int at = byteOffset(index);
         int changed = pair & ~(MASK << shift) | value << shift;
         bytes[at] = (byte) changed;
         if (shift > 2) {
@@ -37,25 +37,25 @@ final class DenseRegisters {
         return true;
     }
 
-    private static int at(int index) {
+    private static int byteOffset(int index) {
         return HyperLogLog.HEADER_BYTES + (index * 6 >>> 3);
     }
 
     /** Returns the one or two bytes that hold a register, without reading past the last register. */
     private static int pair(byte[] bytes, int index) {
-        int at = at(index);
+        int at = byteOffset(index);
         return (index * 6 & 7) > 2 ? Bytes.shortLe(bytes, at) : bytes[at] & 0xff;
     }
 
     /** Merges these registers into {@code max}, which has one byte per register. */
-    static void mergeInto(byte[] highest, byte[] bytes) {
+    static void mergeInto(byte[] max, byte[] bytes) {
         int index = 0;
         for (int at = HyperLogLog.HEADER_BYTES; at < LENGTH_BYTES; at += 3) {
-            int four = four(bytes, at);
-            highest[index] = (byte) Math.max(highest[index], four & MASK);
-            highest[index + 1] = (byte) Math.max(highest[index + 1], four >>> 6 & MASK);
-            highest[index + 2] = (byte) Math.max(highest[index + 2], four >>> 12 & MASK);
-            highest[index + 3] = (byte) Math.max(highest[index + 3], four >>> 18);
+            int group = readGroup(bytes, at);
+            max[index] = (byte) Math.max(max[index], group & MASK);
+            max[index + 1] = (byte) Math.max(max[index + 1], group >>> 6 & MASK);
+            max[index + 2] = (byte) Math.max(max[index + 2], group >>> 12 & MASK);
+            max[index + 3] = (byte) Math.max(max[index + 3], group >>> 18);
             index += 4;
         }
     }
@@ -63,16 +63,16 @@ final class DenseRegisters {
     /** Adds the register values to a histogram. */
     static void count(byte[] bytes, int[] histogram) {
         for (int at = HyperLogLog.HEADER_BYTES; at < LENGTH_BYTES; at += 3) {
-            int four = four(bytes, at);
-            histogram[four & MASK]++;
-            histogram[four >>> 6 & MASK]++;
-            histogram[four >>> 12 & MASK]++;
-            histogram[four >>> 18]++;
+            int group = readGroup(bytes, at);
+            histogram[group & MASK]++;
+            histogram[group >>> 6 & MASK]++;
+            histogram[group >>> 12 & MASK]++;
+            histogram[group >>> 18]++;
         }
     }
 
     /** Reads four registers from three bytes. */
-    private static int four(byte[] bytes, int at) {
+    private static int readGroup(byte[] bytes, int at) {
         return Bytes.shortLe(bytes, at) | (bytes[at + 2] & 0xff) << 16;
     }
 
@@ -80,12 +80,12 @@ final class DenseRegisters {
     static void set(byte[] bytes, byte[] registers) {
         int index = 0;
         for (int at = HyperLogLog.HEADER_BYTES; at < LENGTH_BYTES; at += 3) {
-            int four = registers[index]
+            int group = registers[index]
                     | registers[index + 1] << 6
                     | registers[index + 2] << 12
                     | registers[index + 3] << 18;
-            Bytes.putShortLe(bytes, at, four);
-            bytes[at + 2] = (byte) (four >>> 16);
+            Bytes.putShortLe(bytes, at, group);
+            bytes[at + 2] = (byte) (group >>> 16);
             index += 4;
         }
     }

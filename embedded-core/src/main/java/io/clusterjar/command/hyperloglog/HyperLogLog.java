@@ -59,7 +59,7 @@ final class HyperLogLog {
             throw new CommandError("WRONGTYPE Key is not a valid HyperLogLog string value.");
         }
         if (string.isChunked()) {
-            call.claim(string.lengthBytes());
+            call.reserveMemory(string.lengthBytes());
         }
         return new HyperLogLog(string);
     }
@@ -100,11 +100,10 @@ final class HyperLogLog {
         if (!isSparse()) {
             return false;
         }
-        string.become(DenseRegisters.of(registers(), string.array()));
+        string.setRaw(DenseRegisters.of(registers(), string.array()));
         string.array()[ENCODING_AT] = DENSE;
         return true;
     }
-
 
     /** Adds an element. Returns true if a register changed. */
     boolean add(Call call, byte[] source, int offset, int length) {
@@ -123,29 +122,28 @@ final class HyperLogLog {
                     return false;
                 }
                 case RAISED -> {
-                    makeStale(); // Invalidate now, because a later element can fail on corrupt data.
+                    invalidateCache(); // Invalidate now, because a later element can fail on corrupt data.
                     return true;
                 }
                 case CORRUPT -> throw corrupt();
-                case NO_ROOM -> toDense();
+                case NEEDS_DENSE -> toDense();
             }
         }
         return DenseRegisters.raise(string.array(), index, level);
     }
 
     /** Sets all registers from {@code max}, which has one byte per register and no value below the current one. */
-    void raiseAll(Call call, byte[] highest) {
-        for (int index = 0; index < highest.length; index++) {
+    void raiseAll(Call call, byte[] max) {
+        for (int index = 0; index < max.length; index++) {
             if (!isSparse()) {
-                DenseRegisters.set(string.array(), highest);
+                DenseRegisters.set(string.array(), max);
                 return;
             }
-            if (highest[index] > 0) {
-                raise(call, index, highest[index]);
+            if (max[index] > 0) {
+                raise(call, index, max[index]);
             }
         }
     }
-
 
     /** Returns the registers, one byte each. */
     byte[] registers() {
@@ -155,10 +153,10 @@ final class HyperLogLog {
     }
 
     /** Merges the registers into {@code max}, which has one byte per register. */
-    void mergeInto(byte[] highest) {
+    void mergeInto(byte[] max) {
         if (!isSparse()) {
-            DenseRegisters.mergeInto(highest, string.array());
-        } else if (!SparseRegisters.mergeInto(highest, string)) {
+            DenseRegisters.mergeInto(max, string.array());
+        } else if (!SparseRegisters.mergeInto(max, string)) {
             throw corrupt();
         }
     }
@@ -170,7 +168,7 @@ final class HyperLogLog {
         } else if (!SparseRegisters.count(string, histogram)) {
             throw corrupt();
         }
-        return Estimator.estimate(histogram);
+        return CardinalityEstimator.estimate(histogram);
     }
 
     /** Estimates the cardinality from one byte per register. */
@@ -179,20 +177,19 @@ final class HyperLogLog {
         for (byte register : registers) {
             histogram[register]++;
         }
-        return Estimator.estimate(histogram);
+        return CardinalityEstimator.estimate(histogram);
     }
 
-
     /** Returns the cached cardinality, which is negative if stale. */
-    long cached() {
+    long cachedCardinality() {
         return Bytes.longLe(string.array(), CARDINALITY_AT);
     }
 
-    void cache(long estimate) {
+    void setCachedCardinality(long estimate) {
         Bytes.putLongLe(string.growTo(string.lengthBytes()), CARDINALITY_AT, estimate);
     }
 
-    void makeStale() {
+    void invalidateCache() {
         string.array()[HEADER_BYTES - 1] |= (byte) 0x80;
     }
 }

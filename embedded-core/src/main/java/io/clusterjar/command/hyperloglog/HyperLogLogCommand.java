@@ -12,12 +12,12 @@ import static io.clusterjar.command.KeyFlag.RO;
 import static io.clusterjar.command.KeyFlag.RW;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of the HyperLogLog commands. */
-enum HyperLogLogCommand implements CommandRow {
+enum HyperLogLogCommand implements CommandDefinition {
     PFADD("pfadd", -2, DENYOOM | FAST | WRITE, KeySpec.key(1, RW | INSERT)),
     /** Updates the cached cardinality, so it can modify the key. */
     PFCOUNT("pfcount", -2, READONLY | MAY_REPLICATE, KeySpec.keys(1, -1, RW | ACCESS)),

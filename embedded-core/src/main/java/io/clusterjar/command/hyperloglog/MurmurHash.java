@@ -15,8 +15,8 @@ final class MurmurHash {
         int at = offset;
         int end = offset + (length & -Long.BYTES);
         for (; at < end; at += Long.BYTES) {
-            long word = Bytes.longLe(bytes, at) * MULTIPLIER;
-            hash = (hash ^ (word ^ word >>> SHIFT) * MULTIPLIER) * MULTIPLIER;
+            long block = Bytes.longLe(bytes, at) * MULTIPLIER;
+            hash = (hash ^ (block ^ block >>> SHIFT) * MULTIPLIER) * MULTIPLIER;
         }
         int rest = length & Long.BYTES - 1;
         if (rest > 0) {

@@ -17,35 +17,34 @@ final class SparseRegisters {
     /** The largest value that a run can encode. */
     static final int MAX_VALUE = 32;
 
-    private static final int FAR_BEHIND = 2 * HyperLogLog.REGISTERS;
+    private static final int MAX_COVERED = 2 * HyperLogLog.REGISTERS;
     private static final int MAX_VALUE_RUN = 4;
     private static final int MAX_ZERO_RUN = 64;
     /** Number of runs examined for merging after an update. */
-    private static final int JOIN_RUNS = 5;
+    private static final int MERGE_SCAN_RUNS = 5;
 
-    enum Raise {
+    enum UpdateResult {
         UNCHANGED,
         RAISED,
         /** The value or size limit is exceeded. The caller must convert to the dense encoding. */
-        NO_ROOM,
+        NEEDS_DENSE,
         /** The runs do not cover the register. */
         CORRUPT
     }
 
     private SparseRegisters() {}
 
-
     private static boolean isValue(byte[] bytes, int at) {
         return bytes[at] < 0;
     }
 
-    private static boolean isLongZero(byte[] bytes, int at) {
+    private static boolean isXZero(byte[] bytes, int at) {
         return (bytes[at] & 0xc0) == 0x40;
     }
 
     /** Returns the encoded size of a run in bytes. */
     private static int width(byte[] bytes, int at) {
-        return isLongZero(bytes, at) ? 2 : 1;
+        return isXZero(bytes, at) ? 2 : 1;
     }
 
     /** Returns the number of registers in a run. The missing byte of a truncated run is read as 0. */
@@ -54,7 +53,7 @@ final class SparseRegisters {
             return (bytes[at] & 3) + 1;
         }
         int high = bytes[at] & 0x3f;
-        return isLongZero(bytes, at) ? (high << 8 | (at + 1 < end ? bytes[at + 1] & 0xff : 0)) + 1 : high + 1;
+        return isXZero(bytes, at) ? (high << 8 | (at + 1 < end ? bytes[at + 1] & 0xff : 0)) + 1 : high + 1;
     }
 
     private static int value(byte[] bytes, int at) {
@@ -80,7 +79,6 @@ final class SparseRegisters {
         putZeros(target, at, HyperLogLog.REGISTERS);
     }
 
-
     @FunctionalInterface
     interface Visitor {
         /** Receives a run of {@code span} registers starting at {@code first}. {@code wide} marks an XZERO run. */
@@ -94,18 +92,18 @@ final class SparseRegisters {
         int first = 0;
         for (int at = HyperLogLog.HEADER_BYTES; at < end; at += width(bytes, at)) {
             int span = span(bytes, at, end);
-            visitor.run(first, span, value(bytes, at), isLongZero(bytes, at));
-            first = Math.min(first + span, FAR_BEHIND); // Corrupt data could overflow the sum.
+            visitor.run(first, span, value(bytes, at), isXZero(bytes, at));
+            first = Math.min(first + span, MAX_COVERED); // Corrupt data could overflow the sum.
         }
         return first;
     }
 
     /** Merges the registers into {@code max}. Returns false if the runs are corrupt. */
-    static boolean mergeInto(byte[] highest, StringValue value) {
+    static boolean mergeInto(byte[] max, StringValue value) {
         int covered = forEach(value, (first, span, level, wide) -> {
             if (first + span <= HyperLogLog.REGISTERS && level > 0) {
                 for (int index = first; index < first + span; index++) {
-                    highest[index] = (byte) Math.max(highest[index], level);
+                    max[index] = (byte) Math.max(max[index], level);
                 }
             }
         });
@@ -117,16 +115,15 @@ final class SparseRegisters {
         return forEach(value, (first, span, level, wide) -> histogram[level] += span) == HyperLogLog.REGISTERS;
     }
 
-
     /** Raises a register to {@code level}, unless it is already as high or the string would grow too long. */
-    static Raise raise(StringValue value, int index, int level, long maxLengthBytes) {
+    static UpdateResult raise(StringValue value, int index, int level, long maxLengthBytes) {
         if (level > MAX_VALUE) {
-            return Raise.NO_ROOM;
+            return UpdateResult.NEEDS_DENSE;
         }
         byte[] bytes = value.array();
         int end = value.lengthBytes();
         int at = HyperLogLog.HEADER_BYTES;
-        int before = at;
+        int previous = at;
         int first = 0;
         int span = 0;
         while (at < end) {
@@ -134,40 +131,40 @@ final class SparseRegisters {
             if (index < first + span) {
                 break;
             }
-            before = at;
+            previous = at;
             at += width(bytes, at);
             first += span;
         }
         if (at >= end) {
-            return Raise.CORRUPT;
+            return UpdateResult.CORRUPT;
         }
         int old = value(bytes, at);
         if (old >= level) {
-            return Raise.UNCHANGED;
+            return UpdateResult.UNCHANGED;
         }
-        if (span == 1 && !isLongZero(bytes, at)) {
+        if (span == 1 && !isXZero(bytes, at)) {
             value.growTo(end)[at] = valueRun(level, 1);
         } else {
             byte[] runs = new byte[5];
             int count = split(runs, old, index - first, span, level);
             int width = width(bytes, at);
             if (count > width && (long) end + count - width > maxLengthBytes) {
-                return Raise.NO_ROOM;
+                return UpdateResult.NEEDS_DENSE;
             }
             value.splice(at, Math.min(width, end - at), runs, 0, count);
         }
-        joinEqual(value, before);
-        return Raise.RAISED;
+        mergeAdjacent(value, previous);
+        return UpdateResult.RAISED;
     }
 
     /**
      * Splits a run around the register at {@code position}, which is set to {@code level}. Returns the encoded size.
      */
-    private static int split(byte[] runs, int old, int within, int span, int level) {
-        int rest = span - within - 1;
+    private static int split(byte[] runs, int old, int position, int span, int level) {
+        int rest = span - position - 1;
         int at = 0;
-        if (within > 0) {
-            at = putRun(runs, at, old, within);
+        if (position > 0) {
+            at = putRun(runs, at, old, position);
         }
         runs[at++] = valueRun(level, 1);
         return rest > 0 ? putRun(runs, at, old, rest) : at;
@@ -182,10 +179,10 @@ final class SparseRegisters {
     }
 
     /** Merges adjacent runs of equal value, examining as many as Redis does. */
-    private static void joinEqual(StringValue string, int from) {
+    private static void mergeAdjacent(StringValue string, int from) {
         byte[] bytes = string.array();
         int at = from;
-        for (int left = JOIN_RUNS; left > 0 && at < string.lengthBytes(); left--) {
+        for (int remaining = MERGE_SCAN_RUNS; remaining > 0 && at < string.lengthBytes(); remaining--) {
             if (!isValue(bytes, at)) {
                 at += width(bytes, at);
                 continue;

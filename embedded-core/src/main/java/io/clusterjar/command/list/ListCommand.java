@@ -15,12 +15,12 @@ import static io.clusterjar.command.KeyFlag.RW;
 import static io.clusterjar.command.KeyFlag.UPDATE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of the list commands. */
-enum ListCommand implements CommandRow {
+enum ListCommand implements CommandDefinition {
     BLMOVE(
             "blmove",
             6,

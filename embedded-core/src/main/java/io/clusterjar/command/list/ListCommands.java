@@ -2,19 +2,19 @@ package io.clusterjar.command.list;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 
 /** Dispatches the list commands. */
 public final class ListCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return ListCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((ListCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((ListCommand) definition) {
             case BLMOVE -> ListMoves.blmove(call);
             case BLMPOP -> ListPops.blmpop(call);
             case BLPOP -> ListPops.blockingPop(call, true);

@@ -17,8 +17,8 @@ final class ListMoves {
     private ListMoves() {}
 
     static CallOutcome lmove(Call call) {
-        boolean fromHead = ListChanges.isLeft(call.args(), 3);
-        boolean toHead = ListChanges.isLeft(call.args(), 4);
+        boolean fromHead = ListSupport.isLeft(call.args(), 3);
+        boolean toHead = ListSupport.isLeft(call.args(), 4);
         return move(call, fromHead, toHead);
     }
 
@@ -28,11 +28,11 @@ final class ListMoves {
 
     static CallOutcome blmove(Call call) {
         Args args = call.args();
-        boolean fromHead = ListChanges.isLeft(args, 3);
-        boolean toHead = ListChanges.isLeft(args, 4);
+        boolean fromHead = ListSupport.isLeft(args, 3);
+        boolean toHead = ListSupport.isLeft(args, 4);
         long timeoutMs = Timeouts.secondsAsMs(call, 5);
         if (call.write(1, ListValue.class) == null) {
-            return call.waitForKeys(1, 1, ValueType.LIST, timeoutMs);
+            return call.blockForKeys(1, 1, ValueType.LIST, timeoutMs);
         }
         CallOutcome outcome = move(call, fromHead, toHead);
         call.propagateAs(LMOVE, args.copy(1), args.copy(2), args.copy(3), args.copy(4));
@@ -43,7 +43,7 @@ final class ListMoves {
         Args args = call.args();
         long timeoutMs = Timeouts.secondsAsMs(call, 3);
         if (call.write(1, ListValue.class) == null) {
-            return call.waitForKeys(1, 1, ValueType.LIST, timeoutMs);
+            return call.blockForKeys(1, 1, ValueType.LIST, timeoutMs);
         }
         CallOutcome outcome = move(call, false, true);
         call.propagateAs(RPOPLPUSH, args.copy(1), args.copy(2));
@@ -61,15 +61,15 @@ final class ListMoves {
             return call.reply().nullBulk();
         }
         if (target == null) {
-            target = ListChanges.create(call);
+            target = ListSupport.create(call);
             call.put(2, target, false);
         }
-        target.willGrow(element.length, 1, ListChanges.nodeLimit(call));
+        target.beforeGrow(element.length, 1, ListSupport.nodeLimit(call));
         target.push(toHead, element, 0, element.length);
         byte[] targetKey = call.args().copy(2);
-        call.touched(call.db(), targetKey);
+        call.signalModified(call.db(), targetKey);
         call.notify(call.db(), targetKey, KeyEvent.LIST, toHead ? "lpush" : "rpush");
-        ListChanges.elementsRemoved(call, 1, source, fromHead, 1);
+        ListSupport.afterPop(call, 1, source, fromHead, 1);
         return call.reply().bulk(element);
     }
 }

@@ -3,8 +3,8 @@ package io.clusterjar.command.list;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.ListValue;
 import java.util.ArrayList;
@@ -24,13 +24,13 @@ final class ListReads {
         if (list == null) {
             return call.reply().nullBulk();
         }
-        byte[] element = list.get(Words.integer(call.args(), 2));
+        byte[] element = list.get(NumericArgs.parseLong(call.args(), 2));
         return element == null ? call.reply().nullBulk() : call.reply().bulk(element);
     }
 
     static CallOutcome lrange(Call call) {
-        long start = Words.integer(call.args(), 2);
-        long stop = Words.integer(call.args(), 3);
+        long start = NumericArgs.parseLong(call.args(), 2);
+        long stop = NumericArgs.parseLong(call.args(), 3);
         ListValue list = call.read(1, ListValue.class);
         Reply reply = call.reply();
         if (list == null) {
@@ -48,7 +48,7 @@ final class ListReads {
     }
 
     static CallOutcome lpos(Call call) {
-        LposOptions options = LposOptions.read(call.args());
+        LposOptions options = LposOptions.parse(call.args());
         ListValue list = call.read(1, ListValue.class);
         List<Long> found = list == null ? List.of() : positions(call.args(), list, options);
         if (options.count < 0) {
@@ -63,14 +63,14 @@ final class ListReads {
         List<Long> found = new ArrayList<>();
         boolean reverse = options.rank < 0;
         long skip = Math.abs(options.rank) - 1;
-        long wanted = options.count < 0 ? 1 : options.count == 0 ? Long.MAX_VALUE : options.count;
-        long looks = options.maxLength == 0 ? Long.MAX_VALUE : options.maxLength;
-        ListValue.Cursor at = list.cursor(reverse ? -1 : 0, reverse);
-        for (long index = 0; at.hasElement() && index < looks && found.size() < wanted; index++) {
-            if (at.matches(args.buffer(), args.offset(2), args.length(2)) && skip-- <= 0) {
+        long maxMatches = options.count < 0 ? 1 : options.count == 0 ? Long.MAX_VALUE : options.count;
+        long maxComparisons = options.maxLength == 0 ? Long.MAX_VALUE : options.maxLength;
+        ListValue.Cursor cursor = list.cursor(reverse ? -1 : 0, reverse);
+        for (long index = 0; cursor.hasElement() && index < maxComparisons && found.size() < maxMatches; index++) {
+            if (cursor.matches(args.buffer(), args.offset(2), args.length(2)) && skip-- <= 0) {
                 found.add(reverse ? list.size() - 1 - index : index);
             }
-            at.advance();
+            cursor.advance();
         }
         return found;
     }
@@ -81,20 +81,20 @@ final class ListReads {
         private long count = -1;
         private long maxLength;
 
-        static LposOptions read(Args args) {
+        static LposOptions parse(Args args) {
             LposOptions options = new LposOptions();
-            for (int word = 3; word < args.count(); word += 2) {
-                if (word + 1 == args.count()) {
+            for (int argIndex = 3; argIndex < args.count(); argIndex += 2) {
+                if (argIndex + 1 == args.count()) {
                     throw CommandError.syntax();
                 }
-                options.read(args, word);
+                options.parseOption(args, argIndex);
             }
             return options;
         }
 
-        private void read(Args args, int word) {
-            if (args.is(word, "rank")) {
-                rank = Words.integer(args, word + 1);
+        private void parseOption(Args args, int argIndex) {
+            if (args.is(argIndex, "rank")) {
+                rank = NumericArgs.parseLong(args, argIndex + 1);
                 if (rank == Long.MIN_VALUE) {
                     throw new CommandError("ERR value is out of range, value must between " + -Long.MAX_VALUE + " and "
                             + Long.MAX_VALUE);
@@ -104,10 +104,11 @@ final class ListReads {
                             "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second"
                                     + " ... or use negative to start from the end of the list");
                 }
-            } else if (args.is(word, "count")) {
-                count = Words.integer(args, word + 1, 0, Long.MAX_VALUE, "ERR COUNT can't be negative");
-            } else if (args.is(word, "maxlen")) {
-                maxLength = Words.integer(args, word + 1, 0, Long.MAX_VALUE, "ERR MAXLEN can't be negative");
+            } else if (args.is(argIndex, "count")) {
+                count = NumericArgs.parseLong(args, argIndex + 1, 0, Long.MAX_VALUE, "ERR COUNT can't be negative");
+            } else if (args.is(argIndex, "maxlen")) {
+                maxLength =
+                        NumericArgs.parseLong(args, argIndex + 1, 0, Long.MAX_VALUE, "ERR MAXLEN can't be negative");
             } else {
                 throw CommandError.syntax();
             }

@@ -4,7 +4,7 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.ListValue;
 
@@ -19,17 +19,17 @@ final class ListWrites {
             if (onlyIfExists) {
                 return call.reply().integer(0);
             }
-            list = ListChanges.create(call);
+            list = ListSupport.create(call);
             call.put(1, list, false);
         }
         int count = args.count() - 2;
         long bytes = 0;
-        for (int word = 2; word < args.count(); word++) {
-            bytes += args.length(word);
+        for (int argIndex = 2; argIndex < args.count(); argIndex++) {
+            bytes += args.length(argIndex);
         }
-        list.willGrow(bytes, count, ListChanges.nodeLimit(call));
-        for (int word = 2; word < args.count(); word++) {
-            list.push(atHead, args.buffer(), args.offset(word), args.length(word));
+        list.beforeGrow(bytes, count, ListSupport.nodeLimit(call));
+        for (int argIndex = 2; argIndex < args.count(); argIndex++) {
+            list.push(atHead, args.buffer(), args.offset(argIndex), args.length(argIndex));
         }
         call.changed(1, KeyEvent.LIST, atHead ? "lpush" : "rpush");
         call.dirty(count - 1);
@@ -46,15 +46,15 @@ final class ListWrites {
         if (list == null) {
             return call.reply().integer(0);
         }
-        list.willGrow(args.length(4), 1, ListChanges.nodeLimit(call));
-        ListValue.Cursor at = list.cursor(0, false);
-        while (at.hasElement() && !at.matches(args.buffer(), args.offset(3), args.length(3))) {
-            at.advance();
+        list.beforeGrow(args.length(4), 1, ListSupport.nodeLimit(call));
+        ListValue.Cursor cursor = list.cursor(0, false);
+        while (cursor.hasElement() && !cursor.matches(args.buffer(), args.offset(3), args.length(3))) {
+            cursor.advance();
         }
-        if (!at.hasElement()) {
+        if (!cursor.hasElement()) {
             return call.reply().integer(-1);
         }
-        at.insert(after, args.buffer(), args.offset(4), args.length(4));
+        cursor.insert(after, args.buffer(), args.offset(4), args.length(4));
         call.changed(1, KeyEvent.LIST, "linsert");
         return call.reply().integer(list.size());
     }
@@ -65,20 +65,20 @@ final class ListWrites {
         if (list == null) {
             throw new CommandError("ERR no such key");
         }
-        int index = (int) Words.integer(args, 2); // Redis 7.2 also parses a long and truncates it to an int.
-        int nodeLimit = ListChanges.nodeLimit(call);
-        list.willGrow(args.length(3), 1, nodeLimit);
+        int index = (int) NumericArgs.parseLong(args, 2); // Redis 7.2 also parses a long and truncates it to an int.
+        int nodeLimit = ListSupport.nodeLimit(call);
+        list.beforeGrow(args.length(3), 1, nodeLimit);
         if (!list.set(index, args.buffer(), args.offset(3), args.length(3))) {
             throw new CommandError("ERR index out of range");
         }
-        list.hasShrunk(nodeLimit);
+        list.afterShrink(nodeLimit);
         call.changed(1, KeyEvent.LIST, "lset");
         return call.reply().ok();
     }
 
     static CallOutcome ltrim(Call call) {
-        long start = Words.integer(call.args(), 2);
-        long stop = Words.integer(call.args(), 3);
+        long start = NumericArgs.parseLong(call.args(), 2);
+        long stop = NumericArgs.parseLong(call.args(), 3);
         ListValue list = call.write(1, ListValue.class);
         if (list == null) {
             return call.reply().ok();
@@ -93,36 +93,36 @@ final class ListWrites {
             list.removeRange(0, from);
         }
         byte[] key = call.args().copy(1);
-        call.touched(call.db(), key);
+        call.signalModified(call.db(), key);
         call.notify(call.db(), key, KeyEvent.LIST, "ltrim");
         call.dirty(size - list.size());
-        ListChanges.shrunk(call, 1, list);
+        ListSupport.afterShrink(call, 1, list);
         return call.reply().ok();
     }
 
     static CallOutcome lrem(Call call) {
         Args args = call.args();
-        long count = Words.integer(args, 2);
+        long count = NumericArgs.parseLong(args, 2);
         ListValue list = call.write(1, ListValue.class);
         if (list == null) {
             return call.reply().integer(0);
         }
         boolean reverse = count < 0;
-        long most = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
+        long limit = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
         long removed = 0;
-        ListValue.Cursor at = list.cursor(reverse ? -1 : 0, reverse);
-        while (at.hasElement() && removed < most) {
-            if (at.matches(args.buffer(), args.offset(3), args.length(3))) {
-                at.remove();
+        ListValue.Cursor cursor = list.cursor(reverse ? -1 : 0, reverse);
+        while (cursor.hasElement() && removed < limit) {
+            if (cursor.matches(args.buffer(), args.offset(3), args.length(3))) {
+                cursor.remove();
                 removed++;
             } else {
-                at.advance();
+                cursor.advance();
             }
         }
         if (removed > 0) {
             call.changed(1, KeyEvent.LIST, "lrem");
             call.dirty(removed - 1);
-            ListChanges.shrunk(call, 1, list);
+            ListSupport.afterShrink(call, 1, list);
         }
         return call.reply().integer(removed);
     }

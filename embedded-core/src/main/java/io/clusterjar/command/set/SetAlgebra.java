@@ -4,9 +4,9 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Encodings;
-import io.clusterjar.command.Growth;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.MemoryBudget;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.Listpack;
@@ -23,26 +23,26 @@ final class SetAlgebra {
     private SetAlgebra() {}
 
     static CallOutcome sunion(Call call) {
-        return SetReads.members(call.reply(), union(call, sets(call, 1), false));
+        return SetReads.replyMembers(call.reply(), union(call, lookupSets(call, 1), false));
     }
 
     static CallOutcome sunionstore(Call call) {
-        return store(call, union(call, sets(call, 2), true), "sunionstore");
+        return store(call, union(call, lookupSets(call, 2), true), "sunionstore");
     }
 
     static CallOutcome sdiff(Call call) {
-        return SetReads.members(call.reply(), difference(call, sets(call, 1), false));
+        return SetReads.replyMembers(call.reply(), difference(call, lookupSets(call, 1), false));
     }
 
     static CallOutcome sdiffstore(Call call) {
-        return store(call, difference(call, sets(call, 2), true), "sdiffstore");
+        return store(call, difference(call, lookupSets(call, 2), true), "sdiffstore");
     }
 
     static CallOutcome sinter(Call call) {
         List<byte[]> common = new ArrayList<>();
-        Growth growth = Growth.toReply(call, null);
-        intersect(bySize(sets(call, 1)), member -> {
-            growth.add(member.length);
+        MemoryBudget budget = MemoryBudget.forReply(call, null);
+        intersect(sortBySize(lookupSets(call, 1)), member -> {
+            budget.add(member.length);
             return common.add(member);
         });
         call.reply().set(common.size());
@@ -52,14 +52,14 @@ final class SetAlgebra {
 
     static CallOutcome sinterstore(Call call) {
         EncodingLimits limits = Encodings.limits(call.config());
-        List<SetValue> sets = bySize(sets(call, 2));
+        List<SetValue> sets = sortBySize(lookupSets(call, 2));
         // Start with an intset if the smallest set is one. Otherwise start with a listpack, even for integers.
         SetValue result =
                 sets.isEmpty() || sets.get(0).intset() != null ? new SetValue() : new SetValue(new Listpack());
-        Growth growth = Growth.toStore(call, result);
+        MemoryBudget budget = MemoryBudget.forStore(call, result);
         intersect(sets, member -> {
             result.add(member, 0, member.length, limits);
-            growth.add(member.length);
+            budget.add(member.length);
             return true;
         });
         result.toIntset(limits);
@@ -68,48 +68,48 @@ final class SetAlgebra {
 
     static CallOutcome sintercard(Call call) {
         Args args = call.args();
-        long keys = Words.integer(args, 1, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
+        long keys = NumericArgs.parseLong(args, 1, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
         if (keys > args.count() - 2) {
             throw new CommandError("ERR Number of keys can't be greater than number of args");
         }
         long limit = 0;
-        for (int word = 2 + (int) keys; word < args.count(); word += 2) {
-            if (!args.is(word, "limit") || word + 1 == args.count()) {
+        for (int argIndex = 2 + (int) keys; argIndex < args.count(); argIndex += 2) {
+            if (!args.is(argIndex, "limit") || argIndex + 1 == args.count()) {
                 throw CommandError.syntax();
             }
-            limit = Words.integer(args, word + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
+            limit = NumericArgs.parseLong(args, argIndex + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
         }
-        long most = limit == 0 ? Long.MAX_VALUE : limit;
+        long maxCount = limit == 0 ? Long.MAX_VALUE : limit;
         long[] count = {0};
-        intersect(bySize(sets(call, 2, 2 + (int) keys)), member -> ++count[0] < most);
+        intersect(sortBySize(lookupSets(call, 2, 2 + (int) keys)), member -> ++count[0] < maxCount);
         return call.reply().integer(count[0]);
     }
 
-    private static List<@Nullable SetValue> sets(Call call, int firstWord) {
-        return sets(call, firstWord, call.args().count());
+    private static List<@Nullable SetValue> lookupSets(Call call, int firstArg) {
+        return lookupSets(call, firstArg, call.args().count());
     }
 
-    private static List<@Nullable SetValue> sets(Call call, int firstWord, int endWord) {
-        List<@Nullable SetValue> sets = new ArrayList<>(endWord - firstWord);
-        for (int word = firstWord; word < endWord; word++) {
-            sets.add(call.read(word, SetValue.class));
+    private static List<@Nullable SetValue> lookupSets(Call call, int firstArg, int endArg) {
+        List<@Nullable SetValue> sets = new ArrayList<>(endArg - firstArg);
+        for (int argIndex = firstArg; argIndex < endArg; argIndex++) {
+            sets.add(call.read(argIndex, SetValue.class));
         }
         return sets;
     }
 
-    private static SetValue union(Call call, List<@Nullable SetValue> sets, boolean stays) {
+    private static SetValue union(Call call, List<@Nullable SetValue> sets, boolean stored) {
         EncodingLimits limits = Encodings.limits(call.config());
         SetValue result = new SetValue();
-        Growth growth = stays ? Growth.toStore(call, result) : Growth.toReply(call, result);
-        sets.forEach(set -> addAll(result, set, limits, growth));
+        MemoryBudget budget = stored ? MemoryBudget.forStore(call, result) : MemoryBudget.forReply(call, result);
+        sets.forEach(set -> addAll(result, set, limits, budget));
         return result;
     }
 
-    private static void addAll(SetValue to, @Nullable SetValue from, EncodingLimits limits, Growth growth) {
+    private static void addAll(SetValue to, @Nullable SetValue from, EncodingLimits limits, MemoryBudget budget) {
         if (from != null) {
             from.forEachWhile(member -> {
                 to.add(member, 0, member.length, limits);
-                growth.add(member.length);
+                budget.add(member.length);
                 return true;
             });
         }
@@ -118,14 +118,14 @@ final class SetAlgebra {
     /**
      * Computes the difference by the cheaper method: probe the other sets for each member, or remove all their members.
      */
-    private static SetValue difference(Call call, List<@Nullable SetValue> sets, boolean stays) {
+    private static SetValue difference(Call call, List<@Nullable SetValue> sets, boolean stored) {
         EncodingLimits limits = Encodings.limits(call.config());
         SetValue result = new SetValue();
         SetValue first = sets.get(0);
         if (first == null) {
             return result;
         }
-        Growth growth = stays ? Growth.toStore(call, result) : Growth.toReply(call, result);
+        MemoryBudget budget = stored ? MemoryBudget.forStore(call, result) : MemoryBudget.forReply(call, result);
         List<SetValue> others = new ArrayList<>(sets.size());
         long members = first.size();
         for (SetValue other : sets.subList(1, sets.size())) {
@@ -135,7 +135,7 @@ final class SetAlgebra {
             }
         }
         if ((long) first.size() * (others.size() + 1) / 2 > members) {
-            addAll(result, first, limits, growth);
+            addAll(result, first, limits, budget);
             for (SetValue other : others) {
                 other.forEachWhile(member -> {
                     result.remove(member, 0, member.length);
@@ -151,7 +151,7 @@ final class SetAlgebra {
                 }
             }
             result.add(member, 0, member.length, limits);
-            growth.add(member.length);
+            budget.add(member.length);
             return true;
         });
         return result;
@@ -161,16 +161,16 @@ final class SetAlgebra {
      * Sorts the sets by ascending size. Returns an empty list if one is missing, because the intersection is then
      * empty.
      */
-    private static List<SetValue> bySize(List<@Nullable SetValue> sets) {
-        List<SetValue> bySize = new ArrayList<>(sets.size());
+    private static List<SetValue> sortBySize(List<@Nullable SetValue> sets) {
+        List<SetValue> sorted = new ArrayList<>(sets.size());
         for (SetValue set : sets) {
             if (set == null) {
                 return List.of();
             }
-            bySize.add(set);
+            sorted.add(set);
         }
-        bySize.sort(Comparator.comparingInt(SetValue::size));
-        return bySize;
+        sorted.sort(Comparator.comparingInt(SetValue::size));
+        return sorted;
     }
 
     /** Visits the common members until the visitor returns false. */

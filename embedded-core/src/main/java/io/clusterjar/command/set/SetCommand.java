@@ -14,12 +14,12 @@ import static io.clusterjar.command.KeyFlag.RW;
 import static io.clusterjar.command.KeyFlag.UPDATE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of the set commands. */
-enum SetCommand implements CommandRow {
+enum SetCommand implements CommandDefinition {
     SADD("sadd", -3, DENYOOM | FAST | WRITE, KeySpec.key(1, RW | INSERT)),
     SCARD("scard", 2, FAST | READONLY, KeySpec.key(1, RO)),
     SDIFF("sdiff", -2, READONLY, KeySpec.keys(1, -1, RO | ACCESS)),

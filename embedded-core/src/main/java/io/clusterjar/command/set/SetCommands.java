@@ -2,19 +2,19 @@ package io.clusterjar.command.set;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 
 /** Dispatches the set commands. */
 public final class SetCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return SetCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((SetCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((SetCommand) definition) {
             case SADD -> SetWrites.sadd(call);
             case SCARD -> SetReads.scard(call);
             case SDIFF -> SetAlgebra.sdiff(call);

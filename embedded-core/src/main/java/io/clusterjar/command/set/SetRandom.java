@@ -5,10 +5,10 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Encodings;
-import io.clusterjar.command.Growth;
 import io.clusterjar.command.KeyEvent;
+import io.clusterjar.command.MemoryBudget;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SetValue;
@@ -26,15 +26,15 @@ final class SetRandom {
     private static final byte[] DEL = Bytes.latin1("DEL");
     private static final byte[] UNLINK = Bytes.latin1("UNLINK");
     /** Maximum number of members in one propagated {@code SREM}. */
-    private static final int BATCH = 1024;
+    private static final int SREM_BATCH_SIZE = 1024;
     /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
-    private static final long MAX_DRAWS = 1L << 24;
+    private static final long MAX_SAMPLES = 1L << 24;
     /** If at least 1/3 of the members is requested, they are selected in one pass over the set. */
-    private static final int FEW = 3;
+    private static final int SAMPLING_RATIO = 3;
     /**
      * Redis rebuilds the set if this many times more members are popped than remain ({@code SPOP_MOVE_STRATEGY_MUL}).
      */
-    private static final long MUCH = 5;
+    private static final long REBUILD_RATIO = 5;
 
     private SetRandom() {}
 
@@ -60,7 +60,7 @@ final class SetRandom {
 
     private static CallOutcome spopCount(Call call) {
         Args args = call.args();
-        long count = Words.integer(args, 2, 0, Long.MAX_VALUE, "ERR value is out of range, must be positive");
+        long count = NumericArgs.parseLong(args, 2, 0, Long.MAX_VALUE, "ERR value is out of range, must be positive");
         SetValue set = call.write(1, SetValue.class);
         Reply reply = call.reply();
         if (set == null || count == 0) {
@@ -69,35 +69,35 @@ final class SetRandom {
         if (count >= set.size()) {
             call.changed(1, KeyEvent.SET, "spop");
             call.dirty(set.size() - 1);
-            SetReads.members(reply, set);
+            SetReads.replyMembers(reply, set);
             call.propagateAs(call.config().flag(ConfigKey.LAZYFREE_LAZY_SERVER_DEL) ? UNLINK : DEL, args.copy(1));
             call.remove(1);
             call.notify(call.db(), args.copy(1), KeyEvent.GENERIC, "del");
             return reply.done();
         }
-        Collection<byte[]> chosen = distinct(call, set, count);
-        reply.set(chosen.size());
-        for (byte[] member : chosen) {
+        Collection<byte[]> selected = distinct(call, set, count);
+        reply.set(selected.size());
+        for (byte[] member : selected) {
             set.remove(member, 0, member.length);
             reply.bulk(member);
         }
-        if (set.size() * MUCH <= count) {
-            set.renew(Encodings.limits(call.config()));
+        if (set.size() * REBUILD_RATIO <= count) {
+            set.reencode(Encodings.limits(call.config()));
         }
         call.changed(1, KeyEvent.SET, "spop");
         call.dirty(count - 1);
-        propagate(call, args.copy(1), new ArrayList<>(chosen));
+        propagate(call, args.copy(1), new ArrayList<>(selected));
         return reply.done();
     }
 
     private static void propagate(Call call, byte[] key, List<byte[]> removed) {
         call.propagateNothing();
-        for (int from = 0; from < removed.size(); from += BATCH) {
-            List<byte[]> words = new ArrayList<>();
-            words.add(SREM);
-            words.add(key);
-            words.addAll(removed.subList(from, Math.min(removed.size(), from + BATCH)));
-            call.propagateAlso(words.toArray(byte[][]::new));
+        for (int from = 0; from < removed.size(); from += SREM_BATCH_SIZE) {
+            List<byte[]> argv = new ArrayList<>();
+            argv.add(SREM);
+            argv.add(key);
+            argv.addAll(removed.subList(from, Math.min(removed.size(), from + SREM_BATCH_SIZE)));
+            call.propagateAlso(argv.toArray(byte[][]::new));
         }
     }
 
@@ -114,7 +114,7 @@ final class SetRandom {
     }
 
     private static CallOutcome srandmemberCount(Call call) {
-        long count = Words.integer(call.args(), 2);
+        long count = NumericArgs.parseLong(call.args(), 2);
         if (count == Long.MIN_VALUE) {
             throw new CommandError(
                     "ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807");
@@ -125,18 +125,18 @@ final class SetRandom {
             return reply.array(0);
         }
         if (count < 0) {
-            if (-count > MAX_DRAWS) {
+            if (-count > MAX_SAMPLES) {
                 throw new CommandError("ERR value is out of range");
             }
             reply.array(-count);
-            for (long left = -count; left > 0; left--) {
+            for (long remaining = -count; remaining > 0; remaining--) {
                 reply.bulk(set.random(call.random()));
             }
             return reply.done();
         }
-        Collection<byte[]> chosen = distinct(call, set, count);
-        reply.array(chosen.size());
-        chosen.forEach(reply::bulk);
+        Collection<byte[]> selected = distinct(call, set, count);
+        reply.array(selected.size());
+        selected.forEach(reply::bulk);
         return reply.done();
     }
 
@@ -146,29 +146,29 @@ final class SetRandom {
      */
     private static Collection<byte[]> distinct(Call call, SetValue set, long count) {
         RandomSource random = call.random();
-        Growth growth = Growth.toReply(call, null);
-        if (set.isTable() && count < set.size() / FEW) {
-            Map<ByteBuffer, byte[]> drawn = new LinkedHashMap<>();
-            while (drawn.size() < count) {
+        MemoryBudget budget = MemoryBudget.forReply(call, null);
+        if (set.isTable() && count < set.size() / SAMPLING_RATIO) {
+            Map<ByteBuffer, byte[]> sampled = new LinkedHashMap<>();
+            while (sampled.size() < count) {
                 byte[] member = set.random(random);
-                if (drawn.put(ByteBuffer.wrap(member), member) == null) {
-                    growth.add(member.length);
+                if (sampled.put(ByteBuffer.wrap(member), member) == null) {
+                    budget.add(member.length);
                 }
             }
-            return drawn.values();
+            return sampled.values();
         }
-        List<byte[]> chosen = new ArrayList<>();
+        List<byte[]> selected = new ArrayList<>();
         // Members not yet visited, and members still to select.
-        long[] left = {set.size(), Math.min(count, set.size())};
+        long[] remaining = {set.size(), Math.min(count, set.size())};
         set.forEachWhile(member -> {
-            if (random.nextInt((int) left[0]) < left[1]) {
-                growth.add(member.length);
-                chosen.add(member);
-                left[1]--;
+            if (random.nextInt((int) remaining[0]) < remaining[1]) {
+                budget.add(member.length);
+                selected.add(member);
+                remaining[1]--;
             }
-            left[0]--;
-            return left[1] > 0;
+            remaining[0]--;
+            return remaining[1] > 0;
         });
-        return chosen;
+        return selected;
     }
 }

@@ -2,7 +2,7 @@ package io.clusterjar.command.set;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
-import io.clusterjar.command.Growth;
+import io.clusterjar.command.MemoryBudget;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.ScanOptions;
 import io.clusterjar.protocol.Args;
@@ -28,21 +28,21 @@ final class SetReads {
         SetValue set = call.read(1, SetValue.class);
         Reply reply = call.reply();
         reply.array(call.args().count() - 2);
-        for (int word = 2; word < call.args().count(); word++) {
-            reply.integer(contains(set, call.args(), word));
+        for (int argIndex = 2; argIndex < call.args().count(); argIndex++) {
+            reply.integer(contains(set, call.args(), argIndex));
         }
         return reply.done();
     }
 
-    private static boolean contains(@Nullable SetValue set, Args args, int word) {
-        return set != null && set.contains(args.buffer(), args.offset(word), args.length(word));
+    private static boolean contains(@Nullable SetValue set, Args args, int argIndex) {
+        return set != null && set.contains(args.buffer(), args.offset(argIndex), args.length(argIndex));
     }
 
     static CallOutcome smembers(Call call) {
-        return members(call.reply(), call.read(1, SetValue.class));
+        return replyMembers(call.reply(), call.read(1, SetValue.class));
     }
 
-    static CallOutcome members(Reply reply, @Nullable SetValue set) {
+    static CallOutcome replyMembers(Reply reply, @Nullable SetValue set) {
         reply.set(set == null ? 0 : set.size());
         if (set != null) {
             set.forEachWhile(member -> {
@@ -59,11 +59,11 @@ final class SetReads {
         List<byte[]> found = new ArrayList<>();
         long next = 0;
         if (set != null) {
-            ScanOptions options = ScanOptions.of(call.args(), 3, false);
-            Growth growth = Growth.toReply(call, null);
+            ScanOptions options = ScanOptions.parse(call.args(), 3, false);
+            MemoryBudget budget = MemoryBudget.forReply(call, null);
             next = set.scan(cursor, options.count(), member -> {
                 if (options.matches(member)) {
-                    growth.add(member.length);
+                    budget.add(member.length);
                     found.add(member);
                 }
             });

@@ -19,14 +19,14 @@ final class SetWrites {
         SetValue set = call.write(1, SetValue.class);
         int count = args.count() - 2;
         if (set == null) {
-            set = SetValue.suiting(args.buffer(), args.offset(2), args.length(2), count, limits);
+            set = SetValue.create(args.buffer(), args.offset(2), args.length(2), count, limits);
             call.put(1, set, false);
         } else {
-            set.willGrow(count, limits);
+            set.beforeGrow(count, limits);
         }
         int added = 0;
-        for (int word = 2; word < args.count(); word++) {
-            if (set.add(args.buffer(), args.offset(word), args.length(word), limits)) {
+        for (int argIndex = 2; argIndex < args.count(); argIndex++) {
+            if (set.add(args.buffer(), args.offset(argIndex), args.length(argIndex), limits)) {
                 added++;
             }
         }
@@ -44,8 +44,8 @@ final class SetWrites {
             return call.reply().integer(0);
         }
         int removed = 0;
-        for (int word = 2; word < args.count() && set.size() > 0; word++) {
-            if (set.remove(args.buffer(), args.offset(word), args.length(word))) {
+        for (int argIndex = 2; argIndex < args.count() && set.size() > 0; argIndex++) {
+            if (set.remove(args.buffer(), args.offset(argIndex), args.length(argIndex))) {
                 removed++;
             }
         }
@@ -64,8 +64,8 @@ final class SetWrites {
         if (from == null) {
             return call.reply().integer(0);
         }
-        SetValue source = Call.castToEdit(from, SetValue.class);
-        SetValue target = Call.castToEdit(to, SetValue.class);
+        SetValue source = Call.castForWrite(from, SetValue.class);
+        SetValue target = Call.castForWrite(to, SetValue.class);
         byte[] member = args.copy(3);
         if (source == null) {
             return call.reply().integer(0);
@@ -80,7 +80,7 @@ final class SetWrites {
         removeIfEmpty(call, 1, source);
         EncodingLimits limits = Encodings.limits(call.config());
         if (target == null) {
-            target = SetValue.suiting(member, 0, member.length, 1, limits);
+            target = SetValue.create(member, 0, member.length, 1, limits);
             call.put(2, target, false);
         }
         if (target.add(member, 0, member.length, limits)) {
@@ -89,10 +89,10 @@ final class SetWrites {
         return call.reply().integer(1);
     }
 
-    static void removeIfEmpty(Call call, int word, SetValue set) {
+    static void removeIfEmpty(Call call, int argIndex, SetValue set) {
         if (set.size() == 0) {
-            call.remove(word);
-            call.notify(call.db(), call.args().copy(word), KeyEvent.GENERIC, "del");
+            call.remove(argIndex);
+            call.notify(call.db(), call.args().copy(argIndex), KeyEvent.GENERIC, "del");
         }
     }
 }

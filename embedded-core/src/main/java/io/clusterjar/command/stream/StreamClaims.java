@@ -3,8 +3,8 @@ package io.clusterjar.command.stream;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamConsumer;
 import io.clusterjar.store.StreamDelivery;
@@ -43,18 +43,17 @@ final class StreamClaims {
         this.group = group;
         this.minIdleMs = Math.max(0, minIdleMs);
         this.justId = justId;
-        consumer = StreamConsumers.seen(call, 1, group, call.args().copy(3));
+        consumer = StreamConsumers.touch(call, 1, group, call.args().copy(3));
     }
-
 
     static CallOutcome xclaim(Call call) {
         Args args = call.args();
         StreamValue stream = call.read(1, StreamValue.class);
-        StreamGroup group = StreamGroups.group(args, stream, 1, 2);
+        StreamGroup group = StreamGroups.requireGroup(args, stream, 1, 2);
         assert stream != null;
-        long minIdleMs = Words.integer(args, 4, "ERR Invalid min-idle-time argument for XCLAIM");
-        List<StreamId> ids = ids(args);
-        Options options = Options.read(call, 5 + ids.size());
+        long minIdleMs = NumericArgs.parseLong(args, 4, "ERR Invalid min-idle-time argument for XCLAIM");
+        List<StreamId> ids = parseIds(args);
+        Options options = Options.parse(call, 5 + ids.size());
         call.propagateNothing(); // Claims are propagated entry by entry.
         boolean advanced = options.lastId.isAfter(group.lastId());
         if (advanced) {
@@ -63,35 +62,35 @@ final class StreamClaims {
         StreamClaims claims = new StreamClaims(call, stream, group, minIdleMs, options.justId);
         int start = call.reply().out().length();
         int claimed = 0;
-        boolean told = false;
+        boolean propagated = false;
         for (int i = 0; i < ids.size(); i++) {
             StreamId id = ids.get(i);
             byte[] text = args.copy(5 + i);
             StreamDelivery pending = group.pending().get(id);
             if (!stream.contains(id)) {
                 if (pending != null) {
-                    claims.forget(id, text, pending);
-                    told = true;
+                    claims.removePending(id, text, pending);
+                    propagated = true;
                 }
             } else if ((pending != null && claims.isIdle(pending)) || (pending == null && options.force)) {
                 claims.claim(id, text, pending, options.deliveredAtMs, options.retryCount);
                 claimed++;
-                told = true;
+                propagated = true;
             }
         }
-        if (advanced && !told) {
-            StreamPropagation.position(call, claims.key, claims.groupName, group);
+        if (advanced && !propagated) {
+            StreamPropagation.propagateGroupId(call, claims.key, claims.groupName, group);
             call.dirty(1);
         }
-        call.reply().out().arrayBefore(start, claimed);
+        call.reply().out().insertArrayHeader(start, claimed);
         return call.reply().done();
     }
 
     /** Parses IDs from argument 5 up to the first argument that is not an ID. */
-    private static List<StreamId> ids(Args args) {
+    private static List<StreamId> parseIds(Args args) {
         List<StreamId> ids = new ArrayList<>();
-        for (int word = 5; word < args.count(); word++) {
-            StreamId id = StreamIds.strictOrNull(args, word);
+        for (int argIndex = 5; argIndex < args.count(); argIndex++) {
+            StreamId id = StreamIds.tryParseStrict(args, argIndex);
             if (id == null) {
                 break;
             }
@@ -100,38 +99,37 @@ final class StreamClaims {
         return ids;
     }
 
-
     static CallOutcome xautoclaim(Call call) {
         Args args = call.args();
         call.readEntry(1); // Counts as a lookup even if the arguments are invalid.
-        long minIdleMs = Words.integer(args, 4, "ERR Invalid min-idle-time argument for XAUTOCLAIM");
-        StreamId start = StreamIds.start(args, 5);
+        long minIdleMs = NumericArgs.parseLong(args, 4, "ERR Invalid min-idle-time argument for XAUTOCLAIM");
+        StreamId start = StreamIds.parseStart(args, 5);
         long count = DEFAULT_COUNT;
         boolean justId = false;
-        for (int word = 6; word < args.count(); word++) {
-            if (args.is(word, "count") && word + 1 < args.count()) {
-                count = Words.integer(args, ++word, 1, MAX_COUNT, "ERR COUNT must be > 0");
-            } else if (args.is(word, "justid")) {
+        for (int argIndex = 6; argIndex < args.count(); argIndex++) {
+            if (args.is(argIndex, "count") && argIndex + 1 < args.count()) {
+                count = NumericArgs.parseLong(args, ++argIndex, 1, MAX_COUNT, "ERR COUNT must be > 0");
+            } else if (args.is(argIndex, "justid")) {
                 justId = true;
             } else {
                 throw CommandError.syntax();
             }
         }
         StreamValue stream = Call.cast(call.peekEntry(1), StreamValue.class);
-        StreamGroup group = StreamGroups.group(args, stream, 1, 2);
+        StreamGroup group = StreamGroups.requireGroup(args, stream, 1, 2);
         assert stream != null;
         call.propagateNothing();
         return new StreamClaims(call, stream, group, minIdleMs, justId).claimFrom(start, count);
     }
 
     private CallOutcome claimFrom(StreamId start, long count) {
-        List<StreamId> gone = new ArrayList<>();
+        List<StreamId> deleted = new ArrayList<>();
         int at = reply.out().length();
         int claimed = 0;
-        long left = count;
+        long remaining = count;
         StreamId next = start;
         boolean more = true;
-        for (long attempts = count * ATTEMPTS_FACTOR; attempts > 0 && left > 0; attempts--) {
+        for (long attempts = count * ATTEMPTS_FACTOR; attempts > 0 && remaining > 0; attempts--) {
             Map.Entry<StreamId, StreamDelivery> pending = group.pending().ceilingEntry(next);
             more = pending != null;
             if (pending == null) {
@@ -139,54 +137,54 @@ final class StreamClaims {
             }
             StreamId id = pending.getKey();
             if (!stream.contains(id)) {
-                forget(id, id.text(), pending.getValue());
-                gone.add(id);
-                left--;
+                removePending(id, id.text(), pending.getValue());
+                deleted.add(id);
+                remaining--;
             } else if (isIdle(pending.getValue())) {
                 claim(id, id.text(), pending.getValue(), call.nowMs(), -1);
                 claimed++;
-                left--;
+                remaining--;
             }
             more = !id.equals(StreamId.MAX);
             next = id.next();
         }
         StreamId cursor = more ? group.pending().ceilingKey(next) : null;
-        reply.out().arrayBefore(at, claimed);
+        reply.out().insertArrayHeader(at, claimed);
         int end = reply.out().length();
         StreamReply.id(reply, cursor == null ? StreamId.MIN : cursor);
         reply.out().moveBefore(at, end);
-        reply.out().arrayBefore(at, 3);
-        reply.array(gone.size());
-        for (StreamId id : gone) {
+        reply.out().insertArrayHeader(at, 3);
+        reply.array(deleted.size());
+        for (StreamId id : deleted) {
             StreamReply.id(reply, id);
         }
         return reply.done();
     }
-
 
     private boolean isIdle(StreamDelivery pending) {
         return minIdleMs == 0 || call.nowMs() - pending.deliveredAtMs() >= minIdleMs;
     }
 
     /** Removes a deleted entry from the pending entries list (PEL). */
-    private void forget(StreamId id, byte[] text, StreamDelivery pending) {
-        StreamPropagation.delivery(call, key, groupName, group, text, pending);
+    private void removePending(StreamId id, byte[] text, StreamDelivery pending) {
+        StreamPropagation.propagateClaim(call, key, groupName, group, text, pending);
         call.dirty(1);
         group.acknowledge(id);
     }
 
-    private void claim(StreamId id, byte[] text, @Nullable StreamDelivery known, long deliveredAtMs, long retryCount) {
-        StreamDelivery pending = known == null ? group.deliver(id, consumer, deliveredAtMs, 1) : known;
-        group.give(id, pending, consumer);
-        long times = retryCount >= 0 ? retryCount : justId ? pending.count() : pending.count() + 1;
-        pending.delivered(deliveredAtMs, times);
+    private void claim(
+            StreamId id, byte[] text, @Nullable StreamDelivery existing, long deliveredAtMs, long retryCount) {
+        StreamDelivery pending = existing == null ? group.deliver(id, consumer, deliveredAtMs, 1) : existing;
+        group.assign(id, pending, consumer);
+        long deliveryCount = retryCount >= 0 ? retryCount : justId ? pending.count() : pending.count() + 1;
+        pending.setDelivered(deliveredAtMs, deliveryCount);
         if (justId) {
             StreamReply.id(reply, id);
         } else {
             StreamReply.entry(reply, stream, id);
         }
-        consumer.active(call.nowMs());
-        StreamPropagation.delivery(call, key, groupName, group, text, pending);
+        consumer.setActiveAt(call.nowMs());
+        StreamPropagation.propagateClaim(call, key, groupName, group, text, pending);
         call.dirty(1);
     }
 
@@ -198,26 +196,26 @@ final class StreamClaims {
         private long deliveredAtMs = -1;
         private StreamId lastId = StreamId.MIN;
 
-        static Options read(Call call, int from) {
+        static Options parse(Call call, int from) {
             Options options = new Options();
             Args args = call.args();
             long nowMs = call.nowMs();
-            for (int word = from; word < args.count(); word++) {
-                boolean more = word + 1 < args.count();
-                if (args.is(word, "force")) {
+            for (int argIndex = from; argIndex < args.count(); argIndex++) {
+                boolean more = argIndex + 1 < args.count();
+                if (args.is(argIndex, "force")) {
                     options.force = true;
-                } else if (args.is(word, "justid")) {
+                } else if (args.is(argIndex, "justid")) {
                     options.justId = true;
-                } else if (more && args.is(word, "idle")) {
-                    options.deliveredAtMs = nowMs - number(args, ++word, "IDLE");
-                } else if (more && args.is(word, "time")) {
-                    options.deliveredAtMs = number(args, ++word, "TIME");
-                } else if (more && args.is(word, "retrycount")) {
-                    options.retryCount = number(args, ++word, "RETRYCOUNT");
-                } else if (more && args.is(word, "lastid")) {
-                    options.lastId = StreamIds.strict(args, ++word);
+                } else if (more && args.is(argIndex, "idle")) {
+                    options.deliveredAtMs = nowMs - number(args, ++argIndex, "IDLE");
+                } else if (more && args.is(argIndex, "time")) {
+                    options.deliveredAtMs = number(args, ++argIndex, "TIME");
+                } else if (more && args.is(argIndex, "retrycount")) {
+                    options.retryCount = number(args, ++argIndex, "RETRYCOUNT");
+                } else if (more && args.is(argIndex, "lastid")) {
+                    options.lastId = StreamIds.parseStrict(args, ++argIndex);
                 } else {
-                    throw new CommandError("ERR Unrecognized XCLAIM option '" + args.text(word) + "'");
+                    throw new CommandError("ERR Unrecognized XCLAIM option '" + args.text(argIndex) + "'");
                 }
             }
             if (options.deliveredAtMs < 0 || options.deliveredAtMs > nowMs) {
@@ -226,8 +224,8 @@ final class StreamClaims {
             return options;
         }
 
-        private static long number(Args args, int word, String option) {
-            return Words.integer(args, word, "ERR Invalid " + option + " option argument for XCLAIM");
+        private static long number(Args args, int argIndex, String option) {
+            return NumericArgs.parseLong(args, argIndex, "ERR Invalid " + option + " option argument for XCLAIM");
         }
     }
 }

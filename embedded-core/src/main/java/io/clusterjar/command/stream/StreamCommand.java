@@ -16,12 +16,12 @@ import static io.clusterjar.command.KeyFlag.RW;
 import static io.clusterjar.command.KeyFlag.UPDATE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of the stream commands. */
-enum StreamCommand implements CommandRow {
+enum StreamCommand implements CommandDefinition {
     XACK("xack", -4, FAST | WRITE, KeySpec.key(1, RW | UPDATE)),
     XADD("xadd", -5, DENYOOM | FAST | WRITE, KeySpec.key(1, RW | UPDATE)),
     XAUTOCLAIM("xautoclaim", -6, FAST | WRITE, KeySpec.key(1, RW | DELETE)),

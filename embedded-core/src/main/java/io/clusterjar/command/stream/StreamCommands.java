@@ -2,21 +2,21 @@ package io.clusterjar.command.stream;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
 
 /** Dispatches the stream commands. */
 public final class StreamCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return StreamCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((StreamCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((StreamCommand) definition) {
             case XACK -> StreamPending.xack(call);
             case XADD -> StreamWrites.xadd(call);
             case XAUTOCLAIM -> StreamClaims.xautoclaim(call);
@@ -33,7 +33,7 @@ public final class StreamCommands implements CommandGroup {
             case XINFO_CONSUMERS -> StreamInfo.consumers(call);
             case XINFO_GROUPS -> StreamInfo.groups(call);
             case XINFO_HELP -> Help.reply(call, "XINFO");
-            case XINFO_STREAM -> StreamInfo.one(call);
+            case XINFO_STREAM -> StreamInfo.streamInfo(call);
             case XLEN -> StreamReads.xlen(call);
             case XPENDING -> StreamPending.xpending(call);
             case XRANGE -> StreamReads.xrange(call, false);

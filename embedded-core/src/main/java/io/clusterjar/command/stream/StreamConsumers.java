@@ -19,14 +19,16 @@ final class StreamConsumers {
     }
 
     /** Returns the named consumer, creating it if necessary, and updates its seen time. */
-    static StreamConsumer seen(Call call, int word, StreamGroup group, byte[] name) {
-        KeyEntry entry = call.peekEntry(word);
+    static StreamConsumer touch(Call call, int argIndex, StreamGroup group, byte[] name) {
+        KeyEntry entry = call.peekEntry(argIndex);
         if (entry != null) {
-            entry.willChange(); // The key was looked up for reading, and a new seen time is not signalled as a change.
+            entry
+                    .beforeModify(); // The key was looked up for reading, and a new seen time is not signalled as a
+                                     // change.
         }
-        StreamConsumer known = group.consumer(name);
-        StreamConsumer consumer = known == null ? create(call, call.args().copy(word), group, name) : known;
-        consumer.seen(call.nowMs());
+        StreamConsumer existing = group.consumer(name);
+        StreamConsumer consumer = existing == null ? create(call, call.args().copy(argIndex), group, name) : existing;
+        consumer.setSeenAt(call.nowMs());
         return consumer;
     }
 }

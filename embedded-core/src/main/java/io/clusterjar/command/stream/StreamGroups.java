@@ -4,7 +4,7 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamConsumer;
 import io.clusterjar.store.StreamGroup;
@@ -22,7 +22,7 @@ final class StreamGroups {
 
     static CallOutcome create(Call call) {
         Args args = call.args();
-        Options options = Options.read(args, true);
+        Options options = Options.parse(args, true);
         StreamValue stream = call.write(KEY, StreamValue.class);
         if (stream == null && !options.makeStream) {
             throw missingKey();
@@ -32,11 +32,11 @@ final class StreamGroups {
         }
         StreamId id = args.is(ARGUMENT, "$")
                 ? (stream == null ? StreamId.MIN : stream.lastId())
-                : StreamIds.strict(args, ARGUMENT);
+                : StreamIds.parseStrict(args, ARGUMENT);
         if (stream == null) {
             stream = new StreamValue();
             call.put(KEY, stream, false);
-            call.touched(call.db(), args.copy(KEY));
+            call.signalModified(call.db(), args.copy(KEY));
         }
         if (stream.group(args.copy(GROUP)) != null) {
             throw new CommandError("BUSYGROUP Consumer Group name already exists");
@@ -48,30 +48,30 @@ final class StreamGroups {
 
     static CallOutcome setId(Call call) {
         Args args = call.args();
-        Options options = Options.read(args, false);
-        StreamValue stream = stream(call);
-        StreamGroup group = group(args, stream);
+        Options options = Options.parse(args, false);
+        StreamValue stream = requireStream(call);
+        StreamGroup group = requireGroup(args, stream);
         if (args.count() != 5 && args.count() != 7) {
             throw CommandError.wrongSubcommand(args);
         }
-        group.lastId(args.is(ARGUMENT, "$") ? stream.lastId() : StreamIds.loose(args, ARGUMENT, 0));
+        group.lastId(args.is(ARGUMENT, "$") ? stream.lastId() : StreamIds.parseLenient(args, ARGUMENT, 0));
         group.entriesRead(options.entriesRead);
         changed(call, "xgroup-setid");
         return call.reply().ok();
     }
 
     static CallOutcome destroy(Call call) {
-        if (!stream(call).removeGroup(call.args().copy(GROUP))) {
+        if (!requireStream(call).removeGroup(call.args().copy(GROUP))) {
             return call.reply().integer(0);
         }
         changed(call, "xgroup-destroy");
-        call.awaken(KEY);
+        call.signalKeyReady(KEY);
         return call.reply().integer(1);
     }
 
     static CallOutcome createConsumer(Call call) {
         Args args = call.args();
-        StreamGroup group = group(args, stream(call));
+        StreamGroup group = requireGroup(args, requireStream(call));
         byte[] name = args.copy(ARGUMENT);
         if (group.consumer(name) != null) {
             return call.reply().integer(0);
@@ -82,7 +82,7 @@ final class StreamGroups {
 
     static CallOutcome deleteConsumer(Call call) {
         Args args = call.args();
-        StreamGroup group = group(args, stream(call));
+        StreamGroup group = requireGroup(args, requireStream(call));
         StreamConsumer consumer = group.consumer(args.copy(ARGUMENT));
         if (consumer == null) {
             return call.reply().integer(0);
@@ -98,7 +98,7 @@ final class StreamGroups {
         call.notify(call.db(), call.args().copy(KEY), KeyEvent.STREAM, event);
     }
 
-    private static StreamValue stream(Call call) {
+    private static StreamValue requireStream(Call call) {
         StreamValue stream = call.write(KEY, StreamValue.class);
         if (stream == null) {
             throw missingKey();
@@ -106,7 +106,7 @@ final class StreamGroups {
         return stream;
     }
 
-    private static StreamGroup group(Args args, StreamValue stream) {
+    private static StreamGroup requireGroup(Args args, StreamValue stream) {
         StreamGroup group = stream.group(args.copy(GROUP));
         if (group == null) {
             throw noGroup(args, GROUP, KEY);
@@ -121,11 +121,11 @@ final class StreamGroups {
     }
 
     /** Returns a group. Throws {@code NOGROUP} if the stream or the group is missing. */
-    static StreamGroup group(Args args, @Nullable StreamValue stream, int key, int word) {
-        StreamGroup group = stream == null ? null : stream.group(args.copy(word));
+    static StreamGroup requireGroup(Args args, @Nullable StreamValue stream, int key, int argIndex) {
+        StreamGroup group = stream == null ? null : stream.group(args.copy(argIndex));
         if (group == null) {
             throw new CommandError(
-                    "NOGROUP No such key '" + args.text(key) + "' or consumer group '" + args.text(word) + "'");
+                    "NOGROUP No such key '" + args.text(key) + "' or consumer group '" + args.text(argIndex) + "'");
         }
         return group;
     }
@@ -141,13 +141,13 @@ final class StreamGroups {
         private boolean makeStream;
         private long entriesRead = StreamGroup.UNKNOWN;
 
-        static Options read(Args args, boolean creating) {
+        static Options parse(Args args, boolean creating) {
             Options options = new Options();
-            for (int word = ARGUMENT + 1; word < args.count(); word++) {
-                if (creating && args.is(word, "mkstream")) {
+            for (int argIndex = ARGUMENT + 1; argIndex < args.count(); argIndex++) {
+                if (creating && args.is(argIndex, "mkstream")) {
                     options.makeStream = true;
-                } else if (args.is(word, "entriesread") && word + 1 < args.count()) {
-                    options.entriesRead = Words.integer(args, ++word);
+                } else if (args.is(argIndex, "entriesread") && argIndex + 1 < args.count()) {
+                    options.entriesRead = NumericArgs.parseLong(args, ++argIndex);
                     if (options.entriesRead < 0 && options.entriesRead != StreamGroup.UNKNOWN) {
                         throw new CommandError("ERR value for ENTRIESREAD must be positive or -1");
                     }

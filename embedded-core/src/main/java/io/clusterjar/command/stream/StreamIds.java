@@ -16,38 +16,40 @@ final class StreamIds {
     }
 
     /** Parses {@code ms-seq} or {@code ms}. Rejects {@code -} and {@code +}. */
-    static StreamId strict(Args args, int word) {
-        StreamId id = strictOrNull(args, word);
+    static StreamId parseStrict(Args args, int argIndex) {
+        StreamId id = tryParseStrict(args, argIndex);
         if (id == null) {
             throw invalid();
         }
         return id;
     }
 
-    static @Nullable StreamId strictOrNull(Args args, int word) {
-        return isEdge(args, word) ? null : parse(args.buffer(), args.offset(word), args.length(word), 0);
+    static @Nullable StreamId tryParseStrict(Args args, int argIndex) {
+        return isMinOrMax(args, argIndex)
+                ? null
+                : parse(args.buffer(), args.offset(argIndex), args.length(argIndex), 0);
     }
 
     /** Parses an ID, accepting {@code -} as the minimum and {@code +} as the maximum. */
-    static StreamId loose(Args args, int word, long missingSeq) {
-        if (isEdge(args, word)) {
-            return args.buffer()[args.offset(word)] == '-' ? StreamId.MIN : StreamId.MAX;
+    static StreamId parseLenient(Args args, int argIndex, long missingSeq) {
+        if (isMinOrMax(args, argIndex)) {
+            return args.buffer()[args.offset(argIndex)] == '-' ? StreamId.MIN : StreamId.MAX;
         }
-        StreamId id = parse(args.buffer(), args.offset(word), args.length(word), missingSeq);
+        StreamId id = parse(args.buffer(), args.offset(argIndex), args.length(argIndex), missingSeq);
         if (id == null) {
             throw invalid();
         }
         return id;
     }
 
-    private static boolean isEdge(Args args, int word) {
-        return args.is(word, "-") || args.is(word, "+");
+    private static boolean isMinOrMax(Args args, int argIndex) {
+        return args.is(argIndex, "-") || args.is(argIndex, "+");
     }
 
     /** Parses the start of a range. A {@code (} prefix makes it exclusive. */
-    static StreamId start(Args args, int word) {
-        StreamId id = bound(args, word, 0);
-        if (!isExclusive(args, word)) {
+    static StreamId parseStart(Args args, int argIndex) {
+        StreamId id = parseBound(args, argIndex, 0);
+        if (!isExclusive(args, argIndex)) {
             return id;
         }
         if (id.equals(StreamId.MAX)) {
@@ -57,9 +59,9 @@ final class StreamIds {
     }
 
     /** Parses the end of a range. A {@code (} prefix makes it exclusive. */
-    static StreamId end(Args args, int word) {
-        StreamId id = bound(args, word, -1);
-        if (!isExclusive(args, word)) {
+    static StreamId parseEnd(Args args, int argIndex) {
+        StreamId id = parseBound(args, argIndex, -1);
+        if (!isExclusive(args, argIndex)) {
             return id;
         }
         if (id.isZero()) {
@@ -68,18 +70,18 @@ final class StreamIds {
         return id.previous();
     }
 
-    private static boolean isExclusive(Args args, int word) {
-        return args.length(word) > 1 && args.buffer()[args.offset(word)] == '(';
+    private static boolean isExclusive(Args args, int argIndex) {
+        return args.length(argIndex) > 1 && args.buffer()[args.offset(argIndex)] == '(';
     }
 
-    private static StreamId bound(Args args, int word, long missingSeq) {
-        if (!isExclusive(args, word)) {
-            return loose(args, word, missingSeq);
+    private static StreamId parseBound(Args args, int argIndex, long missingSeq) {
+        if (!isExclusive(args, argIndex)) {
+            return parseLenient(args, argIndex, missingSeq);
         }
-        int at = args.offset(word) + 1;
-        int length = args.length(word) - 1;
-        boolean edge = length == 1 && (args.buffer()[at] == '-' || args.buffer()[at] == '+');
-        StreamId id = edge ? null : parse(args.buffer(), at, length, missingSeq);
+        int at = args.offset(argIndex) + 1;
+        int length = args.length(argIndex) - 1;
+        boolean minOrMax = length == 1 && (args.buffer()[at] == '-' || args.buffer()[at] == '+');
+        StreamId id = minOrMax ? null : parse(args.buffer(), at, length, missingSeq);
         if (id == null) {
             throw invalid();
         }
@@ -87,23 +89,23 @@ final class StreamIds {
     }
 
     /** Returns true for {@code ms-*}, which requests an automatic sequence number. */
-    static boolean leavesSeqOpen(Args args, int word) {
-        int end = args.offset(word) + args.length(word);
-        return args.length(word) > 2
+    static boolean hasAutoSeq(Args args, int argIndex) {
+        int end = args.offset(argIndex) + args.length(argIndex);
+        return args.length(argIndex) > 2
                 && args.buffer()[end - 1] == '*'
-                && dash(args.buffer(), args.offset(word), args.length(word)) == end - 2;
+                && indexOfDash(args.buffer(), args.offset(argIndex), args.length(argIndex)) == end - 2;
     }
 
     /** Parses {@code ms-*} as an ID with sequence number 0. */
-    static StreamId withOpenSeq(Args args, int word) {
-        StreamId id = parse(args.buffer(), args.offset(word), args.length(word) - 2, 0);
-        if (id == null || args.length(word) > MAX_LENGTH) {
+    static StreamId parseAutoSeq(Args args, int argIndex) {
+        StreamId id = parse(args.buffer(), args.offset(argIndex), args.length(argIndex) - 2, 0);
+        if (id == null || args.length(argIndex) > MAX_LENGTH) {
             throw invalid();
         }
         return id;
     }
 
-    private static int dash(byte[] bytes, int offset, int length) {
+    private static int indexOfDash(byte[] bytes, int offset, int length) {
         int at = offset;
         while (at < offset + length && bytes[at] != '-') {
             at++;
@@ -113,23 +115,23 @@ final class StreamIds {
 
     private static @Nullable StreamId parse(byte[] bytes, int offset, int length, long missingSeq) {
         int end = offset + length;
-        int dash = dash(bytes, offset, length);
-        if (length > MAX_LENGTH || !Unsigned.is(bytes, offset, dash)) {
+        int dash = indexOfDash(bytes, offset, length);
+        if (length > MAX_LENGTH || !Unsigned.isValid(bytes, offset, dash)) {
             return null;
         }
         long ms = Unsigned.value(bytes, offset, dash);
         if (dash == end) {
             return new StreamId(ms, missingSeq);
         }
-        return Unsigned.is(bytes, dash + 1, end) ? new StreamId(ms, Unsigned.value(bytes, dash + 1, end)) : null;
+        return Unsigned.isValid(bytes, dash + 1, end) ? new StreamId(ms, Unsigned.value(bytes, dash + 1, end)) : null;
     }
 
     /** Parses unsigned 64-bit integers like {@code strtoull}, which accepts leading whitespace, a sign and zeros. */
     private static final class Unsigned {
         private static final int MAX_SAFE_DIGITS = 18;
 
-        static boolean is(byte[] bytes, int from, int to) {
-            int at = digits(bytes, from, to);
+        static boolean isValid(byte[] bytes, int from, int to) {
+            int at = skipPrefix(bytes, from, to);
             if (at == to || (bytes[from] == '-' && isCanonical(bytes, from + 1, to))) {
                 return false;
             }
@@ -156,7 +158,7 @@ final class StreamIds {
         }
 
         static long value(byte[] bytes, int from, int to) {
-            int at = digits(bytes, from, to);
+            int at = skipPrefix(bytes, from, to);
             boolean negative = at > from && bytes[at - 1] == '-';
             long value = 0;
             for (; at < to; at++) {
@@ -165,7 +167,7 @@ final class StreamIds {
             return negative ? -value : value;
         }
 
-        private static int digits(byte[] bytes, int from, int to) {
+        private static int skipPrefix(byte[] bytes, int from, int to) {
             int at = from;
             while (at < to && (bytes[at] == ' ' || (bytes[at] >= '\t' && bytes[at] <= '\r'))) {
                 at++;

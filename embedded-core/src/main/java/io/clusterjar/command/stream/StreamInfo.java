@@ -3,8 +3,8 @@ package io.clusterjar.command.stream;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamConsumer;
 import io.clusterjar.store.StreamCursor;
@@ -24,7 +24,7 @@ final class StreamInfo {
 
     private StreamInfo() {}
 
-    private static StreamValue stream(Call call) {
+    private static StreamValue requireStream(Call call) {
         StreamValue stream = call.read(KEY, StreamValue.class);
         if (stream == null) {
             throw new CommandError("ERR no such key");
@@ -34,7 +34,7 @@ final class StreamInfo {
 
     static CallOutcome consumers(Call call) {
         Reply reply = call.reply();
-        StreamGroup group = stream(call).group(call.args().copy(3));
+        StreamGroup group = requireStream(call).group(call.args().copy(3));
         if (group == null) {
             throw StreamGroups.noGroup(call.args(), 3, KEY);
         }
@@ -53,7 +53,7 @@ final class StreamInfo {
 
     static CallOutcome groups(Call call) {
         Reply reply = call.reply();
-        StreamValue stream = stream(call);
+        StreamValue stream = requireStream(call);
         reply.array(stream.groups().size());
         for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
             StreamGroup group = entry.getValue();
@@ -62,33 +62,33 @@ final class StreamInfo {
             reply.bulk(entry.getKey());
             field(reply, "consumers", group.consumers().size());
             field(reply, "pending", group.pending().size());
-            progress(reply, stream, group);
+            writeProgress(reply, stream, group);
         }
         return reply.done();
     }
 
-    private static void progress(Reply reply, StreamValue stream, StreamGroup group) {
+    private static void writeProgress(Reply reply, StreamValue stream, StreamGroup group) {
         field(reply, "last-delivered-id", group.lastId());
-        known(reply, "entries-read", group.entriesRead(), group.entriesRead() != StreamGroup.UNKNOWN);
+        optionalField(reply, "entries-read", group.entriesRead(), group.entriesRead() != StreamGroup.UNKNOWN);
         OptionalLong lag = stream.lag(group);
-        known(reply, "lag", lag.orElse(0), lag.isPresent());
+        optionalField(reply, "lag", lag.orElse(0), lag.isPresent());
     }
 
-    static CallOutcome one(Call call) {
-        StreamValue stream = stream(call);
+    static CallOutcome streamInfo(Call call) {
+        StreamValue stream = requireStream(call);
         Args args = call.args();
         if (args.count() == 3) {
-            return brief(call.reply(), stream);
+            return summary(call.reply(), stream);
         }
-        boolean counted = args.count() == 6;
-        if ((args.count() != 4 && !counted) || !args.is(3, "full") || (counted && !args.is(4, "count"))) {
+        boolean hasCount = args.count() == 6;
+        if ((args.count() != 4 && !hasCount) || !args.is(3, "full") || (hasCount && !args.is(4, "count"))) {
             throw CommandError.wrongSubcommand(args);
         }
-        long count = counted ? Words.integer(args, 5) : DEFAULT_COUNT;
+        long count = hasCount ? NumericArgs.parseLong(args, 5) : DEFAULT_COUNT;
         return full(call.reply(), stream, count < 0 ? DEFAULT_COUNT : count);
     }
 
-    private static void counters(Reply reply, StreamValue stream) {
+    private static void writeCounters(Reply reply, StreamValue stream) {
         field(reply, "length", stream.length());
         field(reply, "radix-tree-keys", stream.nodeCount());
         field(reply, "radix-tree-nodes", stream.radixTreeNodes());
@@ -98,16 +98,16 @@ final class StreamInfo {
         field(reply, "recorded-first-entry-id", stream.firstId());
     }
 
-    private static CallOutcome brief(Reply reply, StreamValue stream) {
+    private static CallOutcome summary(Reply reply, StreamValue stream) {
         reply.map(COMMON_FIELDS + 3);
-        counters(reply, stream);
+        writeCounters(reply, stream);
         field(reply, "groups", stream.groups().size());
-        edge(reply, "first-entry", stream.cursor(StreamId.MIN, StreamId.MAX, false));
-        edge(reply, "last-entry", stream.cursor(StreamId.MIN, StreamId.MAX, true));
+        writeEdgeEntry(reply, "first-entry", stream.cursor(StreamId.MIN, StreamId.MAX, false));
+        writeEdgeEntry(reply, "last-entry", stream.cursor(StreamId.MIN, StreamId.MAX, true));
         return reply.done();
     }
 
-    private static void edge(Reply reply, String name, StreamCursor cursor) {
+    private static void writeEdgeEntry(Reply reply, String name, StreamCursor cursor) {
         reply.bulk(name);
         if (cursor.next()) {
             StreamReply.entry(reply, cursor);
@@ -118,7 +118,7 @@ final class StreamInfo {
 
     private static CallOutcome full(Reply reply, StreamValue stream, long count) {
         reply.map(COMMON_FIELDS + 2);
-        counters(reply, stream);
+        writeCounters(reply, stream);
         reply.bulk("entries");
         StreamReply.entries(reply, stream.cursor(StreamId.MIN, StreamId.MAX, false), count);
         reply.bulk("groups");
@@ -128,7 +128,7 @@ final class StreamInfo {
             reply.map(7);
             reply.bulk("name");
             reply.bulk(entry.getKey());
-            progress(reply, stream, group);
+            writeProgress(reply, stream, group);
             field(reply, "pel-count", group.pending().size());
             pending(reply, group.pending(), count, true);
             reply.bulk("consumers");
@@ -149,10 +149,10 @@ final class StreamInfo {
     private static void pending(
             Reply reply, NavigableMap<StreamId, StreamDelivery> pending, long count, boolean withConsumer) {
         reply.bulk("pending");
-        long shown = count == 0 ? pending.size() : Math.min(count, pending.size());
-        reply.array(shown);
+        long remaining = count == 0 ? pending.size() : Math.min(count, pending.size());
+        reply.array(remaining);
         for (Map.Entry<StreamId, StreamDelivery> entry : pending.entrySet()) {
-            if (shown-- == 0) {
+            if (remaining-- == 0) {
                 break;
             }
             reply.array(withConsumer ? 4 : 3);
@@ -175,9 +175,9 @@ final class StreamInfo {
         StreamReply.id(reply, id);
     }
 
-    private static void known(Reply reply, String name, long value, boolean known) {
+    private static void optionalField(Reply reply, String name, long value, boolean present) {
         reply.bulk(name);
-        if (known) {
+        if (present) {
             reply.integer(value);
         } else {
             reply.nullBulk();

@@ -3,8 +3,8 @@ package io.clusterjar.command.stream;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamConsumer;
 import io.clusterjar.store.StreamDelivery;
@@ -28,7 +28,7 @@ final class StreamPending {
         }
         StreamId[] ids = new StreamId[args.count() - 3];
         for (int i = 0; i < ids.length; i++) {
-            ids[i] = StreamIds.strict(args, i + 3);
+            ids[i] = StreamIds.parseStrict(args, i + 3);
         }
         int acknowledged = 0;
         for (StreamId id : ids) {
@@ -40,29 +40,29 @@ final class StreamPending {
 
     static CallOutcome xpending(Call call) {
         Args args = call.args();
-        int words = args.count();
-        if (words == 3) {
+        int argCount = args.count();
+        if (argCount == 3) {
             return summary(call.reply(), group(call));
         }
-        if (words < 6 || words > 9) {
+        if (argCount < 6 || argCount > 9) {
             throw CommandError.syntax();
         }
-        int startWord = 3;
+        int startArg = 3;
         long minIdleMs = 0;
         if (args.is(3, "idle")) {
-            minIdleMs = Words.integer(args, 4);
-            if (words < 8) {
+            minIdleMs = NumericArgs.parseLong(args, 4);
+            if (argCount < 8) {
                 throw CommandError.syntax();
             }
-            startWord = 5;
+            startArg = 5;
         }
-        long count = Words.integer(args, startWord + 2);
-        StreamId start = StreamIds.start(args, startWord);
-        StreamId end = StreamIds.end(args, startWord + 1);
+        long count = NumericArgs.parseLong(args, startArg + 2);
+        StreamId start = StreamIds.parseStart(args, startArg);
+        StreamId end = StreamIds.parseEnd(args, startArg + 1);
         StreamGroup group = group(call);
         NavigableMap<StreamId, StreamDelivery> pending = group.pending();
-        if (startWord + 3 < words) {
-            StreamConsumer consumer = group.consumer(args.copy(startWord + 3));
+        if (startArg + 3 < argCount) {
+            StreamConsumer consumer = group.consumer(args.copy(startArg + 3));
             if (consumer == null) {
                 return call.reply().array(0);
             }
@@ -74,7 +74,7 @@ final class StreamPending {
     }
 
     private static StreamGroup group(Call call) {
-        return StreamGroups.group(call.args(), call.read(1, StreamValue.class), 1, 2);
+        return StreamGroups.requireGroup(call.args(), call.read(1, StreamValue.class), 1, 2);
     }
 
     /** Replies with the pending count, the lowest and highest ID, and the count per consumer. */
@@ -88,11 +88,11 @@ final class StreamPending {
         }
         StreamReply.id(reply, group.pending().firstKey());
         StreamReply.id(reply, group.pending().lastKey());
-        List<StreamConsumer> busy = group.consumers().stream()
+        List<StreamConsumer> withPending = group.consumers().stream()
                 .filter(consumer -> !consumer.pending().isEmpty())
                 .toList();
-        reply.array(busy.size());
-        for (StreamConsumer consumer : busy) {
+        reply.array(withPending.size());
+        for (StreamConsumer consumer : withPending) {
             reply.array(2);
             reply.bulk(consumer.name());
             reply.bulkInteger(consumer.pending().size());
@@ -120,7 +120,7 @@ final class StreamPending {
                 found++;
             }
         }
-        reply.out().arrayBefore(start, found);
+        reply.out().insertArrayHeader(start, found);
         return reply.done();
     }
 }

@@ -22,7 +22,8 @@ final class StreamPropagation {
     private StreamPropagation() {}
 
     /** Propagates a pending entry's owner, delivery time and delivery count. */
-    static void delivery(Call call, byte[] key, byte[] name, StreamGroup group, byte[] id, StreamDelivery delivery) {
+    static void propagateClaim(
+            Call call, byte[] key, byte[] name, StreamGroup group, byte[] id, StreamDelivery delivery) {
         call.propagateAlso(
                 XCLAIM,
                 key,
@@ -41,12 +42,12 @@ final class StreamPropagation {
     }
 
     /** Propagates the group's last delivered ID and read counter. */
-    static void position(Call call, byte[] key, byte[] name, StreamGroup group) {
+    static void propagateGroupId(Call call, byte[] key, byte[] name, StreamGroup group) {
         call.propagateAlso(
                 XGROUP, SETID, key, name, group.lastId().text(), ENTRIESREAD, Bytes.decimal(group.entriesRead()));
     }
 
-    static void consumer(Call call, byte[] key, byte[] name, byte[] consumer) {
+    static void propagateConsumer(Call call, byte[] key, byte[] name, byte[] consumer) {
         call.propagateAlso(XGROUP, CREATECONSUMER, key, name, consumer);
     }
 }

@@ -3,9 +3,9 @@ package io.clusterjar.command.stream;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.Timeouts;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamConsumer;
 import io.clusterjar.store.StreamCursor;
@@ -46,31 +46,30 @@ final class StreamReader {
     static CallOutcome read(Call call, boolean grouped) {
         StreamReader reader = new StreamReader(call, grouped);
         call.propagateNothing(); // Deliveries are propagated entry by entry.
-        reader.readOptions();
-        reader.readIds();
+        reader.parseOptions();
+        reader.parseIds();
         return reader.serve();
     }
 
-
-    private void readOptions() {
-        for (int word = 1; word < args.count() && firstKey == 0; word++) {
-            int more = args.count() - word - 1;
-            if (more > 0 && args.is(word, "block")) {
-                if (call.isOfScript()) {
+    private void parseOptions() {
+        for (int argIndex = 1; argIndex < args.count() && firstKey == 0; argIndex++) {
+            int remaining = args.count() - argIndex - 1;
+            if (remaining > 0 && args.is(argIndex, "block")) {
+                if (call.isFromScript()) {
                     throw new CommandError(
                             "ERR " + args.text(0) + " command is not allowed with BLOCK option from scripts");
                 }
-                timeoutMs = Timeouts.ms(call, ++word);
-            } else if (more > 0 && args.is(word, "count")) {
-                count = Math.max(0, Words.integer(args, ++word));
-            } else if (more > 0 && args.is(word, "streams")) {
-                readStreams(word + 1);
-            } else if (more > 1 && args.is(word, "group")) {
-                onlyInGroups("GROUP");
-                groupName = args.copy(++word);
-                consumerName = args.copy(++word);
-            } else if (args.is(word, "noack")) {
-                onlyInGroups("NOACK");
+                timeoutMs = Timeouts.ms(call, ++argIndex);
+            } else if (remaining > 0 && args.is(argIndex, "count")) {
+                count = Math.max(0, NumericArgs.parseLong(args, ++argIndex));
+            } else if (remaining > 0 && args.is(argIndex, "streams")) {
+                parseStreams(argIndex + 1);
+            } else if (remaining > 1 && args.is(argIndex, "group")) {
+                requireGroupMode("GROUP");
+                groupName = args.copy(++argIndex);
+                consumerName = args.copy(++argIndex);
+            } else if (args.is(argIndex, "noack")) {
+                requireGroupMode("NOACK");
                 noAck = true;
             } else {
                 throw CommandError.syntax();
@@ -84,24 +83,24 @@ final class StreamReader {
         }
     }
 
-    private void readStreams(int word) {
-        if ((args.count() - word) % 2 != 0) {
+    private void parseStreams(int argIndex) {
+        if ((args.count() - argIndex) % 2 != 0) {
             throw new CommandError("ERR Unbalanced '" + (grouped ? "xreadgroup" : "xread")
                     + "' list of streams: for each stream key an ID or '" + (grouped ? '>' : '$')
                     + "' must be specified.");
         }
-        firstKey = word;
-        keys = (args.count() - word) / 2;
+        firstKey = argIndex;
+        keys = (args.count() - argIndex) / 2;
     }
 
-    private void onlyInGroups(String option) {
+    private void requireGroupMode(String option) {
         if (!grouped) {
             throw new CommandError(
                     "ERR The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
         }
     }
 
-    private void readIds() {
+    private void parseIds() {
         after = new StreamId[keys];
         groups = new StreamGroup[keys];
         for (int i = 0; i < keys; i++) {
@@ -109,7 +108,7 @@ final class StreamReader {
             if (groupName != null) {
                 groups[i] = group(stream, groupName, firstKey + i);
             }
-            after[i] = readId(firstKey + keys + i, stream);
+            after[i] = parseId(firstKey + keys + i, stream);
         }
     }
 
@@ -122,8 +121,8 @@ final class StreamReader {
         return group;
     }
 
-    private StreamId readId(int word, @Nullable StreamValue stream) {
-        if (args.is(word, "$")) {
+    private StreamId parseId(int argIndex, @Nullable StreamValue stream) {
+        if (args.is(argIndex, "$")) {
             if (grouped) {
                 throw new CommandError("ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the "
                         + "history of this consumer by specifying a proper ID, or use the > ID to get new messages. "
@@ -131,16 +130,15 @@ final class StreamReader {
             }
             return stream == null ? StreamId.MIN : stream.lastId();
         }
-        if (args.is(word, ">")) {
+        if (args.is(argIndex, ">")) {
             if (!grouped) {
                 throw new CommandError("ERR The > ID can be specified only when calling XREADGROUP using the GROUP "
                         + "<group> <consumer> option.");
             }
             return StreamId.MAX;
         }
-        return StreamIds.strict(args, word);
+        return StreamIds.parseStrict(args, argIndex);
     }
-
 
     private CallOutcome serve() {
         int start = reply.out().length();
@@ -154,28 +152,28 @@ final class StreamReader {
         }
         if (served > 0) {
             if (reply.out().version() == 2) {
-                reply.out().arrayBefore(start, served);
+                reply.out().insertArrayHeader(start, served);
             } else {
-                reply.out().mapBefore(start, served);
+                reply.out().insertMapHeader(start, served);
             }
             return reply.done();
         }
         return timeoutMs < 0
                 ? reply.nullArray()
-                : call.waitForKeys(again(), firstKey, firstKey + keys - 1, ValueType.STREAM, timeoutMs, grouped);
+                : call.blockForKeys(retryArgs(), firstKey, firstKey + keys - 1, ValueType.STREAM, timeoutMs, grouped);
     }
 
     /** Returns the command to retry after blocking, with {@code $} replaced by the last ID at the time of blocking. */
-    private Args again() {
-        byte[][] words = args.toArray();
+    private Args retryArgs() {
+        byte[][] argv = args.toArray();
         for (int i = 0; i < keys; i++) {
-            int word = firstKey + keys + i;
-            words[word] = args.is(word, "$") ? after[i].text() : words[word];
+            int argIndex = firstKey + keys + i;
+            argv[argIndex] = args.is(argIndex, "$") ? after[i].text() : argv[argIndex];
         }
-        return Args.of(words);
+        return Args.of(argv);
     }
 
-    private void key(int i) {
+    private void writeKey(int i) {
         if (reply.out().version() == 2) {
             reply.array(2);
         }
@@ -183,11 +181,11 @@ final class StreamReader {
     }
 
     private boolean servePlain(int i, StreamValue stream) {
-        StreamId last = stream.length() == 0 ? null : stream.edge(false);
+        StreamId last = stream.length() == 0 ? null : stream.edgeId(false);
         if (last == null || !last.isAfter(after[i])) {
             return false;
         }
-        key(i);
+        writeKey(i);
         StreamReply.entries(reply, stream.cursor(after[i].next(), StreamId.MAX, false), count);
         return true;
     }
@@ -196,26 +194,26 @@ final class StreamReader {
         byte[] key = args.copy(firstKey + i);
         StreamConsumer consumer = consumer(firstKey + i, key, group);
         if (!after[i].equals(StreamId.MAX)) {
-            key(i);
-            history(stream, consumer, after[i].next());
+            writeKey(i);
+            replyPending(stream, consumer, after[i].next());
             call.dirty(1);
             return true;
         }
-        StreamId last = stream.length() == 0 ? null : stream.edge(false);
+        StreamId last = stream.length() == 0 ? null : stream.edgeId(false);
         if (last == null || !last.isAfter(group.lastId())) {
             return false;
         }
-        key(i);
+        writeKey(i);
         deliver(key, stream, group, consumer);
         call.dirty(1);
         return true;
     }
 
-    private StreamConsumer consumer(int word, byte[] key, StreamGroup group) {
+    private StreamConsumer consumer(int argIndex, byte[] key, StreamGroup group) {
         if (noAck && groupName != null && group.consumer(consumerName) == null) {
-            StreamPropagation.consumer(call, key, groupName, consumerName);
+            StreamPropagation.propagateConsumer(call, key, groupName, consumerName);
         }
-        return StreamConsumers.seen(call, word, group, consumerName);
+        return StreamConsumers.touch(call, argIndex, group, consumerName);
     }
 
     /** Delivers the entries after the group's last delivered ID. */
@@ -230,31 +228,31 @@ final class StreamReader {
             stream.advance(group, id);
             StreamReply.entry(reply, cursor);
             if (!noAck) {
-                StreamDelivery delivery = delivered(group, consumer, id);
-                StreamPropagation.delivery(call, key, name, group, id.text(), delivery);
+                StreamDelivery delivery = recordDelivery(group, consumer, id);
+                StreamPropagation.propagateClaim(call, key, name, group, id.text(), delivery);
             }
             found++;
         }
         if (noAck && found > 0) {
-            StreamPropagation.position(call, key, name, group);
+            StreamPropagation.propagateGroupId(call, key, name, group);
         }
-        reply.out().arrayBefore(start, found);
+        reply.out().insertArrayHeader(start, found);
     }
 
     /** Records a delivery. The entry can already be pending if the group's ID was moved back. */
-    private StreamDelivery delivered(StreamGroup group, StreamConsumer consumer, StreamId id) {
-        consumer.active(call.nowMs());
+    private StreamDelivery recordDelivery(StreamGroup group, StreamConsumer consumer, StreamId id) {
+        consumer.setActiveAt(call.nowMs());
         StreamDelivery pending = group.pending().get(id);
         if (pending == null) {
             return group.deliver(id, consumer, call.nowMs(), 1);
         }
-        group.give(id, pending, consumer);
-        pending.delivered(call.nowMs(), 1);
+        group.assign(id, pending, consumer);
+        pending.setDelivered(call.nowMs(), 1);
         return pending;
     }
 
     /** Replies with the consumer's pending entries. A deleted entry has its ID and a null body. */
-    private void history(StreamValue stream, StreamConsumer consumer, StreamId from) {
+    private void replyPending(StreamValue stream, StreamConsumer consumer, StreamId from) {
         int start = reply.out().length();
         long found = 0;
         for (Map.Entry<StreamId, StreamDelivery> pending :
@@ -264,7 +262,7 @@ final class StreamReader {
             }
             StreamDelivery delivery = pending.getValue();
             if (StreamReply.entry(reply, stream, pending.getKey())) {
-                delivery.delivered(call.nowMs(), delivery.count() + 1);
+                delivery.setDelivered(call.nowMs(), delivery.count() + 1);
             } else {
                 reply.array(2);
                 StreamReply.id(reply, pending.getKey());
@@ -272,6 +270,6 @@ final class StreamReader {
             }
             found++;
         }
-        reply.out().arrayBefore(start, found);
+        reply.out().insertArrayHeader(start, found);
     }
 }

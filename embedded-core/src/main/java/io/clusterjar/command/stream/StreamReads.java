@@ -3,7 +3,7 @@ package io.clusterjar.command.stream;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamId;
 import io.clusterjar.store.StreamValue;
@@ -19,14 +19,14 @@ final class StreamReads {
 
     static CallOutcome xrange(Call call, boolean reverse) {
         Args args = call.args();
-        StreamId start = StreamIds.start(args, reverse ? 3 : 2);
-        StreamId end = StreamIds.end(args, reverse ? 2 : 3);
+        StreamId start = StreamIds.parseStart(args, reverse ? 3 : 2);
+        StreamId end = StreamIds.parseEnd(args, reverse ? 2 : 3);
         long count = -1;
-        for (int word = 4; word < args.count(); word += 2) {
-            if (!args.is(word, "count") || word + 1 == args.count()) {
+        for (int argIndex = 4; argIndex < args.count(); argIndex += 2) {
+            if (!args.is(argIndex, "count") || argIndex + 1 == args.count()) {
                 throw CommandError.syntax();
             }
-            count = Math.max(0, Words.integer(args, word + 1));
+            count = Math.max(0, NumericArgs.parseLong(args, argIndex + 1));
         }
         StreamValue stream = call.read(1, StreamValue.class);
         if (stream == null) {

@@ -41,7 +41,7 @@ final class StreamReply {
             entry(reply, cursor);
             found++;
         }
-        reply.out().arrayBefore(start, found);
+        reply.out().insertArrayHeader(start, found);
     }
 
     /** Writes the entry with the given ID. Returns false and writes nothing if it does not exist. */

@@ -4,7 +4,7 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamId;
@@ -17,20 +17,20 @@ final class StreamWrites {
 
     static CallOutcome xadd(Call call) {
         Args args = call.args();
-        StreamTrim trim = StreamTrim.read(call, true);
-        int fields = trim.idWord + 1;
+        StreamTrimOptions trim = StreamTrimOptions.parse(call, true);
+        int fields = trim.idArg + 1;
         if (args.count() - fields < 2 || (args.count() - fields) % 2 == 1) {
             throw new CommandError("ERR wrong number of arguments for 'xadd' command");
         }
-        StreamId wanted = trim.id;
-        if (wanted != null && !trim.openSeq && wanted.isZero()) {
+        StreamId requested = trim.id;
+        if (requested != null && !trim.autoSeq && requested.isZero()) {
             throw new CommandError("ERR The ID specified in XADD must be greater than 0-0");
         }
         StreamValue stream = call.write(1, StreamValue.class);
         if (stream == null && trim.noMakeStream) {
             return call.reply().nullBulk();
         }
-        StreamId id = nextId(call, stream == null ? StreamId.MIN : stream.lastId(), wanted, trim.openSeq);
+        StreamId id = nextId(call, stream == null ? StreamId.MIN : stream.lastId(), requested, trim.autoSeq);
         checkSize(args, fields);
         if (stream == null) {
             stream = new StreamValue();
@@ -43,32 +43,32 @@ final class StreamWrites {
                 call.config().number(ConfigKey.STREAM_NODE_MAX_BYTES),
                 call.config().number(ConfigKey.STREAM_NODE_MAX_ENTRIES));
         call.changed(1, KeyEvent.STREAM, "xadd");
-        call.awaken(1);
-        if (trim.trims() && trim.trim(stream) > 0) {
+        call.signalKeyReady(1);
+        if (trim.hasStrategy() && trim.trim(stream) > 0) {
             call.notify(call.db(), args.copy(1), KeyEvent.STREAM, "xtrim");
         }
         byte[] text = id.text();
-        if (wanted == null || trim.openSeq || trim.isApproximate()) {
-            byte[][] words = args.toArray();
-            words[trim.idWord] = wanted == null || trim.openSeq ? text : words[trim.idWord];
+        if (requested == null || trim.autoSeq || trim.isApproximate()) {
+            byte[][] argv = args.toArray();
+            argv[trim.idArg] = requested == null || trim.autoSeq ? text : argv[trim.idArg];
             if (trim.isApproximate()) {
-                trim.rewrite(words, stream);
+                trim.rewrite(argv, stream);
             }
-            call.propagateAs(words);
+            call.propagateAs(argv);
         }
         return call.reply().bulk(text);
     }
 
-    private static StreamId nextId(Call call, StreamId last, @Nullable StreamId wanted, boolean openSeq) {
+    private static StreamId nextId(Call call, StreamId last, @Nullable StreamId requested, boolean autoSeq) {
         if (last.equals(StreamId.MAX)) {
             throw new CommandError("ERR The stream has exhausted the last possible ID, unable to add more items");
         }
-        if (wanted == null) {
+        if (requested == null) {
             long nowMs = call.nowMs();
             return Long.compareUnsigned(nowMs, last.ms()) > 0 ? new StreamId(nowMs, 0) : last.next();
         }
-        boolean follows = openSeq && wanted.ms() == last.ms() && last.seq() != -1;
-        StreamId id = follows ? last.next() : wanted;
+        boolean sameMs = autoSeq && requested.ms() == last.ms() && last.seq() != -1;
+        StreamId id = sameMs ? last.next() : requested;
         if (!id.isAfter(last)) {
             throw new CommandError("ERR The ID specified in XADD is equal or smaller than the target stream top item");
         }
@@ -77,8 +77,8 @@ final class StreamWrites {
 
     private static void checkSize(Args args, int from) {
         long bytes = 0;
-        for (int word = from; word < args.count(); word++) {
-            bytes += args.length(word);
+        for (int argIndex = from; argIndex < args.count(); argIndex++) {
+            bytes += args.length(argIndex);
         }
         if (bytes > StreamValue.MAX_NODE_BYTES) {
             throw new CommandError("ERR Elements are too large to be stored");
@@ -86,22 +86,22 @@ final class StreamWrites {
     }
 
     static CallOutcome xtrim(Call call) {
-        StreamTrim trim = StreamTrim.read(call, false);
+        StreamTrimOptions trim = StreamTrimOptions.parse(call, false);
         StreamValue stream = call.write(1, StreamValue.class);
         if (stream == null) {
             return call.reply().integer(0);
         }
-        long gone = trim.trim(stream);
-        if (gone > 0) {
+        long removed = trim.trim(stream);
+        if (removed > 0) {
             call.changed(1, KeyEvent.STREAM, "xtrim");
-            call.dirty(gone - 1);
+            call.dirty(removed - 1);
             if (trim.isApproximate()) {
-                byte[][] words = call.args().toArray();
-                trim.rewrite(words, stream);
-                call.propagateAs(words);
+                byte[][] argv = call.args().toArray();
+                trim.rewrite(argv, stream);
+                call.propagateAs(argv);
             }
         }
-        return call.reply().integer(gone);
+        return call.reply().integer(removed);
     }
 
     static CallOutcome xdel(Call call) {
@@ -112,7 +112,7 @@ final class StreamWrites {
         }
         StreamId[] ids = new StreamId[args.count() - 2];
         for (int i = 0; i < ids.length; i++) {
-            ids[i] = StreamIds.strict(args, i + 2);
+            ids[i] = StreamIds.parseStrict(args, i + 2);
         }
         int deleted = 0;
         for (StreamId id : ids) {
@@ -127,18 +127,18 @@ final class StreamWrites {
 
     static CallOutcome xsetid(Call call) {
         Args args = call.args();
-        StreamId id = StreamIds.strict(args, 2);
+        StreamId id = StreamIds.parseStrict(args, 2);
         long entriesAdded = -1;
         StreamId maxDeleted = StreamId.MIN;
-        for (int word = 3; word < args.count(); word += 2) {
-            boolean more = word + 1 < args.count();
-            if (more && args.is(word, "entriesadded")) {
-                entriesAdded = Words.integer(args, word + 1);
+        for (int argIndex = 3; argIndex < args.count(); argIndex += 2) {
+            boolean more = argIndex + 1 < args.count();
+            if (more && args.is(argIndex, "entriesadded")) {
+                entriesAdded = NumericArgs.parseLong(args, argIndex + 1);
                 if (entriesAdded < 0) {
                     throw new CommandError("ERR entries_added must be positive");
                 }
-            } else if (more && args.is(word, "maxdeletedid")) {
-                maxDeleted = StreamIds.strict(args, word + 1);
+            } else if (more && args.is(argIndex, "maxdeletedid")) {
+                maxDeleted = StreamIds.parseStrict(args, argIndex + 1);
                 if (id.isBefore(maxDeleted)) {
                     throw new CommandError(
                             "ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id");
@@ -168,7 +168,7 @@ final class StreamWrites {
         if (id.isBefore(stream.maxDeletedId())) {
             throw new CommandError("ERR The ID specified in XSETID is smaller than current max_deleted_entry_id");
         }
-        StreamId top = stream.length() == 0 ? null : stream.edge(false);
+        StreamId top = stream.length() == 0 ? null : stream.edgeId(false);
         if (top == null) {
             return;
         }

@@ -4,9 +4,9 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.StringLimits;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.StringValue;
@@ -49,15 +49,15 @@ final class LcsCommand {
         boolean lengthOnly = false;
         boolean withMatchLength = false;
         long minMatchLength = 0;
-        for (int word = 3; word < args.count(); word++) {
-            if (args.is(word, "idx")) {
+        for (int argIndex = 3; argIndex < args.count(); argIndex++) {
+            if (args.is(argIndex, "idx")) {
                 indexes = true;
-            } else if (args.is(word, "len")) {
+            } else if (args.is(argIndex, "len")) {
                 lengthOnly = true;
-            } else if (args.is(word, "withmatchlen")) {
+            } else if (args.is(argIndex, "withmatchlen")) {
                 withMatchLength = true;
-            } else if (args.is(word, "minmatchlen") && word + 1 < args.count()) {
-                minMatchLength = Math.max(0, Words.integer(args, ++word));
+            } else if (args.is(argIndex, "minmatchlen") && argIndex + 1 < args.count()) {
+                minMatchLength = Math.max(0, NumericArgs.parseLong(args, ++argIndex));
             } else {
                 throw CommandError.syntax();
             }
@@ -69,7 +69,7 @@ final class LcsCommand {
         if (lengths > StringLimits.maxLengthBytes(call) / Integer.BYTES) {
             throw new CommandError("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
-        call.claim(lengths * Integer.BYTES);
+        call.reserveMemory(lengths * Integer.BYTES);
         LcsCommand lcs = new LcsCommand(a.toBytes(), b.toBytes());
         lcs.minMatchLength = minMatchLength;
         lcs.withMatchLength = withMatchLength;
@@ -77,7 +77,7 @@ final class LcsCommand {
         if (lengthOnly) {
             return call.reply().integer(lcs.length(lcs.a.length, lcs.b.length));
         }
-        lcs.walk();
+        lcs.backtrack();
         return indexes ? lcs.replyRanges(call.reply()) : call.reply().bulk(lcs.common);
     }
 
@@ -104,11 +104,11 @@ final class LcsCommand {
         }
     }
 
-    private void walk() {
+    private void backtrack() {
         int i = a.length;
         int j = b.length;
-        int left = length(i, j);
-        common = new byte[left];
+        int remaining = length(i, j);
+        common = new byte[remaining];
         int aStart = a.length; // a.length means that no range is open.
         int aEnd = 0;
         int bStart = 0;
@@ -116,7 +116,7 @@ final class LcsCommand {
         while (i > 0 && j > 0) {
             boolean emit = false;
             if (a[i - 1] == b[j - 1]) {
-                common[left - 1] = a[i - 1];
+                common[remaining - 1] = a[i - 1];
                 if (aStart == a.length) {
                     aStart = i - 1;
                     aEnd = i - 1;
@@ -129,7 +129,7 @@ final class LcsCommand {
                     emit = true;
                 }
                 emit |= aStart == 0 || bStart == 0;
-                left--;
+                remaining--;
                 i--;
                 j--;
             } else {

@@ -8,14 +8,14 @@ import static io.clusterjar.command.KeySpec.key;
 import static io.clusterjar.command.KeySpec.keys;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 import io.clusterjar.protocol.Args;
 
 /** Metadata of the string commands. */
-enum StringCommand implements CommandRow {
+enum StringCommand implements CommandDefinition {
     APPEND("append", 3, WRITE | DENYOOM | FAST, AclCategory.STRING, key(1, KeyFlag.RW | KeyFlag.INSERT)),
     DECR("decr", 2, WRITE | DENYOOM | FAST, AclCategory.STRING, key(1, KeyFlag.RW | KeyFlag.ACCESS | KeyFlag.UPDATE)),
     DECRBY(
@@ -59,7 +59,7 @@ enum StringCommand implements CommandRow {
             AclCategory.STRING,
             new KeySpec.Varying(
                     key(1, KeyFlag.RW | KeyFlag.ACCESS | KeyFlag.UPDATE | KeyFlag.VARIABLE_FLAGS),
-                    StringCommand::doneBySet)),
+                    StringCommand::setKeyFlags)),
     SETEX("setex", 4, WRITE | DENYOOM, AclCategory.STRING, key(1, KeyFlag.OW | KeyFlag.UPDATE)),
     SETNX("setnx", 3, WRITE | DENYOOM | FAST, AclCategory.STRING, key(1, KeyFlag.OW | KeyFlag.INSERT)),
     SETRANGE("setrange", 4, WRITE | DENYOOM, AclCategory.STRING, key(1, KeyFlag.RW | KeyFlag.UPDATE)),
@@ -77,9 +77,9 @@ enum StringCommand implements CommandRow {
         return spec;
     }
 
-    private static int doneBySet(Args args) {
-        for (int word = 3; word < args.count(); word++) {
-            if (args.is(word, "get")) {
+    private static int setKeyFlags(Args args) {
+        for (int argIndex = 3; argIndex < args.count(); argIndex++) {
+            if (args.is(argIndex, "get")) {
                 return KeyFlag.RW | KeyFlag.ACCESS | KeyFlag.UPDATE;
             }
         }

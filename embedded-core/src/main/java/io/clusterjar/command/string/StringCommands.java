@@ -2,19 +2,19 @@ package io.clusterjar.command.string;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 
 /** Dispatches the string commands. */
 public final class StringCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return StringCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((StringCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((StringCommand) definition) {
             case APPEND -> StringEdits.append(call);
             case DECR -> StringCounters.add(call, -1);
             case DECRBY -> StringCounters.decrBy(call);

@@ -2,13 +2,13 @@ package io.clusterjar.command.string;
 
 import static io.clusterjar.base.Bytes.latin1;
 
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.LongDouble;
-import io.clusterjar.base.NotANumber;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +18,11 @@ final class StringCounters {
     private StringCounters() {}
 
     static CallOutcome incrBy(Call call) {
-        return add(call, Words.integer(call.args(), 2));
+        return add(call, NumericArgs.parseLong(call.args(), 2));
     }
 
     static CallOutcome decrBy(Call call) {
-        long amount = Words.integer(call.args(), 2);
+        long amount = NumericArgs.parseLong(call.args(), 2);
         if (amount == Long.MIN_VALUE) {
             throw new CommandError("ERR decrement would overflow");
         }
@@ -31,7 +31,7 @@ final class StringCounters {
 
     static CallOutcome add(Call call, long amount) {
         StringValue value = call.write(1, StringValue.class);
-        long old = integer(value);
+        long old = parseInteger(value);
         long sum = old + amount;
         if (((old ^ sum) & (amount ^ sum)) < 0) {
             throw new CommandError("ERR increment or decrement would overflow");
@@ -45,10 +45,10 @@ final class StringCounters {
         return call.reply().integer(sum);
     }
 
-    private static long integer(@Nullable StringValue value) {
+    private static long parseInteger(@Nullable StringValue value) {
         try {
             return value == null ? 0 : value.parseInteger();
-        } catch (NotANumber e) {
+        } catch (InvalidNumberException e) {
             throw CommandError.notAnInteger();
         }
     }
@@ -61,7 +61,7 @@ final class StringCounters {
             byte[] old = value == null ? latin1("0") : text(value);
             sum = LongDouble.parse(old, 0, old.length)
                     .plus(LongDouble.parse(args.buffer(), args.offset(2), args.length(2)));
-        } catch (NotANumber e) {
+        } catch (InvalidNumberException e) {
             throw CommandError.notAFloat();
         }
         if (!sum.isFinite()) {
@@ -80,7 +80,7 @@ final class StringCounters {
      */
     private static byte[] text(StringValue value) {
         if (value.lengthBytes() > LongDouble.MAX_LENGTH) {
-            throw NotANumber.INSTANCE;
+            throw InvalidNumberException.INSTANCE;
         }
         return value.toBytes();
     }

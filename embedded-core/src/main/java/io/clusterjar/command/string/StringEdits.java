@@ -4,8 +4,8 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.StringLimits;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class StringEdits {
 
     static CallOutcome setRange(Call call) {
         Args args = call.args();
-        long offset = Words.integer(args, 2);
+        long offset = NumericArgs.parseLong(args, 2);
         if (offset < 0) {
             throw new CommandError("ERR offset is out of range");
         }
@@ -54,6 +54,6 @@ final class StringEdits {
         if (lengthBytes > StringLimits.maxLengthBytes(call)) {
             throw new CommandError("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
         }
-        StringLimits.claim(call, value, lengthBytes, count);
+        StringLimits.reserveMemory(call, value, lengthBytes, count);
     }
 }

@@ -3,8 +3,8 @@ package io.clusterjar.command.string;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +33,8 @@ final class StringReads {
         Reply reply = call.reply();
         int count = call.args().count();
         reply.array(count - 1L);
-        for (int word = 1; word < count; word++) {
-            KeyEntry entry = call.readEntry(word);
+        for (int argIndex = 1; argIndex < count; argIndex++) {
+            KeyEntry entry = call.readEntry(argIndex);
             bulk(reply, entry != null && entry.value() instanceof StringValue value ? value : null);
         }
         return reply.done();
@@ -46,8 +46,8 @@ final class StringReads {
     }
 
     static CallOutcome getRange(Call call) {
-        long start = Words.integer(call.args(), 2);
-        long end = Words.integer(call.args(), 3);
+        long start = NumericArgs.parseLong(call.args(), 2);
+        long end = NumericArgs.parseLong(call.args(), 3);
         StringValue value = call.read(1, StringValue.class);
         int length = value == null ? 0 : value.lengthBytes();
         boolean crossed = start < 0 && end < 0 && start > end;

@@ -16,9 +16,8 @@ import io.clusterjar.store.StringValue;
 final class StringWrites {
     private StringWrites() {}
 
-
     static CallOutcome set(Call call) {
-        StoreOptions options = StoreOptions.ofSet(call);
+        StringOptions options = StringOptions.ofSet(call);
         StringValue old = null;
         if (options.get()) {
             old = call.read(1, StringValue.class);
@@ -32,7 +31,7 @@ final class StringWrites {
         }
         store(call, 2, options.expireAtMs(), options.keepTtl());
         if (options.expires()) {
-            if (!options.atMillisecond()) {
+            if (!options.isPxAt()) {
                 propagateExpiring(call, 2, options.expireAtMs());
             }
         } else if (options.get()) {
@@ -52,7 +51,7 @@ final class StringWrites {
     /** Implements {@code SETEX} and {@code PSETEX}. */
     static CallOutcome setEx(Call call, long unitMs) {
         String name = unitMs == 1 ? "psetex" : "setex";
-        long expireAtMs = StoreOptions.expireAtMs(call, 2, unitMs, call.nowMs(), name);
+        long expireAtMs = StringOptions.expireAtMs(call, 2, unitMs, call.nowMs(), name);
         store(call, 3, expireAtMs, false);
         propagateExpiring(call, 3, expireAtMs);
         return call.reply().ok();
@@ -66,9 +65,9 @@ final class StringWrites {
     }
 
     /** Stores an argument under the key at argument 1 and signals the change. */
-    private static void store(Call call, int word, long expireAtMs, boolean keepTtl) {
+    private static void store(Call call, int argIndex, long expireAtMs, boolean keepTtl) {
         Args args = call.args();
-        StringValue value = StringValue.of(args.buffer(), args.offset(word), args.length(word));
+        StringValue value = StringValue.of(args.buffer(), args.offset(argIndex), args.length(argIndex));
         KeyEntry entry = call.put(1, value, keepTtl);
         call.changed(1, KeyEvent.STRING, "set");
         if (expireAtMs == KeyEntry.NEVER) {
@@ -78,22 +77,21 @@ final class StringWrites {
         call.notify(call.db(), entry.key(), KeyEvent.GENERIC, "expire");
     }
 
-    private static void propagateExpiring(Call call, int word, long expireAtMs) {
+    private static void propagateExpiring(Call call, int argIndex, long expireAtMs) {
         Args args = call.args();
-        call.propagateAs(latin1("SET"), args.copy(1), args.copy(word), latin1("PXAT"), decimal(expireAtMs));
+        call.propagateAs(latin1("SET"), args.copy(1), args.copy(argIndex), latin1("PXAT"), decimal(expireAtMs));
     }
 
     private static byte[][] withoutGet(Args args) {
-        byte[][] words = new byte[args.count()][];
+        byte[][] argv = new byte[args.count()][];
         int count = 0;
-        for (int word = 0; word < args.count(); word++) {
-            if (word < 3 || !args.is(word, "get")) {
-                words[count++] = args.copy(word);
+        for (int argIndex = 0; argIndex < args.count(); argIndex++) {
+            if (argIndex < 3 || !args.is(argIndex, "get")) {
+                argv[count++] = args.copy(argIndex);
             }
         }
-        return java.util.Arrays.copyOf(words, count);
+        return java.util.Arrays.copyOf(argv, count);
     }
-
 
     static CallOutcome mset(Call call) {
         checkPairs(call, "mset");
@@ -103,8 +101,8 @@ final class StringWrites {
 
     static CallOutcome msetNx(Call call) {
         checkPairs(call, "msetnx");
-        for (int word = 1; word < call.args().count(); word += 2) {
-            if (call.writeEntry(word) != null) {
+        for (int argIndex = 1; argIndex < call.args().count(); argIndex += 2) {
+            if (call.writeEntry(argIndex) != null) {
                 return call.reply().integer(0);
             }
         }
@@ -120,12 +118,14 @@ final class StringWrites {
 
     private static void storePairs(Call call) {
         Args args = call.args();
-        for (int word = 1; word < args.count(); word += 2) {
-            call.put(word, StringValue.of(args.buffer(), args.offset(word + 1), args.length(word + 1)), false);
-            call.changed(word, KeyEvent.STRING, "set");
+        for (int argIndex = 1; argIndex < args.count(); argIndex += 2) {
+            call.put(
+                    argIndex,
+                    StringValue.of(args.buffer(), args.offset(argIndex + 1), args.length(argIndex + 1)),
+                    false);
+            call.changed(argIndex, KeyEvent.STRING, "set");
         }
     }
-
 
     static CallOutcome getDel(Call call) {
         StringValue value = call.read(1, StringValue.class);
@@ -138,20 +138,20 @@ final class StringWrites {
     }
 
     static CallOutcome getEx(Call call) {
-        StoreOptions options = StoreOptions.ofGetEx(call);
+        StringOptions options = StringOptions.ofGetEx(call);
         KeyEntry entry = call.readEntry(1);
         StringValue value = Call.cast(entry, StringValue.class);
-        long expireAtMs = entry == null ? KeyEntry.NEVER : options.readTime(call);
+        long expireAtMs = entry == null ? KeyEntry.NEVER : options.parseExpiry(call);
         StringReads.bulk(call.reply(), value);
         if (entry == null) {
             return call.reply().done();
         }
         byte[] key = entry.key();
-        if (options.absolute() && expireAtMs <= call.nowMs() && !call.obeysMaster()) {
+        if (options.isAbsolute() && expireAtMs <= call.nowMs() && !call.mustObey()) {
             call.remove(1);
             call.changed(1, KeyEvent.GENERIC, "del");
-            boolean lazily = call.config().flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
-            call.propagateAs(latin1(lazily ? "UNLINK" : "DEL"), key);
+            boolean lazy = call.config().flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
+            call.propagateAs(latin1(lazy ? "UNLINK" : "DEL"), key);
         } else if (options.expires()) {
             call.db().setExpire(entry, expireAtMs);
             call.changed(1, KeyEvent.GENERIC, "expire");

@@ -2,7 +2,7 @@ package io.clusterjar.command.zset;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.SetValue;
@@ -28,26 +28,26 @@ final class AlgebraOptions {
     long limit;
 
     private final Args args;
-    private final int numkeysWord;
+    private final int numkeysArg;
     private final SetOperation operation;
     private final boolean stores;
-    private final boolean onlySize;
+    private final boolean cardinalityOnly;
 
-    private AlgebraOptions(Args args, int numkeysWord, SetOperation operation, boolean stores, boolean onlySize) {
+    private AlgebraOptions(Args args, int numkeysArg, SetOperation operation, boolean stores, boolean cardinalityOnly) {
         this.args = args;
-        this.numkeysWord = numkeysWord;
+        this.numkeysArg = numkeysArg;
         this.operation = operation;
         this.stores = stores;
-        this.onlySize = onlySize;
+        this.cardinalityOnly = cardinalityOnly;
     }
 
     /** Parses the keys and options. {@code name} is the command name for error replies. */
-    static AlgebraOptions read(
-            Call call, String name, int numkeysWord, SetOperation operation, boolean stores, boolean onlySize) {
-        AlgebraOptions options = new AlgebraOptions(call.args(), numkeysWord, operation, stores, onlySize);
-        int word = options.readKeys(call, name);
-        while (word < call.args().count()) {
-            word = options.readOption(word);
+    static AlgebraOptions parse(
+            Call call, String name, int numkeysArg, SetOperation operation, boolean stores, boolean cardinalityOnly) {
+        AlgebraOptions options = new AlgebraOptions(call.args(), numkeysArg, operation, stores, cardinalityOnly);
+        int argIndex = options.parseKeys(call, name);
+        while (argIndex < call.args().count()) {
+            argIndex = options.parseOption(argIndex);
         }
         if (operation != SetOperation.DIFFERENCE) {
             options.sources.sort(Comparator.comparingInt(Source::size));
@@ -55,53 +55,54 @@ final class AlgebraOptions {
         return options;
     }
 
-    private int readKeys(Call call, String name) {
-        long keys = Words.integer(args, numkeysWord);
+    private int parseKeys(Call call, String name) {
+        long keys = NumericArgs.parseLong(args, numkeysArg);
         if (keys < 1) {
             throw new CommandError("ERR at least 1 input key is needed for '" + name + "' command");
         }
-        if (keys > args.count() - numkeysWord - 1) {
+        if (keys > args.count() - numkeysArg - 1) {
             throw CommandError.syntax();
         }
-        int end = numkeysWord + 1 + (int) keys;
-        for (int word = numkeysWord + 1; word < end; word++) {
-            sources.add(Source.of(call.readEntry(word)));
+        int end = numkeysArg + 1 + (int) keys;
+        for (int argIndex = numkeysArg + 1; argIndex < end; argIndex++) {
+            sources.add(Source.of(call.readEntry(argIndex)));
         }
         return end;
     }
 
-    private int readOption(int word) {
-        int left = args.count() - word;
-        boolean combines = operation != SetOperation.DIFFERENCE && !onlySize;
-        if (combines && left >= sources.size() + 1 && args.is(word, "weights")) {
+    private int parseOption(int argIndex) {
+        int remaining = args.count() - argIndex;
+        boolean combines = operation != SetOperation.DIFFERENCE && !cardinalityOnly;
+        if (combines && remaining >= sources.size() + 1 && args.is(argIndex, "weights")) {
             for (int i = 0; i < sources.size(); i++) {
-                sources.get(i).weight = Words.number(args, word + 1 + i, "ERR weight value is not a float");
+                sources.get(i).weight =
+                        NumericArgs.parseDouble(args, argIndex + 1 + i, "ERR weight value is not a float");
             }
-            return word + 1 + sources.size();
+            return argIndex + 1 + sources.size();
         }
-        if (combines && left >= 2 && args.is(word, "aggregate")) {
-            aggregate = aggregate(word + 1);
-            return word + 2;
+        if (combines && remaining >= 2 && args.is(argIndex, "aggregate")) {
+            aggregate = parseAggregate(argIndex + 1);
+            return argIndex + 2;
         }
-        if (!stores && !onlySize && args.is(word, "withscores")) {
+        if (!stores && !cardinalityOnly && args.is(argIndex, "withscores")) {
             withScores = true;
-            return word + 1;
+            return argIndex + 1;
         }
-        if (onlySize && left >= 2 && args.is(word, "limit")) {
-            limit = Words.integer(args, word + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
-            return word + 2;
+        if (cardinalityOnly && remaining >= 2 && args.is(argIndex, "limit")) {
+            limit = NumericArgs.parseLong(args, argIndex + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
+            return argIndex + 2;
         }
         throw CommandError.syntax();
     }
 
-    private Aggregate aggregate(int word) {
-        if (args.is(word, "sum")) {
+    private Aggregate parseAggregate(int argIndex) {
+        if (args.is(argIndex, "sum")) {
             return Aggregate.SUM;
         }
-        if (args.is(word, "min")) {
+        if (args.is(argIndex, "min")) {
             return Aggregate.MIN;
         }
-        if (args.is(word, "max")) {
+        if (args.is(argIndex, "max")) {
             return Aggregate.MAX;
         }
         throw CommandError.syntax();

@@ -1,10 +1,10 @@
 package io.clusterjar.command.zset;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.NotANumber;
+import io.clusterjar.base.InvalidNumberException;
 import io.clusterjar.base.Numbers;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SortedSetValue;
 
@@ -17,16 +17,16 @@ interface MemberRange {
     int end(SortedSetValue set);
 
     /** Parses a range from the arguments at {@code min} and {@code max}. */
-    static MemberRange read(Args args, int min, int max, RangeKind kind) {
+    static MemberRange parse(Args args, int min, int max, RangeKind kind) {
         return switch (kind) {
-            case RANK -> new Ranks(Words.integer(args, min), Words.integer(args, max), false);
-            case SCORE -> Scores.read(args, min, max);
-            case LEX -> Names.read(args, min, max);
+            case RANK -> new ByRank(NumericArgs.parseLong(args, min), NumericArgs.parseLong(args, max), false);
+            case SCORE -> ByScore.parse(args, min, max);
+            case LEX -> ByLex.parse(args, min, max);
         };
     }
 
     /** A range of ranks. Negative ranks count from the end, and {@code reverse} selects descending order. */
-    record Ranks(long start, long stop, boolean reverse) implements MemberRange {
+    record ByRank(long start, long stop, boolean reverse) implements MemberRange {
         @Override
         public int first(SortedSetValue set) {
             return reverse ? set.size() - to(set) : from(set);
@@ -49,28 +49,28 @@ interface MemberRange {
     }
 
     /** A score range. An open bound is exclusive. */
-    record Scores(double min, boolean minOpen, double max, boolean maxOpen) implements MemberRange {
-        static Scores read(Args args, int minWord, int maxWord) {
-            boolean minOpen = isOpen(args, minWord);
-            boolean maxOpen = isOpen(args, maxWord);
-            return new Scores(score(args, minWord, minOpen), minOpen, score(args, maxWord, maxOpen), maxOpen);
+    record ByScore(double min, boolean minOpen, double max, boolean maxOpen) implements MemberRange {
+        static ByScore parse(Args args, int minArg, int maxArg) {
+            boolean minOpen = isOpen(args, minArg);
+            boolean maxOpen = isOpen(args, maxArg);
+            return new ByScore(parseScore(args, minArg, minOpen), minOpen, parseScore(args, maxArg, maxOpen), maxOpen);
         }
 
-        private static boolean isOpen(Args args, int word) {
-            return args.length(word) > 0 && args.buffer()[args.offset(word)] == '(';
+        private static boolean isOpen(Args args, int argIndex) {
+            return args.length(argIndex) > 0 && args.buffer()[args.offset(argIndex)] == '(';
         }
 
         /** Parses like {@code strtod}: an empty string is 0, and an overflow is infinite. */
-        private static double score(Args args, int word, boolean open) {
+        private static double parseScore(Args args, int argIndex, boolean open) {
             int skip = open ? 1 : 0;
-            int length = args.length(word) - skip;
+            int length = args.length(argIndex) - skip;
             if (length == 0) {
                 return 0;
             }
             try {
-                return Numbers.parseDouble(args.buffer(), args.offset(word) + skip, length);
-            } catch (NotANumber e) {
-                String text = Bytes.text(args.buffer(), args.offset(word) + skip, length);
+                return Numbers.parseDouble(args.buffer(), args.offset(argIndex) + skip, length);
+            } catch (InvalidNumberException e) {
+                String text = Bytes.text(args.buffer(), args.offset(argIndex) + skip, length);
                 if (text.stripLeading().matches("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?")) {
                     return Double.parseDouble(text);
                 }
@@ -90,9 +90,9 @@ interface MemberRange {
     }
 
     /** A lexicographical range. */
-    record Names(Bound min, Bound max) implements MemberRange {
-        static Names read(Args args, int minWord, int maxWord) {
-            return new Names(Bound.read(args, minWord), Bound.read(args, maxWord));
+    record ByLex(Bound min, Bound max) implements MemberRange {
+        static ByLex parse(Args args, int minArg, int maxArg) {
+            return new ByLex(Bound.parse(args, minArg), Bound.parse(args, maxArg));
         }
 
         @Override
@@ -108,17 +108,17 @@ interface MemberRange {
 
     /** A lexicographical bound: {@code -}, {@code +}, {@code [member} or {@code (member}. */
     record Bound(int infinity, byte[] member, boolean open) {
-        static Bound read(Args args, int word) {
-            int length = args.length(word);
-            int mark = length == 0 ? 0 : args.buffer()[args.offset(word)];
-            if (length == 1 && (mark == '-' || mark == '+')) {
-                return new Bound(mark == '-' ? -1 : 1, Bytes.EMPTY, true);
+        static Bound parse(Args args, int argIndex) {
+            int length = args.length(argIndex);
+            int prefix = length == 0 ? 0 : args.buffer()[args.offset(argIndex)];
+            if (length == 1 && (prefix == '-' || prefix == '+')) {
+                return new Bound(prefix == '-' ? -1 : 1, Bytes.EMPTY, true);
             }
-            if (mark != '(' && mark != '[') {
+            if (prefix != '(' && prefix != '[') {
                 throw new CommandError("ERR min or max not valid string range item");
             }
-            int from = args.offset(word) + 1;
-            return new Bound(0, java.util.Arrays.copyOfRange(args.buffer(), from, from + length - 1), mark == '(');
+            int from = args.offset(argIndex) + 1;
+            return new Bound(0, java.util.Arrays.copyOfRange(args.buffer(), from, from + length - 1), prefix == '(');
         }
 
         int count(SortedSetValue set, boolean orEqual) {

@@ -15,7 +15,7 @@ final class ScoredReply implements SortedSetValue.Visitor {
         inPairs = withScores && reply.out().version() > 2;
     }
 
-    void head(long count) {
+    void writeHeader(long count) {
         reply.array(withScores && !inPairs ? 2 * count : count);
     }
 

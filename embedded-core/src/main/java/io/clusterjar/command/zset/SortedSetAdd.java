@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Encodings;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.SortedSetValue;
@@ -38,47 +38,47 @@ final class SortedSetAdd {
     }
 
     private CallOutcome run() {
-        int first = readOptions();
-        int words = args.count() - first;
-        if (words == 0 || words % 2 != 0) {
+        int first = parseOptions();
+        int remaining = args.count() - first;
+        if (remaining == 0 || remaining % 2 != 0) {
             throw CommandError.syntax();
         }
-        checkOptions(words / 2);
-        double[] scores = new double[words / 2];
+        checkOptions(remaining / 2);
+        double[] scores = new double[remaining / 2];
         for (int i = 0; i < scores.length; i++) {
-            scores[i] = Words.number(args, first + 2 * i);
+            scores[i] = NumericArgs.parseDouble(args, first + 2 * i);
         }
         SortedSetValue set = call.write(1, SortedSetValue.class);
-        boolean fresh = set == null;
+        boolean created = set == null;
         if (set == null) {
             if (onlyExisting) {
                 return increment ? call.reply().nullBulk() : call.reply().integer(0);
             }
             set = new SortedSetValue();
         }
-        return add(set, fresh, scores, first);
+        return add(set, created, scores, first);
     }
 
-    private int readOptions() {
-        int word = 2;
-        for (; word < args.count(); word++) {
-            if (args.is(word, "nx")) {
+    private int parseOptions() {
+        int argIndex = 2;
+        for (; argIndex < args.count(); argIndex++) {
+            if (args.is(argIndex, "nx")) {
                 onlyNew = true;
-            } else if (args.is(word, "xx")) {
+            } else if (args.is(argIndex, "xx")) {
                 onlyExisting = true;
-            } else if (args.is(word, "gt")) {
+            } else if (args.is(argIndex, "gt")) {
                 onlyGreater = true;
-            } else if (args.is(word, "lt")) {
+            } else if (args.is(argIndex, "lt")) {
                 onlyLess = true;
-            } else if (args.is(word, "ch")) {
+            } else if (args.is(argIndex, "ch")) {
                 countChanged = true;
-            } else if (args.is(word, "incr")) {
+            } else if (args.is(argIndex, "incr")) {
                 increment = true;
             } else {
-                return word;
+                return argIndex;
             }
         }
-        return word;
+        return argIndex;
     }
 
     private void checkOptions(int pairs) {
@@ -93,14 +93,14 @@ final class SortedSetAdd {
         }
     }
 
-    private CallOutcome add(SortedSetValue set, boolean fresh, double[] scores, int first) {
+    private CallOutcome add(SortedSetValue set, boolean created, double[] scores, int first) {
         EncodingLimits limits = Encodings.limits(call.config());
-        set.willGrow(scores.length, fresh ? args.length(first + 1) : 0, limits);
+        set.beforeGrow(scores.length, created ? args.length(first + 1) : 0, limits);
         double last = Double.NaN;
         for (int i = 0; i < scores.length; i++) {
             last = addOne(set, first + 2 * i + 1, scores[i], limits);
         }
-        if (fresh) {
+        if (created) {
             call.put(1, set, false);
         }
         if (added + updated > 0) {
@@ -114,10 +114,10 @@ final class SortedSetAdd {
     }
 
     /** Adds or updates a member. Returns its new score, or NaN if an option prevented the change. */
-    private double addOne(SortedSetValue set, int word, double given, EncodingLimits limits) {
+    private double addOne(SortedSetValue set, int argIndex, double given, EncodingLimits limits) {
         byte[] buffer = args.buffer();
-        int offset = args.offset(word);
-        int length = args.length(word);
+        int offset = args.offset(argIndex);
+        int length = args.length(argIndex);
         double old = set.score(buffer, offset, length);
         boolean isNew = Double.isNaN(old);
         if (isNew ? onlyExisting : onlyNew) {

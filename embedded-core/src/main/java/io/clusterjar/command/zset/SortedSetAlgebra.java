@@ -3,7 +3,7 @@ package io.clusterjar.command.zset;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.Encodings;
-import io.clusterjar.command.Growth;
+import io.clusterjar.command.MemoryBudget;
 import io.clusterjar.command.zset.AlgebraOptions.Source;
 import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.SortedSetValue;
@@ -15,16 +15,16 @@ final class SortedSetAlgebra {
     private SortedSetAlgebra() {}
 
     static CallOutcome reply(Call call, SetOperation operation) {
-        AlgebraOptions options = AlgebraOptions.read(call, name(call), 1, operation, false, false);
+        AlgebraOptions options = AlgebraOptions.parse(call, name(call), 1, operation, false, false);
         SortedSetValue result = combine(call, options, operation, false);
         ScoredReply reply = new ScoredReply(call.reply(), options.withScores);
-        reply.head(result.size());
+        reply.writeHeader(result.size());
         result.forRange(0, result.size(), false, reply);
         return call.reply().done();
     }
 
     static CallOutcome store(Call call, SetOperation operation, String event) {
-        AlgebraOptions options = AlgebraOptions.read(call, name(call), 2, operation, true, false);
+        AlgebraOptions options = AlgebraOptions.parse(call, name(call), 2, operation, true, false);
         EncodingLimits limits = Encodings.limits(call.config());
         SortedSetValue result = combine(call, options, operation, true);
         result.compact(limits);
@@ -32,10 +32,10 @@ final class SortedSetAlgebra {
     }
 
     static CallOutcome zintercard(Call call) {
-        AlgebraOptions options = AlgebraOptions.read(call, name(call), 1, SetOperation.INTERSECTION, false, true);
-        long most = options.limit == 0 ? Long.MAX_VALUE : options.limit;
+        AlgebraOptions options = AlgebraOptions.parse(call, name(call), 1, SetOperation.INTERSECTION, false, true);
+        long limit = options.limit == 0 ? Long.MAX_VALUE : options.limit;
         long[] count = {0};
-        intersect(options, (member, score) -> ++count[0] < most);
+        intersect(options, (member, score) -> ++count[0] < limit);
         return call.reply().integer(count[0]);
     }
 
@@ -43,29 +43,29 @@ final class SortedSetAlgebra {
         return call.args().text(0).toLowerCase(Locale.ROOT);
     }
 
-    private static SortedSetValue combine(Call call, AlgebraOptions options, SetOperation operation, boolean stays) {
+    private static SortedSetValue combine(Call call, AlgebraOptions options, SetOperation operation, boolean stored) {
         EncodingLimits limits = Encodings.limits(call.config());
         SortedSetValue result = new SortedSetValue();
-        Growth growth = stays ? Growth.toStore(call, result) : Growth.toReply(call, result);
-        result.expand(); // A listpack would lose the sign of -0, which is visible in replies.
+        MemoryBudget budget = stored ? MemoryBudget.forStore(call, result) : MemoryBudget.forReply(call, result);
+        result.toTable(); // A listpack would lose the sign of -0, which is visible in replies.
         SortedSetValue.Visitor collect = (member, score) -> {
             result.put(member, 0, member.length, score, limits);
-            growth.add(member.length);
+            budget.add(member.length);
             return true;
         };
         switch (operation) {
-            case UNION -> unite(options, result, collect);
+            case UNION -> union(options, result, collect);
             case INTERSECTION -> intersect(options, collect);
             case DIFFERENCE -> subtract(options, collect);
         }
         return result;
     }
 
-    private static void unite(AlgebraOptions options, SortedSetValue result, SortedSetValue.Visitor collect) {
+    private static void union(AlgebraOptions options, SortedSetValue result, SortedSetValue.Visitor collect) {
         for (Source source : options.sources) {
             source.forEach((member, score) -> {
-                double before = result.score(member, 0, member.length);
-                return collect.visit(member, Double.isNaN(before) ? score : options.aggregate(before, score));
+                double previous = result.score(member, 0, member.length);
+                return collect.visit(member, Double.isNaN(previous) ? score : options.aggregate(previous, score));
             });
         }
     }

@@ -14,12 +14,12 @@ import static io.clusterjar.command.KeyFlag.RW;
 import static io.clusterjar.command.KeyFlag.UPDATE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of the sorted set commands. */
-enum SortedSetCommand implements CommandRow {
+enum SortedSetCommand implements CommandDefinition {
     BZMPOP("bzmpop", -5, BLOCKING | MOVABLEKEYS | WRITE, KeySpec.counted(2, RW | ACCESS | DELETE)),
     BZPOPMAX("bzpopmax", -3, BLOCKING | FAST | WRITE, KeySpec.keys(1, -2, RW | ACCESS | DELETE)),
     BZPOPMIN("bzpopmin", -3, BLOCKING | FAST | WRITE, KeySpec.keys(1, -2, RW | ACCESS | DELETE)),

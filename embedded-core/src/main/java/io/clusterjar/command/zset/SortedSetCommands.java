@@ -2,19 +2,19 @@ package io.clusterjar.command.zset;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 
 /** Dispatches the sorted set commands. */
 public final class SortedSetCommands implements CommandGroup {
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return SortedSetCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((SortedSetCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((SortedSetCommand) definition) {
             case BZMPOP -> SortedSetPops.bzmpop(call);
             case BZPOPMAX -> SortedSetPops.blockingPop(call, true);
             case BZPOPMIN -> SortedSetPops.blockingPop(call, false);
@@ -39,9 +39,9 @@ public final class SortedSetCommands implements CommandGroup {
             case ZRANGESTORE -> SortedSetRange.store(call);
             case ZRANK -> SortedSetReads.rank(call, false);
             case ZREM -> SortedSetRemove.zrem(call);
-            case ZREMRANGEBYLEX -> SortedSetRemove.range(call, RangeKind.LEX, "zremrangebylex");
-            case ZREMRANGEBYRANK -> SortedSetRemove.range(call, RangeKind.RANK, "zremrangebyrank");
-            case ZREMRANGEBYSCORE -> SortedSetRemove.range(call, RangeKind.SCORE, "zremrangebyscore");
+            case ZREMRANGEBYLEX -> SortedSetRemove.removeRange(call, RangeKind.LEX, "zremrangebylex");
+            case ZREMRANGEBYRANK -> SortedSetRemove.removeRange(call, RangeKind.RANK, "zremrangebyrank");
+            case ZREMRANGEBYSCORE -> SortedSetRemove.removeRange(call, RangeKind.SCORE, "zremrangebyscore");
             case ZREVRANGE -> SortedSetRange.reply(call, RangeKind.RANK, true);
             case ZREVRANGEBYLEX -> SortedSetRange.reply(call, RangeKind.LEX, true);
             case ZREVRANGEBYSCORE -> SortedSetRange.reply(call, RangeKind.SCORE, true);

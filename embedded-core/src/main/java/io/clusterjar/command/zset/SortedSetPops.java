@@ -5,9 +5,9 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.KeyEvent;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.Timeouts;
-import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SortedSetValue;
 import io.clusterjar.store.ValueType;
@@ -24,54 +24,55 @@ final class SortedSetPops {
         if (args.count() > 3) {
             throw CommandError.syntax();
         }
-        boolean counted = args.count() == 3;
-        long count =
-                counted ? Words.integer(args, 2, 0, Long.MAX_VALUE, "ERR value is out of range, must be positive") : 1;
+        boolean hasCount = args.count() == 3;
+        long count = hasCount
+                ? NumericArgs.parseLong(args, 2, 0, Long.MAX_VALUE, "ERR value is out of range, must be positive")
+                : 1;
         SortedSetValue set = call.write(1, SortedSetValue.class);
         Reply reply = call.reply();
         if (set == null || count == 0) {
             return reply.array(0);
         }
-        long taken = Math.min(count, set.size());
-        if (counted) {
+        long popped = Math.min(count, set.size());
+        if (hasCount) {
             ScoredReply scored = new ScoredReply(reply, true);
-            scored.head(taken);
-            take(call, 1, set, highest, taken, scored);
+            scored.writeHeader(popped);
+            popMembers(call, 1, set, highest, popped, scored);
         } else {
             reply.array(2);
-            take(call, 1, set, highest, 1, flat(reply));
+            popMembers(call, 1, set, highest, 1, flat(reply));
         }
         return reply.done();
     }
 
     static CallOutcome blockingPop(Call call, boolean highest) {
         Args args = call.args();
-        int timeoutWord = args.count() - 1;
-        long timeoutMs = Timeouts.secondsAsMs(call, timeoutWord);
-        for (int key = 1; key < timeoutWord; key++) {
+        int timeoutArg = args.count() - 1;
+        long timeoutMs = Timeouts.secondsAsMs(call, timeoutArg);
+        for (int key = 1; key < timeoutArg; key++) {
             SortedSetValue set = call.write(key, SortedSetValue.class);
             if (set != null) {
                 call.reply().array(3);
                 call.reply().bulk(args.buffer(), args.offset(key), args.length(key));
                 call.propagateAs(highest ? ZPOPMAX : ZPOPMIN, args.copy(key));
-                take(call, key, set, highest, 1, flat(call.reply()));
+                popMembers(call, key, set, highest, 1, flat(call.reply()));
                 return call.reply().done();
             }
         }
-        return call.waitForKeys(1, timeoutWord - 1, ValueType.ZSET, timeoutMs);
+        return call.blockForKeys(1, timeoutArg - 1, ValueType.ZSET, timeoutMs);
     }
 
     static CallOutcome zmpop(Call call) {
-        PopOptions options = PopOptions.read(call.args(), 1);
+        PopOptions options = PopOptions.parse(call.args(), 1);
         return popFirst(call, options, 2) ? call.reply().done() : call.reply().nullArray();
     }
 
     static CallOutcome bzmpop(Call call) {
-        PopOptions options = PopOptions.read(call.args(), 2);
+        PopOptions options = PopOptions.parse(call.args(), 2);
         long timeoutMs = Timeouts.secondsAsMs(call, 1);
         return popFirst(call, options, 3)
                 ? call.reply().done()
-                : call.waitForKeys(3, 2 + options.keys, ValueType.ZSET, timeoutMs);
+                : call.blockForKeys(3, 2 + options.keys, ValueType.ZSET, timeoutMs);
     }
 
     private static boolean popFirst(Call call, PopOptions options, int firstKey) {
@@ -85,7 +86,7 @@ final class SortedSetPops {
                 reply.array(2);
                 reply.bulk(args.buffer(), args.offset(key), args.length(key));
                 reply.array(count);
-                take(call, key, set, options.highest, count, (member, score) -> {
+                popMembers(call, key, set, options.highest, count, (member, score) -> {
                     reply.array(2);
                     reply.bulk(member);
                     reply.dbl(score);
@@ -105,7 +106,7 @@ final class SortedSetPops {
         };
     }
 
-    private static void take(
+    private static void popMembers(
             Call call, int key, SortedSetValue set, boolean highest, long count, SortedSetValue.Visitor reply) {
         int size = set.size();
         set.forRange(highest ? size - 1 : 0, count, highest, reply);
@@ -121,25 +122,27 @@ final class SortedSetPops {
         private boolean highest;
         private long count = 1;
 
-        static PopOptions read(Args args, int numkeysWord) {
+        static PopOptions parse(Args args, int numkeysArg) {
             PopOptions options = new PopOptions();
-            long keys = Words.integer(args, numkeysWord, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
-            if (keys >= args.count() - numkeysWord - 1) {
+            long keys =
+                    NumericArgs.parseLong(args, numkeysArg, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
+            if (keys >= args.count() - numkeysArg - 1) {
                 throw CommandError.syntax();
             }
             options.keys = (int) keys;
-            int word = numkeysWord + options.keys + 1;
-            options.highest = args.is(word, "max");
-            if (!options.highest && !args.is(word, "min")) {
+            int argIndex = numkeysArg + options.keys + 1;
+            options.highest = args.is(argIndex, "max");
+            if (!options.highest && !args.is(argIndex, "min")) {
                 throw CommandError.syntax();
             }
-            boolean counted = false;
-            for (word++; word < args.count(); word += 2) {
-                if (counted || !args.is(word, "count") || word + 1 == args.count()) {
+            boolean hasCount = false;
+            for (argIndex++; argIndex < args.count(); argIndex += 2) {
+                if (hasCount || !args.is(argIndex, "count") || argIndex + 1 == args.count()) {
                     throw CommandError.syntax();
                 }
-                options.count = Words.integer(args, word + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
-                counted = true;
+                options.count = NumericArgs.parseLong(
+                        args, argIndex + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
+                hasCount = true;
             }
             return options;
         }

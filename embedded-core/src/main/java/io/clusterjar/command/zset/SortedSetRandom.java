@@ -3,8 +3,8 @@ package io.clusterjar.command.zset;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Growth;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.MemoryBudget;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SortedSetValue;
 import io.clusterjar.time.RandomSource;
@@ -14,15 +14,15 @@ import java.util.Set;
 /** {@code ZRANDMEMBER key [count [WITHSCORES]]}. */
 final class SortedSetRandom {
     /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
-    private static final long MAX_DRAWS = 1L << 24;
+    private static final long MAX_SAMPLES = 1L << 24;
     /** If at least 1/3 of the members is requested, they are selected in one pass over the set. */
-    private static final int FEW = 3;
+    private static final int SAMPLING_RATIO = 3;
 
     private SortedSetRandom() {}
 
     static CallOutcome zrandmember(Call call) {
         if (call.args().count() >= 3) {
-            return several(call);
+            return zrandmemberCount(call);
         }
         SortedSetValue set = call.read(1, SortedSetValue.class);
         if (set == null) {
@@ -32,9 +32,9 @@ final class SortedSetRandom {
         return call.reply().done();
     }
 
-    private static CallOutcome several(Call call) {
+    private static CallOutcome zrandmemberCount(Call call) {
         Args args = call.args();
-        long count = Words.integer(args, 2);
+        long count = NumericArgs.parseLong(args, 2);
         if (count == Long.MIN_VALUE) {
             throw new CommandError(
                     "ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807");
@@ -60,11 +60,11 @@ final class SortedSetRandom {
     }
 
     private static void repeating(SortedSetValue set, long count, ScoredReply reply, RandomSource random) {
-        if (count > MAX_DRAWS) {
+        if (count > MAX_SAMPLES) {
             throw new CommandError("ERR value is out of range");
         }
-        reply.head(count);
-        for (long left = count; left > 0; left--) {
+        reply.writeHeader(count);
+        for (long remaining = count; remaining > 0; remaining--) {
             set.forRange(random.nextInt(set.size()), 1, false, reply);
         }
     }
@@ -72,26 +72,26 @@ final class SortedSetRandom {
     /** Writes {@code count} distinct members: in random order for a small sample, otherwise in rank order. */
     private static void distinct(Call call, SortedSetValue set, long count, ScoredReply reply) {
         RandomSource random = call.random();
-        reply.head(count);
-        if (count < set.size() / FEW) {
+        reply.writeHeader(count);
+        if (count < set.size() / SAMPLING_RATIO) {
             Set<Integer> ranks = new LinkedHashSet<>();
-            Growth growth = Growth.toReply(call, null);
+            MemoryBudget budget = MemoryBudget.forReply(call, null);
             while (ranks.size() < count) {
                 if (ranks.add(random.nextInt(set.size()))) {
-                    growth.add(Integer.BYTES);
+                    budget.add(Integer.BYTES);
                 }
             }
             ranks.forEach(rank -> set.forRange(rank, 1, false, reply));
             return;
         }
-        long[] left = {set.size(), count}; // Members not yet visited, and members still to select.
+        long[] remaining = {set.size(), count}; // Members not yet visited, and members still to select.
         set.forRange(0, set.size(), false, (member, score) -> {
-            if (random.nextInt((int) left[0]) < left[1]) {
+            if (random.nextInt((int) remaining[0]) < remaining[1]) {
                 reply.visit(member, score);
-                left[1]--;
+                remaining[1]--;
             }
-            left[0]--;
-            return left[1] > 0;
+            remaining[0]--;
+            return remaining[1] > 0;
         });
     }
 }

@@ -4,9 +4,9 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Encodings;
-import io.clusterjar.command.Growth;
 import io.clusterjar.command.KeyEvent;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.MemoryBudget;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.SortedSetValue;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code ZRANGE}, {@code ZRANGESTORE} and the legacy range commands. */
 final class SortedSetRange {
     private final Args args;
-    private final int keyWord;
+    private final int keyArg;
     private final boolean store;
     private final MemberRange range;
     private @Nullable RangeKind kind;
@@ -24,14 +24,14 @@ final class SortedSetRange {
     private long offset;
     private long limit = -1;
 
-    private SortedSetRange(Args args, int keyWord, boolean store, @Nullable RangeKind kind, @Nullable Boolean reverse) {
+    private SortedSetRange(Args args, int keyArg, boolean store, @Nullable RangeKind kind, @Nullable Boolean reverse) {
         this.args = args;
-        this.keyWord = keyWord;
+        this.keyArg = keyArg;
         this.store = store;
         this.kind = kind;
         this.reverse = reverse;
-        readOptions();
-        range = readRange();
+        parseOptions();
+        range = parseRange();
     }
 
     /** Replies with a range. {@code kind} and {@code reverse} are null if the options determine them. */
@@ -43,32 +43,32 @@ final class SortedSetRange {
         return new SortedSetRange(call.args(), 2, true, null, null).storeResult(call);
     }
 
-    private void readOptions() {
-        boolean kindIsOpen = kind == null;
-        boolean directionIsOpen = reverse == null;
-        for (int word = keyWord + 3; word < args.count(); word++) {
-            if (!store && args.is(word, "withscores")) {
+    private void parseOptions() {
+        boolean acceptsKind = kind == null;
+        boolean acceptsRev = reverse == null;
+        for (int argIndex = keyArg + 3; argIndex < args.count(); argIndex++) {
+            if (!store && args.is(argIndex, "withscores")) {
                 withScores = true;
-            } else if (args.is(word, "limit") && args.count() - word - 1 >= 2) {
-                offset = Words.integer(args, word + 1);
-                limit = Words.integer(args, word + 2);
-                word += 2;
-            } else if (directionIsOpen && args.is(word, "rev")) {
+            } else if (args.is(argIndex, "limit") && args.count() - argIndex - 1 >= 2) {
+                offset = NumericArgs.parseLong(args, argIndex + 1);
+                limit = NumericArgs.parseLong(args, argIndex + 2);
+                argIndex += 2;
+            } else if (acceptsRev && args.is(argIndex, "rev")) {
                 reverse = true;
-                directionIsOpen = false;
-            } else if (kindIsOpen && args.is(word, "bylex")) {
+                acceptsRev = false;
+            } else if (acceptsKind && args.is(argIndex, "bylex")) {
                 kind = RangeKind.LEX;
-                kindIsOpen = false;
-            } else if (kindIsOpen && args.is(word, "byscore")) {
+                acceptsKind = false;
+            } else if (acceptsKind && args.is(argIndex, "byscore")) {
                 kind = RangeKind.SCORE;
-                kindIsOpen = false;
+                acceptsKind = false;
             } else {
                 throw CommandError.syntax();
             }
         }
     }
 
-    private MemberRange readRange() {
+    private MemberRange parseRange() {
         RangeKind by = kind == null ? RangeKind.RANK : kind;
         boolean backwards = isReverse();
         if (limit != -1 && by == RangeKind.RANK) {
@@ -79,9 +79,10 @@ final class SortedSetRange {
             throw new CommandError("ERR syntax error, WITHSCORES not supported in combination with BYLEX");
         }
         if (by == RangeKind.RANK) {
-            return new MemberRange.Ranks(Words.integer(args, keyWord + 1), Words.integer(args, keyWord + 2), backwards);
+            return new MemberRange.ByRank(
+                    NumericArgs.parseLong(args, keyArg + 1), NumericArgs.parseLong(args, keyArg + 2), backwards);
         }
-        return MemberRange.read(args, keyWord + (backwards ? 2 : 1), keyWord + (backwards ? 1 : 2), by);
+        return MemberRange.parse(args, keyArg + (backwards ? 2 : 1), keyArg + (backwards ? 1 : 2), by);
     }
 
     private boolean isReverse() {
@@ -112,28 +113,28 @@ final class SortedSetRange {
     }
 
     private CallOutcome reply(Call call) {
-        SortedSetValue set = call.read(keyWord, SortedSetValue.class);
+        SortedSetValue set = call.read(keyArg, SortedSetValue.class);
         if (set == null) {
             return call.reply().array(0);
         }
         int first = range.first(set);
         long count = count(set, first);
         ScoredReply reply = new ScoredReply(call.reply(), withScores);
-        reply.head(count);
+        reply.writeHeader(count);
         forEach(set, first, count, reply);
         return call.reply().done();
     }
 
     private CallOutcome storeResult(Call call) {
-        SortedSetValue set = call.read(keyWord, SortedSetValue.class);
+        SortedSetValue set = call.read(keyArg, SortedSetValue.class);
         SortedSetValue result = new SortedSetValue();
         if (set != null) {
             EncodingLimits limits = Encodings.limits(call.config());
-            Growth growth = Growth.toStore(call, result);
+            MemoryBudget budget = MemoryBudget.forStore(call, result);
             int first = range.first(set);
             forEach(set, first, count(set, first), (member, score) -> {
                 result.put(member, 0, member.length, score, limits);
-                growth.add(member.length);
+                budget.add(member.length);
                 return true;
             });
         }

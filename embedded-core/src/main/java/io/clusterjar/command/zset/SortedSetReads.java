@@ -4,7 +4,7 @@ import io.clusterjar.base.Numbers;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Growth;
+import io.clusterjar.command.MemoryBudget;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.ScanOptions;
 import io.clusterjar.protocol.Args;
@@ -23,7 +23,7 @@ final class SortedSetReads {
     }
 
     static CallOutcome count(Call call, RangeKind kind) {
-        MemberRange range = MemberRange.read(call.args(), 2, 3, kind);
+        MemberRange range = MemberRange.parse(call.args(), 2, 3, kind);
         SortedSetValue set = call.read(1, SortedSetValue.class);
         return call.reply().integer(set == null ? 0 : Math.max(0, range.end(set) - range.first(set)));
     }
@@ -35,14 +35,15 @@ final class SortedSetReads {
     static CallOutcome zmscore(Call call) {
         SortedSetValue set = call.read(1, SortedSetValue.class);
         call.reply().array(call.args().count() - 2);
-        for (int word = 2; word < call.args().count(); word++) {
-            score(call.reply(), set, call.args(), word);
+        for (int argIndex = 2; argIndex < call.args().count(); argIndex++) {
+            score(call.reply(), set, call.args(), argIndex);
         }
         return call.reply().done();
     }
 
-    private static CallOutcome score(Reply reply, @Nullable SortedSetValue set, Args args, int word) {
-        double score = set == null ? Double.NaN : set.score(args.buffer(), args.offset(word), args.length(word));
+    private static CallOutcome score(Reply reply, @Nullable SortedSetValue set, Args args, int argIndex) {
+        double score =
+                set == null ? Double.NaN : set.score(args.buffer(), args.offset(argIndex), args.length(argIndex));
         return Double.isNaN(score) ? reply.nullBulk() : reply.dbl(score);
     }
 
@@ -77,11 +78,11 @@ final class SortedSetReads {
         long next = 0;
         boolean isPacked = set == null || set.listpack() != null;
         if (set != null) {
-            ScanOptions options = ScanOptions.of(call.args(), 3, false);
-            Growth growth = Growth.toReply(call, null);
+            ScanOptions options = ScanOptions.parse(call.args(), 3, false);
+            MemoryBudget budget = MemoryBudget.forReply(call, null);
             next = set.scan(cursor, options.count(), (member, score) -> {
                 if (options.matches(member)) {
-                    growth.add(member.length);
+                    budget.add(member.length);
                     members.add(member);
                     scores.add(score);
                 }
@@ -95,7 +96,7 @@ final class SortedSetReads {
         for (int i = 0; i < members.size(); i++) {
             reply.bulk(members.get(i));
             double score = scores.get(i);
-            reply.bulk(isPacked ? Numbers.formatDouble(score) : Numbers.longDouble(score));
+            reply.bulk(isPacked ? Numbers.formatDouble(score) : Numbers.formatDouble17(score));
         }
         return reply.done();
     }

@@ -17,16 +17,16 @@ final class SortedSetRemove {
             return call.reply().integer(0);
         }
         int removed = 0;
-        for (int word = 2; word < args.count() && set.size() > 0; word++) {
-            if (set.remove(args.buffer(), args.offset(word), args.length(word))) {
+        for (int argIndex = 2; argIndex < args.count() && set.size() > 0; argIndex++) {
+            if (set.remove(args.buffer(), args.offset(argIndex), args.length(argIndex))) {
                 removed++;
             }
         }
-        return removed(call, set, removed, "zrem");
+        return afterRemove(call, set, removed, "zrem");
     }
 
-    static CallOutcome range(Call call, RangeKind kind, String event) {
-        MemberRange range = MemberRange.read(call.args(), 2, 3, kind);
+    static CallOutcome removeRange(Call call, RangeKind kind, String event) {
+        MemberRange range = MemberRange.parse(call.args(), 2, 3, kind);
         SortedSetValue set = call.write(1, SortedSetValue.class);
         if (set == null) {
             return call.reply().integer(0);
@@ -36,10 +36,10 @@ final class SortedSetRemove {
         if (count > 0) {
             set.removeRange(first, count);
         }
-        return removed(call, set, count, event);
+        return afterRemove(call, set, count, event);
     }
 
-    private static CallOutcome removed(Call call, SortedSetValue set, int count, String event) {
+    private static CallOutcome afterRemove(Call call, SortedSetValue set, int count, String event) {
         if (count > 0) {
             call.changed(1, KeyEvent.ZSET, event);
             call.dirty(count - 1);
@@ -48,10 +48,10 @@ final class SortedSetRemove {
         return call.reply().integer(count);
     }
 
-    static void removeIfEmpty(Call call, int word, SortedSetValue set) {
+    static void removeIfEmpty(Call call, int argIndex, SortedSetValue set) {
         if (set.size() == 0) {
-            call.remove(word);
-            call.notify(call.db(), call.args().copy(word), KeyEvent.GENERIC, "del");
+            call.remove(argIndex);
+            call.notify(call.db(), call.args().copy(argIndex), KeyEvent.GENERIC, "del");
         }
     }
 }

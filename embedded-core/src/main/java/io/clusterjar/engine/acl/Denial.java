@@ -14,17 +14,17 @@ public record Denial(String user, Reason reason, String object) {
         AUTH("auth", "no permission"),
         CHANNEL("channel", "no permission to access one of the channels used as arguments");
 
-        private final String word;
-        private final String whenExecuted;
+        private final String label;
+        private final String execText;
 
-        Reason(String word, String whenExecuted) {
-            this.word = word;
-            this.whenExecuted = whenExecuted;
+        Reason(String label, String execText) {
+            this.label = label;
+            this.execText = execText;
         }
 
         /** Returns the name used by {@code ACL LOG}. */
-        public String word() {
-            return word;
+        public String label() {
+            return label;
         }
     }
 
@@ -49,12 +49,12 @@ public record Denial(String user, Reason reason, String object) {
         return "User " + user + " has no permissions to "
                 + (reason == Reason.COMMAND
                         ? "run the '" + object + "' command"
-                        : "access the '" + object + "' " + reason.word);
+                        : "access the '" + object + "' " + reason.label);
     }
 
     /** Returns the error text, without its code, for a command that was allowed when queued but not at {@code EXEC}. */
     public String textForTransaction() {
         return "ACLs rules changed between the moment the transaction was accumulated and the EXEC call. "
-                + "This command is no longer allowed for the following reason: " + reason.whenExecuted;
+                + "This command is no longer allowed for the following reason: " + reason.execText;
     }
 }

@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 public final class User {
     private static final int HASH_DIGITS = 64;
     /** Maximum length of a key in a denial, so that the ACL log cannot fill the heap. */
-    private static final int SHOWN_BYTES = 64 * 1024;
+    private static final int MAX_OBJECT_BYTES = 64 * 1024;
 
     private final String name;
     private final Users users;
     private Set<String> passwords = new LinkedHashSet<>();
-    private final List<Selector> selectors = new ArrayList<>(1);
-    private final FoundKeys found = new FoundKeys();
-    private boolean on;
-    private boolean needsNoPassword;
+    private final List<AclSelector> selectors = new ArrayList<>(1);
+    private final KeyPositionCache keyCache = new KeyPositionCache();
+    private boolean enabled;
+    private boolean noPass;
     private boolean skipsSanitizing;
     private boolean unrestricted;
     /** Whether a selector other than the root selector allows everything. Those selectors never change. */
@@ -43,59 +43,59 @@ public final class User {
 
     User copy() {
         User copy = new User(name, users);
-        copy.become(this);
+        copy.copyFrom(this);
         return copy;
     }
 
     /** Replaces this user's rules with those of {@code other}. */
-    void become(User other) {
-        on = other.on;
-        needsNoPassword = other.needsNoPassword;
+    void copyFrom(User other) {
+        enabled = other.enabled;
+        noPass = other.noPass;
         skipsSanitizing = other.skipsSanitizing;
         unrestrictedBySelector = other.unrestrictedBySelector;
         passwords = new LinkedHashSet<>(other.passwords);
         selectors.clear();
         other.selectors.forEach(selector -> selectors.add(selector.copy()));
-        look();
+        updateUnrestricted();
     }
 
-    private void look() {
+    private void updateUnrestricted() {
         unrestricted = unrestrictedBySelector || selectors.get(0).isUnrestricted();
     }
 
     // ---- rules
 
-    /** Applies a rule, or throws {@link BadRule} if it is invalid. */
+    /** Applies a rule, or throws {@link AclRuleException} if it is invalid. */
     void apply(String rule) {
         if (!rule.isEmpty()) {
             applyTo(rule);
-            look();
+            updateUnrestricted();
         }
     }
 
     private void applyTo(String rule) {
-        switch (Rules.lower(rule)) {
-            case "on" -> on = true;
-            case "off" -> on = false;
+        switch (AclSyntax.lower(rule)) {
+            case "on" -> enabled = true;
+            case "off" -> enabled = false;
             case "skip-sanitize-payload" -> skipsSanitizing = true;
             case "sanitize-payload" -> skipsSanitizing = false;
-            case "nopass" -> forgetPasswords(true);
-            case "resetpass" -> forgetPasswords(false);
+            case "nopass" -> clearPasswords(true);
+            case "resetpass" -> clearPasswords(false);
             case "clearselectors" -> {
                 selectors.subList(1, selectors.size()).clear();
                 unrestrictedBySelector = false;
             }
-            case "reset" -> become(new User(name, users));
+            case "reset" -> copyFrom(new User(name, users));
             default -> {
                 char kind = rule.charAt(0);
                 if (kind == '>' || kind == '#') {
                     addPassword(hash(rule));
                 } else if (kind == '<' || kind == '!') {
                     if (!passwords.remove(hash(rule))) {
-                        throw BadRule.of("The password you are trying to remove from the user does not exist");
+                        throw AclRuleException.of("The password you are trying to remove from the user does not exist");
                     }
                 } else if (kind == '(' && rule.length() > 1 && rule.endsWith(")")) {
-                    Selector added = selector(rule.substring(1, rule.length() - 1));
+                    AclSelector added = selector(rule.substring(1, rule.length() - 1));
                     selectors.add(added);
                     unrestrictedBySelector |= added.isUnrestricted();
                 } else {
@@ -105,32 +105,33 @@ public final class User {
         }
     }
 
-    private void forgetPasswords(boolean needsNone) {
+    private void clearPasswords(boolean allowAny) {
         passwords = new LinkedHashSet<>();
-        needsNoPassword = needsNone;
+        noPass = allowAny;
     }
 
     private void addPassword(String hash) {
         passwords.add(hash);
-        needsNoPassword = false;
+        noPass = false;
     }
 
     /** Returns the hash of the rule's password, or the hash that the rule contains. */
     private static String hash(String rule) {
-        String said = rule.substring(1);
+        String value = rule.substring(1);
         if (rule.charAt(0) == '>' || rule.charAt(0) == '<') {
-            return hash(Bytes.latin1(said));
+            return hash(Bytes.latin1(value));
         }
-        boolean valid = said.length() == HASH_DIGITS;
-        for (int i = 0; i < said.length(); i++) {
-            char c = said.charAt(i);
+        boolean valid = value.length() == HASH_DIGITS;
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
             valid &= (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
         }
         if (!valid) {
-            throw BadRule.of("The password hash must be exactly 64 characters and contain only lowercase hexadecimal "
-                    + "characters");
+            throw AclRuleException.of(
+                    "The password hash must be exactly 64 characters and contain only lowercase hexadecimal "
+                            + "characters");
         }
-        return said;
+        return value;
     }
 
     private static String hash(byte[] password) {
@@ -141,11 +142,11 @@ public final class User {
         }
     }
 
-    private Selector selector(String rules) {
-        Selector selector = users.newSelector();
-        List<String> words = Rules.split(rules);
-        if (words != null) { // otherwise Redis treats the selector as empty
-            words.forEach(selector::apply);
+    private AclSelector selector(String rules) {
+        AclSelector selector = users.newSelector();
+        List<String> tokens = AclSyntax.split(rules);
+        if (tokens != null) { // otherwise Redis treats the selector as empty
+            tokens.forEach(selector::apply);
         }
         return selector;
     }
@@ -156,29 +157,29 @@ public final class User {
         return name;
     }
 
-    public boolean isOn() {
-        return on;
+    public boolean isEnabled() {
+        return enabled;
     }
 
     /** Returns true for a {@code nopass} user. */
-    public boolean needsNoPassword() {
-        return needsNoPassword;
+    public boolean isNoPass() {
+        return noPass;
     }
 
     /** Returns true if the user is enabled and accepts the password. */
-    boolean isProvenBy(byte[] password) {
-        if (!on) {
+    boolean acceptsPassword(byte[] password) {
+        if (!enabled) {
             return false;
         }
-        if (needsNoPassword) {
+        if (noPass) {
             return true;
         }
-        boolean proven = false;
+        boolean matched = false;
         byte[] given = Bytes.latin1(hash(password));
         for (String known : passwords) {
-            proven |= MessageDigest.isEqual(given, Bytes.latin1(known)); // constant-time comparison
+            matched |= MessageDigest.isEqual(given, Bytes.latin1(known)); // constant-time comparison
         }
-        return proven;
+        return matched;
     }
 
     // ---- permission checks
@@ -189,37 +190,38 @@ public final class User {
     }
 
     /** Returns the denial, or null if the command is allowed. */
-    public @Nullable Denial judge(RuledCommand command, Args args) {
+    public @Nullable Denial checkPermissions(AclTarget command, Args args) {
         if (unrestricted) {
             return null;
         }
-        found.forget();
+        keyCache.clear();
         long worst = 0;
         for (int i = 0; i < selectors.size(); i++) {
-            long verdict = selectors.get(i).judge(command, args, found);
-            if (verdict == Selector.ALLOWED) {
+            long result = selectors.get(i).check(command, args, keyCache);
+            if (result == AclSelector.ALLOWED) {
                 return null;
             }
-            worst = Math.max(worst, verdict);
+            worst = Math.max(worst, result);
         }
-        Reason reason = Selector.reasonOf(worst);
-        int word = Selector.wordOf(worst);
+        Reason reason = AclSelector.reasonOf(worst);
+        int index = AclSelector.argIndexOf(worst);
         return new Denial(
                 name,
                 reason,
                 reason == Reason.COMMAND
                         ? command.spec().name()
-                        : Bytes.text(args.buffer(), args.offset(word), Math.min(args.length(word), SHOWN_BYTES)));
+                        : Bytes.text(
+                                args.buffer(), args.offset(index), Math.min(args.length(index), MAX_OBJECT_BYTES)));
     }
 
     /** Returns true if one selector allows both the command and reading every key, as {@code SORT ... BY} requires. */
-    public boolean mayReadAnyKey(RuledCommand command, Args args) {
+    public boolean mayReadAnyKey(AclTarget command, Args args) {
         if (unrestricted) {
             return true;
         }
-        found.forget();
-        for (Selector selector : selectors) {
-            if (selector.mayReadAnyKey() && selector.judge(command, args, found) == Selector.ALLOWED) {
+        keyCache.clear();
+        for (AclSelector selector : selectors) {
+            if (selector.mayReadAnyKey() && selector.check(command, args, keyCache) == AclSelector.ALLOWED) {
                 return true;
             }
         }
@@ -227,19 +229,20 @@ public final class User {
     }
 
     /** Returns true if the user may subscribe to the channel or pattern. */
-    public boolean mayHear(String channel, boolean pattern) {
+    public boolean allowsChannel(String channel, boolean pattern) {
         byte[] bytes = Bytes.latin1(channel);
-        return selectors.stream().anyMatch(selector -> selector.mayHear(bytes, pattern));
+        return selectors.stream().anyMatch(selector -> selector.allowsChannel(bytes, pattern));
     }
 
     /** Returns true if this user still has every channel permission of {@code before}. */
-    boolean hearsAllOf(User before) {
-        if (selectors.stream().anyMatch(Selector::mayHearAny)) {
+    boolean keepsChannelsOf(User before) {
+        if (selectors.stream().anyMatch(AclSelector::allowsAllChannels)) {
             return true;
         }
         Set<String> patterns = new HashSet<>();
         selectors.forEach(selector -> patterns.addAll(selector.channels()));
-        return before.selectors.stream().allMatch(old -> !old.mayHearAny() && patterns.containsAll(old.channels()));
+        return before.selectors.stream()
+                .allMatch(old -> !old.allowsAllChannels() && patterns.containsAll(old.channels()));
     }
 
     // ---- text form
@@ -247,8 +250,8 @@ public final class User {
     /** Returns the flags in the order of {@code ACL GETUSER}. */
     public List<String> flags() {
         List<String> flags = new ArrayList<>(3);
-        flags.add(on ? "on" : "off");
-        if (needsNoPassword) {
+        flags.add(enabled ? "on" : "off");
+        if (noPass) {
             flags.add("nopass");
         }
         flags.add(skipsSanitizing ? "skip-sanitize-payload" : "sanitize-payload");
@@ -261,7 +264,7 @@ public final class User {
     }
 
     /** Returns the selectors, starting with the root selector. */
-    public List<Selector> selectors() {
+    public List<AclSelector> selectors() {
         return Collections.unmodifiableList(selectors);
     }
 
@@ -272,7 +275,7 @@ public final class User {
         flags().forEach(flag -> line.append(' ').append(flag));
         passwords.forEach(hash -> line.append(" #").append(hash));
         line.append(' ').append(selectors.get(0));
-        for (Selector selector : selectors.subList(1, selectors.size())) {
+        for (AclSelector selector : selectors.subList(1, selectors.size())) {
             line.append(" (").append(selector).append(')');
         }
         return line.toString();

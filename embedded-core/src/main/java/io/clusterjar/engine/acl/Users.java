@@ -12,23 +12,23 @@ public final class Users {
     /** The user of every new connection. */
     public static final String DEFAULT = "default";
 
-    private final RuledCommands commands;
-    private final BooleanSupplier channelsOpen;
+    private final AclTargets commands;
+    private final BooleanSupplier allChannelsByDefault;
     private final TreeMap<String, User> byName = new TreeMap<>();
-    private final User first;
+    private final User defaultUser;
     private @Nullable User superuser;
 
     /**
      * Creates a table with only the default user, unrestricted and without a password.
      *
-     * @param channelsOpen whether new selectors allow all channels ({@code acl-pubsub-default})
+     * @param allChannelsByDefault whether new selectors allow all channels ({@code acl-pubsub-default})
      */
-    public Users(RuledCommands commands, BooleanSupplier channelsOpen) {
+    public Users(AclTargets commands, BooleanSupplier allChannelsByDefault) {
         this.commands = commands;
-        this.channelsOpen = channelsOpen;
-        first = new User(DEFAULT, this);
-        byName.put(DEFAULT, first);
-        openFirst();
+        this.allChannelsByDefault = allChannelsByDefault;
+        defaultUser = new User(DEFAULT, this);
+        byName.put(DEFAULT, defaultUser);
+        resetDefaultUser();
     }
 
     /** Returns an unrestricted user that is not in the user table, so no ACL command can change or select it. */
@@ -40,8 +40,8 @@ public final class Users {
         return superuser;
     }
 
-    private void openFirst() {
-        allowEverything(first);
+    private void resetDefaultUser() {
+        allowEverything(defaultUser);
     }
 
     private static void allowEverything(User user) {
@@ -50,13 +50,13 @@ public final class Users {
         }
     }
 
-    Selector newSelector() {
-        return new Selector(commands, channelsOpen.getAsBoolean());
+    AclSelector newSelector() {
+        return new AclSelector(commands, allChannelsByDefault.getAsBoolean());
     }
 
     /** Returns the default user, which is always the same object. */
-    public User first() {
-        return first;
+    public User defaultUser() {
+        return defaultUser;
     }
 
     public @Nullable User find(String name) {
@@ -71,47 +71,47 @@ public final class Users {
     /** Returns the user if the credentials are valid, or null. */
     public @Nullable User authenticate(String name, byte[] password) {
         User user = byName.get(name);
-        return user != null && user.isProvenBy(password) ? user : null;
+        return user != null && user.acceptsPassword(password) ? user : null;
     }
 
     /** Sets the only password of the default user. An empty password means {@code nopass}. */
     public void requirePassword(String password) {
-        first.apply("resetpass");
-        first.apply(password.isEmpty() ? "nopass" : ">" + password);
+        defaultUser.apply("resetpass");
+        defaultUser.apply(password.isEmpty() ? "nopass" : ">" + password);
     }
 
     /**
      * Creates or modifies a user. Either all rules are applied or none.
      *
      * @return false if the user may have lost channel permissions
-     * @throws BadRule with the error text of {@code ACL SETUSER}
+     * @throws AclRuleException with the error text of {@code ACL SETUSER}
      */
-    public boolean change(String name, List<String> words) {
+    public boolean setUser(String name, List<String> args) {
         User old = byName.get(name);
         User changed = old == null ? new User(name, this) : old.copy();
         List<String> rules;
         try {
-            rules = Rules.join(words);
-        } catch (BadRule e) {
-            throw BadRule.of("Unmatched parenthesis in acl selector starting at '" + e.text() + "'.");
+            rules = AclSyntax.mergeSelectors(args);
+        } catch (AclRuleException e) {
+            throw AclRuleException.of("Unmatched parenthesis in acl selector starting at '" + e.text() + "'.");
         }
         for (String rule : rules) {
             try {
                 changed.apply(rule);
-            } catch (BadRule e) {
-                throw BadRule.of("Error in ACL SETUSER modifier '" + rule + "': " + e.text());
+            } catch (AclRuleException e) {
+                throw AclRuleException.of("Error in ACL SETUSER modifier '" + rule + "': " + e.text());
             }
         }
         if (old == null) {
             byName.put(name, changed);
             return true;
         }
-        boolean hearsAll = changed.hearsAllOf(old);
-        old.become(changed);
-        return hearsAll;
+        boolean keepsChannels = changed.keepsChannelsOf(old);
+        old.copyFrom(changed);
+        return keepsChannels;
     }
 
-    /** Applies one rule to an existing user, or throws {@link BadRule}. */
+    /** Applies one rule to an existing user, or throws {@link AclRuleException}. */
     public void apply(String name, String rule) {
         User user = byName.get(name);
         if (user == null) {
@@ -128,30 +128,30 @@ public final class Users {
         return byName.remove(name);
     }
 
-    /** Creates a table with only the default user, to be filled and passed to {@link #replaceBy}. */
+    /** Creates a table with only the default user, to be filled and passed to {@link #replaceWith}. */
     public Users empty() {
-        return new Users(commands, channelsOpen);
+        return new Users(commands, allChannelsByDefault);
     }
 
     /**
      * Takes the users of {@code others}. Existing users of the same name are updated in place, so their clients stay
      * valid.
      */
-    public void becomeLike(Users others) {
+    public void updateFrom(Users others) {
         byName.keySet().retainAll(others.byName.keySet());
         others.byName.forEach((name, other) -> {
             User known = byName.putIfAbsent(name, other);
             if (known != null) {
-                known.become(other);
+                known.copyFrom(other);
             }
         });
     }
 
     /** Replaces all users with those of {@code others}. Only the default user is updated in place. */
-    public void replaceBy(Users others) {
+    public void replaceWith(Users others) {
         byName.clear();
         byName.putAll(others.byName);
-        first.become(others.first);
-        byName.put(DEFAULT, first);
+        defaultUser.copyFrom(others.defaultUser);
+        byName.put(DEFAULT, defaultUser);
     }
 }

@@ -1,8 +1,8 @@
 /**
- * ACL users, rules and permission checks. {@link Users} holds each {@link User}, whose {@link Selector}s allow a
+ * ACL users, rules and permission checks. {@link Users} holds each {@link User}, whose {@link AclSelector}s allow a
  * command or produce a {@link Denial}.
  *
- * <p>Must not depend on connections or the engine. Commands are visible only as {@link RuledCommand}.
+ * <p>Must not depend on connections or the engine. Commands are visible only as {@link AclTarget}.
  */
 @NullMarked
 package io.clusterjar.engine.acl;

@@ -6,15 +6,15 @@ import static io.clusterjar.command.CommandFlag.NO_ASYNC_LOADING;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.engine.EngineCall;
 
 /** {@code BGREWRITEAOF}. */
 public final class AofCommands implements CommandGroup {
-    private enum Row implements CommandRow {
+    private enum Row implements CommandDefinition {
         BGREWRITEAOF;
 
         private static final CommandSpec SPEC =
@@ -26,27 +26,27 @@ public final class AofCommands implements CommandGroup {
         }
     }
 
-    private final AppendOnlyFile log;
+    private final AppendOnlyFile aof;
 
-    public AofCommands(AppendOnlyFile log) {
-        this.log = log;
+    public AofCommands(AppendOnlyFile aof) {
+        this.aof = aof;
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return Row.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        if (log.rewrites()) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        if (aof.isRewriting()) {
             throw new CommandError("ERR Background append only file rewriting already in progress");
         }
-        if (!log.mayRewrite() || !EngineCall.of(call).mayWait()) { // in a transaction, start after EXEC
-            log.schedule();
+        if (!aof.canRewrite() || !EngineCall.of(call).mayBlock()) { // in a transaction, start after EXEC
+            aof.scheduleRewrite();
             return call.reply().status("Background append only file rewriting scheduled");
         }
-        if (!log.rewrite()) {
+        if (!aof.rewrite()) {
             throw new CommandError("ERR Can't execute an AOF background rewriting. Please check the server logs for "
                     + "more information.");
         }

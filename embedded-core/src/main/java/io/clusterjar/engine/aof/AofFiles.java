@@ -23,22 +23,22 @@ final class AofFiles {
         return config.text(ConfigKey.APPENDFILENAME);
     }
 
-    private String inFolder(String name) {
+    private String inDirectory(String name) {
         return config.text(ConfigKey.APPENDDIRNAME) + "/" + name;
     }
 
     /** Returns the temporary name of a new base. It includes the AOF name, because servers may share the directory. */
-    private String temporary() {
-        return inFolder("temp-rewriteaof-" + baseName());
+    private String tempBaseName() {
+        return inDirectory("temp-rewriteaof-" + baseName());
     }
 
     private String manifestName() {
-        return inFolder(baseName() + ".manifest");
+        return inDirectory(baseName() + ".manifest");
     }
 
     /** Returns the full path of a file, for messages. */
     String path(AofManifest.Part part) {
-        return disk.path() + "/" + inFolder(part.name());
+        return disk.path() + "/" + inDirectory(part.name());
     }
 
     AofManifest manifest() {
@@ -50,36 +50,36 @@ final class AofFiles {
     }
 
     String fileOf(AofManifest.Part part) {
-        return inFolder(part.name());
+        return inDirectory(part.name());
     }
 
     /**
      * Reads the manifest without changing any file.
      *
-     * @throws CorruptAof if the manifest is invalid
+     * @throws CorruptAofException if the manifest is invalid
      */
-    void find() {
+    void readManifest() {
         byte[] text = disk.read(manifestName());
         AofManifest found =
                 text == null ? AofManifest.EMPTY : AofManifest.parse(text, disk.path() + "/" + manifestName());
-        manifest = found.after(manifest.lastIncrement());
+        manifest = found.withMinLastIncrement(manifest.lastIncrement());
     }
 
     /**
      * Reads the manifest and upgrades a legacy single-file AOF. Call this only before loading: an upgraded file that is
      * not loaded would be deleted by the next rewrite.
      */
-    void findToLoad() {
-        find();
-        if (disk.list().contains(baseName()) && isForOldFile()) {
-            AofManifest.Part old = new AofManifest.Part(baseName(), 1);
-            save(manifest.withOldFile(old));
-            disk.rename(baseName(), fileOf(old));
+    void readManifestAndUpgrade() {
+        readManifest();
+        if (disk.list().contains(baseName()) && needsUpgrade()) {
+            AofManifest.Part legacy = new AofManifest.Part(baseName(), 1);
+            save(manifest.withLegacyBase(legacy));
+            disk.rename(baseName(), fileOf(legacy));
         }
     }
 
     /** Returns true if the upgrade of a legacy file has not started or was interrupted. */
-    private boolean isForOldFile() {
+    private boolean needsUpgrade() {
         AofManifest.Part base = manifest.base();
         return manifest.increments().isEmpty()
                 && (base == null
@@ -101,13 +101,13 @@ final class AofFiles {
     /** Opens the newest incremental file for appending, creating one if necessary. */
     Disk.Appender openIncrement() {
         if (manifest.increments().isEmpty()) {
-            return beginIncrement();
+            return createIncrement();
         }
         return disk.append(fileOf(manifest.newestIncrement()));
     }
 
     /** Creates an incremental file and adds it to the manifest. */
-    Disk.Appender beginIncrement() {
+    Disk.Appender createIncrement() {
         AofManifest next = manifest.withIncrement(baseName());
         Disk.Appender file = disk.create(fileOf(next.newestIncrement()));
         saveOrClose(next, file);
@@ -123,34 +123,34 @@ final class AofFiles {
         }
     }
 
-    /** Creates an incremental file that stays out of the manifest until {@link #putBaseInPlace}. */
-    Disk.Appender beginApart() {
+    /** Creates an incremental file that stays out of the manifest until {@link #installBase}. */
+    Disk.Appender createUnlistedIncrement() {
         return disk.create(fileOf(manifest.withIncrement(baseName()).newestIncrement()));
     }
 
     Disk.Appender createBase() {
-        return disk.create(temporary());
+        return disk.create(tempBaseName());
     }
 
     /** Deletes the temporary base of a failed or interrupted rewrite. */
     void removeTemporary() {
-        disk.delete(temporary());
+        disk.delete(tempBaseName());
     }
 
     /**
      * Replaces the old base and incremental files with the new, durable base.
      *
-     * @param apart true if the newest incremental file was created by {@link #beginApart}
+     * @param unlisted true if the newest incremental file was created by {@link #createUnlistedIncrement}
      * @param increments the number of incremental files to keep: 1, or 0 if the AOF is off
      */
-    void putBaseInPlace(boolean asRdb, boolean apart, int increments) {
-        AofManifest from = apart ? manifest.withIncrement(baseName()) : manifest;
+    void installBase(boolean asRdb, boolean unlisted, int increments) {
+        AofManifest from = unlisted ? manifest.withIncrement(baseName()) : manifest;
         AofManifest next = from.withBase(baseName(), asRdb, increments);
         AofManifest.Part base = next.base();
         if (base == null) {
             throw new IllegalStateException("the AOF has no base file");
         }
-        disk.rename(temporary(), fileOf(base));
+        disk.rename(tempBaseName(), fileOf(base));
         save(next);
     }
 
@@ -159,16 +159,16 @@ final class AofFiles {
         if (manifest.history().isEmpty() || config.flag(ConfigKey.AOF_DISABLE_AUTO_GC)) {
             return;
         }
-        manifest.history().forEach(part -> disk.deleteLater(fileOf(part)));
+        manifest.history().forEach(part -> disk.deleteAsync(fileOf(part)));
         AofManifest next = manifest.withoutHistory();
         save(next);
     }
 
     /** Deletes all files, when the node is reset. */
     void removeAll() {
-        String folder = inFolder("");
+        String directory = inDirectory("");
         for (String name : disk.list()) {
-            if (name.startsWith(folder)) {
+            if (name.startsWith(directory)) {
                 disk.delete(name);
             }
         }

@@ -2,8 +2,8 @@ package io.clusterjar.engine.aof;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.protocol.Args;
-import io.clusterjar.protocol.InlineWords;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.protocol.InlineArgs;
+import io.clusterjar.protocol.RespProtocolException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * @param lastIncrement the highest sequence number of any incremental file, even a deleted one. Numbers are never
- *     reused, because a {@link Position} may still refer to the file
+ *     reused, because a {@link AofPosition} may still refer to the file
  */
 record AofManifest(@Nullable Part base, List<Part> history, List<Part> increments, long lastIncrement) {
     /** A file's name within the directory, and its sequence number within its type. */
@@ -46,9 +46,9 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
 
     AofManifest withIncrement(String baseName) {
         long sequence = lastIncrement + 1;
-        List<Part> more = new ArrayList<>(increments);
-        more.add(new Part(baseName + "." + sequence + INCREMENT, sequence));
-        return new AofManifest(base, history, List.copyOf(more), sequence);
+        List<Part> extended = new ArrayList<>(increments);
+        extended.add(new Part(baseName + "." + sequence + INCREMENT, sequence));
+        return new AofManifest(base, history, List.copyOf(extended), sequence);
     }
 
     Part newestIncrement() {
@@ -67,24 +67,27 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
     AofManifest withBase(String baseName, boolean asRdb, int newIncrements) {
         Part old = base;
         long sequence = (old == null ? 0 : old.sequence) + 1;
-        List<Part> past = new ArrayList<>(history);
+        List<Part> newHistory = new ArrayList<>(history);
         if (old != null) {
-            past.add(0, old);
+            newHistory.add(0, old);
         }
         int kept = increments.size() - newIncrements;
-        past.addAll(increments.subList(0, kept));
-        Part fresh = new Part(baseName + "." + sequence + (asRdb ? ".base.rdb" : ".base.aof"), sequence);
+        newHistory.addAll(increments.subList(0, kept));
+        Part newBase = new Part(baseName + "." + sequence + (asRdb ? ".base.rdb" : ".base.aof"), sequence);
         return new AofManifest(
-                fresh, List.copyOf(past), List.copyOf(increments.subList(kept, increments.size())), lastIncrement);
+                newBase,
+                List.copyOf(newHistory),
+                List.copyOf(increments.subList(kept, increments.size())),
+                lastIncrement);
     }
 
     /** Returns a manifest whose base is a legacy single-file AOF. */
-    AofManifest withOldFile(Part old) {
+    AofManifest withLegacyBase(Part old) {
         return new AofManifest(old, history, increments, lastIncrement);
     }
 
     /** Returns a manifest whose {@code lastIncrement} is at least the given number. */
-    AofManifest after(long increment) {
+    AofManifest withMinLastIncrement(long increment) {
         return new AofManifest(base, history, increments, Math.max(lastIncrement, increment));
     }
 
@@ -132,11 +135,11 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
      * Parses a manifest.
      *
      * @param file the name to use in error messages
-     * @throws CorruptAof if the content is invalid
+     * @throws CorruptAofException if the content is invalid
      */
     static AofManifest parse(byte[] text, String file) {
         if (text.length == 0) {
-            throw new CorruptAof(file + ": Found an empty AOF manifest");
+            throw new CorruptAofException(file + ": Found an empty AOF manifest");
         }
         Part base = null;
         List<Part> history = new ArrayList<>();
@@ -150,17 +153,17 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
                 end++;
             }
             if (text[at] != '#') {
-                String where = file + ", line " + number + ": '"
+                String location = file + ", line " + number + ": '"
                         + Bytes.text(text, at, Math.min(end - at, MAX_LINE_BYTES)) + "': ";
                 if (end == text.length || end - at >= MAX_LINE_BYTES) {
-                    throw new CorruptAof(where + "The AOF manifest file contains too long line");
+                    throw new CorruptAofException(location + "The AOF manifest file contains too long line");
                 }
-                char type = type(text, at, end, where);
-                Part part = part(text, at, end, where);
+                char type = type(text, at, end, location);
+                Part part = part(text, at, end, location);
                 switch (type) {
                     case 'b' -> {
                         if (base != null) {
-                            throw new CorruptAof(where + "Found duplicate base file information");
+                            throw new CorruptAofException(location + "Found duplicate base file information");
                         }
                         base = part;
                     }
@@ -172,11 +175,11 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
                     }
                     case 'i' -> {
                         if (part.sequence <= newest(increments)) {
-                            throw new CorruptAof(where + "Found a non-monotonic sequence number");
+                            throw new CorruptAofException(location + "Found a non-monotonic sequence number");
                         }
                         increments.add(part);
                     }
-                    default -> throw new CorruptAof(where + "Unknown AOF file type");
+                    default -> throw new CorruptAofException(location + "Unknown AOF file type");
                 }
             }
             at = end + 1;
@@ -185,47 +188,47 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
                 base, List.copyOf(history), List.copyOf(increments), Math.max(lastIncrement, newest(increments)));
     }
 
-    private static Args words(byte[] text, int from, int to, String where) {
-        Args words = new Args();
+    private static Args splitLine(byte[] text, int from, int to, String location) {
+        Args fields = new Args();
         try {
-            InlineWords.split(text, from, to, words);
-        } catch (ProtocolError e) {
-            throw new CorruptAof(where + BAD_FORMAT, e);
+            InlineArgs.split(text, from, to, fields);
+        } catch (RespProtocolException e) {
+            throw new CorruptAofException(location + BAD_FORMAT, e);
         }
-        if (words.count() < 6 || words.count() % 2 != 0) { // later versions may add fields
-            throw new CorruptAof(where + BAD_FORMAT);
+        if (fields.count() < 6 || fields.count() % 2 != 0) { // later versions may add fields
+            throw new CorruptAofException(location + BAD_FORMAT);
         }
-        return words;
+        return fields;
     }
 
-    private static char type(byte[] text, int from, int to, String where) {
-        String type = value(words(text, from, to, where), "type", where);
+    private static char type(byte[] text, int from, int to, String location) {
+        String type = value(splitLine(text, from, to, location), "type", location);
         return type.charAt(0);
     }
 
-    private static Part part(byte[] text, int from, int to, String where) {
-        Args words = words(text, from, to, where);
-        String name = value(words, "file", where);
+    private static Part part(byte[] text, int from, int to, String location) {
+        Args fields = splitLine(text, from, to, location);
+        String name = value(fields, "file", location);
         if (name.indexOf('/') >= 0 || name.indexOf('\\') >= 0) {
-            throw new CorruptAof(where + "File can't be a path, just a filename");
+            throw new CorruptAofException(location + "File can't be a path, just a filename");
         }
         try {
-            long sequence = Long.parseLong(value(words, "seq", where));
+            long sequence = Long.parseLong(value(fields, "seq", location));
             if (sequence != 0) {
                 return new Part(name, sequence);
             }
         } catch (NumberFormatException e) {
-            throw new CorruptAof(where + BAD_FORMAT, e);
+            throw new CorruptAofException(location + BAD_FORMAT, e);
         }
-        throw new CorruptAof(where + BAD_FORMAT);
+        throw new CorruptAofException(location + BAD_FORMAT);
     }
 
-    private static String value(Args words, String name, String where) {
-        for (int i = 0; i < words.count(); i += 2) {
-            if (words.is(i, name) && words.length(i + 1) > 0) {
-                return new String(words.copy(i + 1), java.nio.charset.StandardCharsets.UTF_8);
+    private static String value(Args fields, String name, String location) {
+        for (int i = 0; i < fields.count(); i += 2) {
+            if (fields.is(i, name) && fields.length(i + 1) > 0) {
+                return new String(fields.copy(i + 1), java.nio.charset.StandardCharsets.UTF_8);
             }
         }
-        throw new CorruptAof(where + BAD_FORMAT);
+        throw new CorruptAofException(location + BAD_FORMAT);
     }
 }

@@ -2,8 +2,8 @@ package io.clusterjar.engine.aof;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.base.Memory;
+import io.clusterjar.persistence.ByteSource;
 import io.clusterjar.persistence.Disk;
-import io.clusterjar.persistence.Source;
 import io.clusterjar.protocol.Args;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +17,10 @@ final class AofReader {
     private static final int MAX_NUMBER_BYTES = 24;
 
     private static final int MAX_LINE_BYTES = 1024;
-    private static final long CUT = -1;
+    private static final long TRUNCATED = -1;
 
     private final String file;
-    private final Source source;
+    private final ByteSource source;
     private final Memory memory;
     private final Args args = new Args();
     private byte[] buffer;
@@ -28,24 +28,24 @@ final class AofReader {
     private int start; // start of the current command
     private int at;
     private int end;
-    private boolean cut;
-    private String lastComment = "";
+    private boolean truncated;
+    private String lastAnnotation = "";
 
     /**
      * Creates a reader at the current position of {@code source}.
      *
      * @param file the name to use in error messages
-     * @param ahead bytes already read from {@code source}, which are parsed first
+     * @param readAhead bytes already read from {@code source}, which are parsed first
      * @param offset the file offset of those bytes
      */
-    AofReader(String file, Source source, byte[] ahead, long offset, Memory memory) {
+    AofReader(String file, ByteSource source, byte[] readAhead, long offset, Memory memory) {
         this.file = file;
         this.source = source;
         this.memory = memory;
         base = offset;
-        end = ahead.length;
-        buffer = new byte[Math.max(ahead.length, (int) Math.min(BUFFER_BYTES, Math.max(64, source.lengthBytes())))];
-        System.arraycopy(ahead, 0, buffer, 0, end);
+        end = readAhead.length;
+        buffer = new byte[Math.max(readAhead.length, (int) Math.min(BUFFER_BYTES, Math.max(64, source.lengthBytes())))];
+        System.arraycopy(readAhead, 0, buffer, 0, end);
     }
 
     /** Returns the file offset after the last command. */
@@ -59,38 +59,38 @@ final class AofReader {
     }
 
     /** Returns the annotation that ends the file, or empty if there is none. */
-    String lastComment() {
-        return lastComment;
+    String lastAnnotation() {
+        return lastAnnotation;
     }
 
     /** Returns true if the file ended inside a command or annotation. */
-    boolean isCut() {
-        return cut;
+    boolean isTruncated() {
+        return truncated;
     }
 
     /**
      * Returns the next command, or null if no complete one remains. The result is valid until the next call.
      *
-     * @throws CorruptAof if the content is malformed
+     * @throws CorruptAofException if the content is malformed
      */
     @Nullable
     Args next() {
         start = at;
-        int comment = at;
-        while (has(1) && buffer[at] == '#') {
+        int annotationStart = at;
+        while (ensureBuffered(1) && buffer[at] == '#') {
             if (!skipLine()) {
-                return cut();
+                return markTruncated();
             }
-            comment = start;
+            annotationStart = start;
             start = at;
         }
         if (at == end) {
-            lastComment = Bytes.text(buffer, comment, at - comment);
+            lastAnnotation = Bytes.text(buffer, annotationStart, at - annotationStart);
             return null;
         }
-        long count = number('*');
-        if (count == CUT) {
-            return cut();
+        long count = readNumber('*');
+        if (count == TRUNCATED) {
+            return markTruncated();
         }
         if (count < 1) {
             at = start;
@@ -98,9 +98,9 @@ final class AofReader {
         }
         args.reset(buffer);
         for (long i = 0; i < count; i++) {
-            long length = has(1) ? number('$') : CUT;
-            if (length == CUT || !has(length + 2)) {
-                return cut();
+            long length = ensureBuffered(1) ? readNumber('$') : TRUNCATED;
+            if (length == TRUNCATED || !ensureBuffered(length + 2)) {
+                return markTruncated();
             }
             args.add(at, (int) length);
             at += (int) length;
@@ -112,19 +112,20 @@ final class AofReader {
         return args;
     }
 
-    private @Nullable Args cut() {
-        cut = true;
+    private @Nullable Args markTruncated() {
+        truncated = true;
         at = start;
         return null;
     }
 
-    private CorruptAof badFormat() {
-        return new CorruptAof("Bad file format reading the append only file " + file + " at byte " + (base + at)
-                + ": make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>");
+    private CorruptAofException badFormat() {
+        return new CorruptAofException(
+                "Bad file format reading the append only file " + file + " at byte " + (base + at)
+                        + ": make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>");
     }
 
     private boolean skipLine() {
-        while (has(1)) {
+        while (ensureBuffered(1)) {
             if (buffer[at++] == '\n') {
                 return true;
             }
@@ -135,14 +136,14 @@ final class AofReader {
         return false;
     }
 
-    /** Parses a line of {@code mark} and a number. Returns {@link #CUT} if the file ends first. */
-    private long number(char mark) {
+    /** Parses a line of {@code mark} and a number. Returns {@link #TRUNCATED} if the file ends first. */
+    private long readNumber(char mark) {
         if (buffer[at] != mark) {
             throw badFormat();
         }
         long value = 0;
         int digits = 0;
-        for (int i = 1; has(i + 1L); i++) {
+        for (int i = 1; ensureBuffered(i + 1L); i++) {
             int c = buffer[at + i];
             if (c == '\n' && digits > 0) {
                 at += i + 1;
@@ -155,22 +156,22 @@ final class AofReader {
                 throw badFormat();
             }
         }
-        return CUT;
+        return TRUNCATED;
     }
 
-    private long left() {
+    private long remainingBytes() {
         return source.lengthBytes() - offset();
     }
 
     /** Buffers {@code count} more bytes. Returns false if the file is too short. */
-    private boolean has(long count) {
+    private boolean ensureBuffered(long count) {
         if (count <= end - at) {
             return true;
         }
-        if (count > left()) {
+        if (count > remainingBytes()) {
             return false;
         }
-        makeRoom(count);
+        ensureCapacity(count);
         while (end - at < count) {
             int more = source.read(buffer, end, buffer.length - end);
             if (more <= 0) {
@@ -181,13 +182,13 @@ final class AofReader {
         return true;
     }
 
-    private void makeRoom(long count) {
+    private void ensureCapacity(long count) {
         long needed = at - start + count;
         byte[] target = buffer;
         if (needed > buffer.length) {
             long length = Math.min(Disk.MAX_ARRAY_BYTES, Math.max(needed, 2L * buffer.length));
-            if (needed > length || !memory.lends(length)) {
-                throw new CorruptAof("Unrecoverable error reading the append only file " + file + " at byte "
+            if (needed > length || !memory.canAllocate(length)) {
+                throw new CorruptAofException("Unrecoverable error reading the append only file " + file + " at byte "
                         + (base + start) + ": out of memory reading a command of " + needed + " bytes");
             }
             target = new byte[(int) length];

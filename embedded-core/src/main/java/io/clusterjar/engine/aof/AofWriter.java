@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * cannot guarantee durability.
  */
 final class AofWriter {
-    private static final long SYNC_EVERY_MS = 1000;
+    private static final long SYNC_INTERVAL_MS = 1000;
     /** The longest time that {@code everysec} postpones a write while an fsync is in progress. */
     private static final long MAX_POSTPONED_MS = 2000;
 
-    /** The result of {@link #pauseAt} if the buffer could not be written. */
-    static final long NOWHERE = -1;
+    /** The result of {@link #markPosition} if the buffer could not be written. */
+    static final long NO_POSITION = -1;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NEVER = Long.MIN_VALUE / 2;
@@ -36,14 +36,14 @@ final class AofWriter {
     private final ServerConfig config;
     private final boolean inMemory;
     private final BooleanSupplier busy;
-    private final Runnable whenLasting;
-    private final AofTrouble trouble;
-    private final AofText text;
+    private final Runnable onFsynced;
+    private final AofErrors errors;
+    private final AofBuffer encoder;
     private final RespWriter buffer;
     private Disk.@Nullable Appender file;
     private long writtenBytes;
-    private long lastingBytes;
-    private long lastingOffset = -1;
+    private long fsyncedBytes;
+    private long fsyncedOffset = -1;
     private boolean always;
     private boolean everySecond;
     /** True while an fsync of the open file is in progress. */
@@ -55,35 +55,35 @@ final class AofWriter {
     /** Earlier files that stay open until their background sync ends. */
     private final List<Disk.Appender> retired = new ArrayList<>();
     /** True while replies are held for an fsync. */
-    private boolean holding;
+    private boolean holdingReplies;
     /**
      * The length of the buffer prefix that the base being written also contains. It must not be applied twice, so
      * nothing is written until the rewrite succeeds or fails.
      */
-    private int inBase;
+    private int bytesInBase;
     /** Incremented on close, so that callbacks of earlier fsyncs are ignored. */
-    private int life;
+    private int generation;
 
     private long syncedMs = NEVER;
     private long postponedMs = NEVER;
     private long delayedSyncs;
-    private Timers.@Nullable Timer wake;
+    private Timers.@Nullable Timer wakeTimer;
 
     /**
      * Creates a writer without an open file.
      *
      * @param busy returns true while a background save or rewrite is running
-     * @param whenLasting runs when {@link #lastingOffset} changes
+     * @param onFsynced runs when {@link #fsyncedOffset} changes
      */
-    AofWriter(Engine engine, Disk disk, BooleanSupplier busy, Runnable whenLasting) {
+    AofWriter(Engine engine, Disk disk, BooleanSupplier busy, Runnable onFsynced) {
         this.engine = engine;
         this.config = engine.config();
-        trouble = new AofTrouble(engine);
-        text = new AofText(engine.clock(), config);
-        buffer = text.buffer();
+        errors = new AofErrors(engine);
+        encoder = new AofBuffer(engine.clock(), config);
+        buffer = encoder.buffer();
         this.inMemory = disk.isInMemory();
         this.busy = busy;
-        this.whenLasting = whenLasting;
+        this.onFsynced = onFsynced;
         config.onChange(ConfigKey.APPENDFSYNC, this::readPolicy);
         readPolicy();
     }
@@ -110,7 +110,7 @@ final class AofWriter {
      */
     void prepareToFinish(Runnable next) {
         Disk.Appender open = file;
-        if (open == null || !everySecond || writtenBytes == lastingBytes) {
+        if (open == null || !everySecond || writtenBytes == fsyncedBytes) {
             next.run();
             return;
         }
@@ -129,26 +129,26 @@ final class AofWriter {
     boolean finish() {
         write();
         Disk.Appender open = file;
-        if (open == null || writtenBytes == lastingBytes || !always && !everySecond) {
+        if (open == null || writtenBytes == fsyncedBytes || !always && !everySecond) {
             return true;
         }
         if (always) {
-            syncHere(open);
+            syncNow(open);
             return true;
         }
         try {
             open.sync();
         } catch (UncheckedIOException e) {
-            failedToSync(e);
+            onFsyncError(e);
             return false;
         }
-        lasts(writtenBytes, buffer.length() == 0 ? engine.streamOffset() : lastingOffset);
+        markFsynced(writtenBytes, buffer.length() == 0 ? engine.replicationOffset() : fsyncedOffset);
         return true;
     }
 
     /**
      * Switches to {@code next}, whose length is {@code lengthBytes}, and closes the previous file. {@link #finish} must
-     * have been called. Bytes still buffered wait for {@link #baseEnded}.
+     * have been called. Bytes still buffered wait for {@link #onRewriteEnded}.
      *
      * @return the length of the previous file
      */
@@ -157,59 +157,59 @@ final class AofWriter {
         if (before != null) {
             closeLater(before);
         }
-        text.nameDatabase();
-        inBase = buffer.length();
+        encoder.prependSelect();
+        bytesInBase = buffer.length();
         long bytesBefore = writtenBytes;
         file = next;
         writtenBytes = lengthBytes;
-        lastingBytes = 0; // a killed process may have left bytes that are only in the page cache
-        text.anotherFile();
+        fsyncedBytes = 0; // a killed process may have left bytes that are only in the page cache
+        encoder.resetContext();
         return bytesBefore;
     }
 
     /** Handles the end of the rewrite that started with the open file. */
-    void baseEnded(boolean lasts) {
-        if (inBase == 0) {
+    void onRewriteEnded(boolean succeeded) {
+        if (bytesInBase == 0) {
             return;
         }
-        if (lasts) {
-            buffer.drop(inBase);
+        if (succeeded) {
+            buffer.drop(bytesInBase);
         }
-        inBase = 0;
+        bytesInBase = 0;
         if (buffer.length() == 0) {
-            trouble.writing(null);
+            errors.setWriteError(null);
         } else {
             write();
         }
     }
 
     private void closeLater(Disk.Appender before) {
-        int now = life;
+        int startGeneration = generation;
         closing++;
         retired.add(before);
         if (always) {
-            hold();
+            holdReplies();
         }
-        before.syncLater(failure -> {
+        before.syncAsync(failure -> {
             retired.remove(before);
             before.close();
-            if (life == now) {
+            if (generation == startGeneration) {
                 closing--;
-                ended(failure);
+                onSyncDone(failure);
             }
         });
     }
 
-    /** Appends an annotation, then calls {@link #makeLast()}. */
-    void makeLast(String comment) {
+    /** Appends an annotation, then calls {@link #flushAndSync()}. */
+    void flushAndSync(String annotation) {
         if (file != null) {
-            buffer.raw(comment);
+            buffer.raw(annotation);
         }
-        makeLast();
+        flushAndSync();
     }
 
     /** Writes and fsyncs the buffer, usually before shutdown. A failure is only logged. */
-    void makeLast() {
+    void flushAndSync() {
         Disk.Appender open = file;
         if (open == null) {
             return;
@@ -218,11 +218,11 @@ final class AofWriter {
             open.write(buffer.buffer(), 0, buffer.length());
             writtenBytes += buffer.length();
             buffer.truncate(0);
-            inBase = 0;
+            bytesInBase = 0;
             open.sync();
         } catch (UncheckedIOException e) {
-            engine.log().warning("Fail to fsync the AOF file: " + AofTrouble.words(e));
-            takeBack(open); // allows a retry when disk space is available
+            engine.log().warning("Fail to fsync the AOF file: " + AofErrors.osMessage(e));
+            undoPartialWrite(open); // allows a retry when disk space is available
         }
     }
 
@@ -230,26 +230,26 @@ final class AofWriter {
     void close() {
         Disk.Appender open = file;
         file = null;
-        if (wake != null) {
-            wake.cancel();
-            wake = null;
+        if (wakeTimer != null) {
+            wakeTimer.cancel();
+            wakeTimer = null;
         }
         if (open != null) {
             open.close();
         }
         buffer.truncate(0);
-        inBase = 0;
+        bytesInBase = 0;
         whenSynced = null;
         writtenBytes = 0;
-        lastingBytes = 0;
-        lastingOffset = -1;
+        fsyncedBytes = 0;
+        fsyncedOffset = -1;
         postponedMs = NEVER;
-        trouble.clear();
+        errors.clear();
         syncing = false;
         closing = 0;
-        life++;
-        if (holding) {
-            holding = false;
+        generation++;
+        if (holdingReplies) {
+            holdingReplies = false;
             engine.timers().after(0, engine::releaseReplies); // not inside the command that closes the AOF
         }
     }
@@ -262,18 +262,18 @@ final class AofWriter {
 
     // ---- writing
 
-    void append(int in, Args words) {
-        text.append(in, words);
+    void append(int db, Args args) {
+        encoder.append(db, args);
     }
 
     /**
-     * Writes the buffer and returns an offset from which loading can start, or {@link #NOWHERE}. The next command will
-     * be preceded by {@code SELECT}.
+     * Writes the buffer and returns an offset from which loading can start, or {@link #NO_POSITION}. The next command
+     * will be preceded by {@code SELECT}.
      */
-    long pauseAt() {
+    long markPosition() {
         write();
-        text.anotherFile();
-        return file == null || buffer.length() > 0 ? NOWHERE : writtenBytes;
+        encoder.resetContext();
+        return file == null || buffer.length() > 0 ? NO_POSITION : writtenBytes;
     }
 
     /** Writes the buffer and fsyncs as the policy requires. Called at the end of each iteration. */
@@ -281,19 +281,19 @@ final class AofWriter {
         if (file == null) {
             return;
         }
-        if (buffer.length() > 0 && !waitsForSync()) {
+        if (buffer.length() > 0 && !shouldPostponeWrite()) {
             write();
         }
         sync();
     }
 
     /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
-    void keepPromise() {
+    void ensureDurable() {
         Disk.Appender open = file;
         if (open != null) {
             write();
-            if (always && writtenBytes > lastingBytes && !spared()) {
-                syncHere(open);
+            if (always && writtenBytes > fsyncedBytes && !isFsyncSuppressed()) {
+                syncNow(open);
             }
         }
     }
@@ -303,40 +303,40 @@ final class AofWriter {
      * the engine does not hold. Returns null if they already do.
      */
     @Nullable
-    BooleanSupplier promise() {
-        if (!mayHold()) {
-            keepPromise();
+    BooleanSupplier durabilityCondition() {
+        if (!canHoldReplies()) {
+            ensureDurable();
             return null;
         }
         Disk.Appender open = file;
         long upTo = writtenBytes + buffer.length();
-        if (open == null || !always || spared() || lastingBytes == upTo && closing == 0) {
+        if (open == null || !always || isFsyncSuppressed() || fsyncedBytes == upTo && closing == 0) {
             return null;
         }
-        int now = life;
-        return () -> life != now
-                || closing == 0 && (file != open || lastingBytes >= upTo)
-                || !holding && (!always || spared());
+        int startGeneration = generation;
+        return () -> generation != startGeneration
+                || closing == 0 && (file != open || fsyncedBytes >= upTo)
+                || !holdingReplies && (!always || isFsyncSuppressed());
     }
 
     /** Returns true if the write should be postponed, because writing during an fsync can block. */
-    private boolean waitsForSync() {
+    private boolean shouldPostponeWrite() {
         if (!syncing || inMemory) {
             return false;
         }
         if (!everySecond) {
-            return holding; // the next fsync covers these writes and their replies
+            return holdingReplies; // the next fsync covers these writes and their replies
         }
         if (postponedMs == NEVER) {
             postponedMs = nowMs();
         }
-        long leftMs = postponedMs + MAX_POSTPONED_MS - nowMs();
-        if (leftMs > 0) {
-            wakeAfter(leftMs);
+        long remainingMs = postponedMs + MAX_POSTPONED_MS - nowMs();
+        if (remainingMs > 0) {
+            wakeAfter(remainingMs);
             return true;
         }
         delayedSyncs++;
-        trouble.warn(
+        errors.warn(
                 "Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF buffer without waiting for "
                         + "fsync to complete, this may slow down Redis.");
         return false;
@@ -346,134 +346,134 @@ final class AofWriter {
         Disk.Appender to = file;
         int length = buffer.length();
         postponedMs = NEVER;
-        if (to == null || length == 0 || inBase > 0) {
+        if (to == null || length == 0 || bytesInBase > 0) {
             return;
         }
-        long beganNs = engine.clock().monotonicNs();
+        long startNs = engine.clock().monotonicNs();
         try {
             to.write(buffer.buffer(), 0, length);
         } catch (UncheckedIOException e) {
-            failedToWrite(to, e);
+            onWriteError(to, e);
             return;
         }
-        engine.took("aof-write", engine.clock().monotonicNs() - beganNs);
+        engine.recordLatency("aof-write", engine.clock().monotonicNs() - startNs);
         writtenBytes += length;
         buffer.truncate(0);
-        if (trouble.isWriting()) {
-            trouble.writing(null);
+        if (errors.hasWriteError()) {
+            errors.setWriteError(null);
         }
     }
 
-    private void failedToWrite(Disk.Appender to, UncheckedIOException failure) {
-        trouble.warn("Error writing to the AOF file: " + AofTrouble.words(failure));
+    private void onWriteError(Disk.Appender to, UncheckedIOException failure) {
+        errors.warn("Error writing to the AOF file: " + AofErrors.osMessage(failure));
         if (always) {
             engine.log()
                     .warning("Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
             throw failure;
         }
-        takeBack(to);
-        trouble.writing(AofTrouble.words(failure));
-        wakeAfter(SYNC_EVERY_MS);
+        undoPartialWrite(to);
+        errors.setWriteError(AofErrors.osMessage(failure));
+        wakeAfter(SYNC_INTERVAL_MS);
     }
 
     /** Truncates a partial write. If that fails, the partial bytes count as written. */
-    private void takeBack(Disk.Appender to) {
+    private void undoPartialWrite(Disk.Appender to) {
         try {
             to.truncate(writtenBytes);
         } catch (UncheckedIOException e) {
             int part = (int) Math.max(0, Math.min(buffer.length(), to.lengthBytes() - writtenBytes));
             writtenBytes += part;
             buffer.drop(part);
-            inBase = Math.max(0, inBase - part);
+            bytesInBase = Math.max(0, bytesInBase - part);
         }
     }
 
     // ---- fsync
 
-    private boolean mayHold() {
+    private boolean canHoldReplies() {
         return !inMemory && engine.mayHoldReplies();
     }
 
-    private void hold() {
-        if (!holding && mayHold()) {
-            holding = true;
+    private void holdReplies() {
+        if (!holdingReplies && canHoldReplies()) {
+            holdingReplies = true;
             engine.holdReplies();
         }
     }
 
-    private void release() {
-        if (holding && !syncing && closing == 0) {
-            holding = false;
+    private void releaseReplies() {
+        if (holdingReplies && !syncing && closing == 0) {
+            holdingReplies = false;
             engine.releaseReplies();
         }
     }
 
-    private boolean spared() {
+    private boolean isFsyncSuppressed() {
         return busy.getAsBoolean() && config.flag(ConfigKey.NO_APPENDFSYNC_ON_REWRITE);
     }
 
     private void sync() {
         Disk.Appender open = file;
-        if (open == null || syncing && (holding || !always)) {
+        if (open == null || syncing && (holdingReplies || !always)) {
             return;
         }
-        if (writtenBytes == lastingBytes && !trouble.isSyncing()) {
-            allLasts();
-        } else if (always && !spared()) {
-            if (mayHold() && !syncing) {
-                hold();
+        if (writtenBytes == fsyncedBytes && !errors.hasFsyncError()) {
+            markAllFsynced();
+        } else if (always && !isFsyncSuppressed()) {
+            if (canHoldReplies() && !syncing) {
+                holdReplies();
                 syncLater(open);
             } else {
-                syncHere(open);
+                syncNow(open);
             }
         } else if (always || everySecond) {
-            long waitMs = syncedMs + SYNC_EVERY_MS - nowMs();
-            if (waitMs <= 0 && !spared()) {
+            long waitMs = syncedMs + SYNC_INTERVAL_MS - nowMs();
+            if (waitMs <= 0 && !isFsyncSuppressed()) {
                 syncLater(open);
             } else {
-                wakeAfter(waitMs > 0 ? waitMs : SYNC_EVERY_MS);
+                wakeAfter(waitMs > 0 ? waitMs : SYNC_INTERVAL_MS);
             }
         }
     }
 
     /** Fsyncs on the node's thread: for an in-memory disk, or when replies cannot be held, as in an in-process call. */
-    private void syncHere(Disk.Appender open) {
-        long beganNs = engine.clock().monotonicNs();
+    private void syncNow(Disk.Appender open) {
+        long startNs = engine.clock().monotonicNs();
         try {
             open.sync();
         } catch (UncheckedIOException e) {
-            throw cannotLast(e);
+            throw fatalFsyncError(e);
         }
-        long tookNs = engine.clock().monotonicNs() - beganNs;
-        engine.took("aof-fsync-always", tookNs);
-        if (inMemory && tookNs >= NANOS_PER_MILLI && !holding && engine.mayHoldReplies()) {
-            holding = true;
+        long tookNs = engine.clock().monotonicNs() - startNs;
+        engine.recordLatency("aof-fsync-always", tookNs);
+        if (inMemory && tookNs >= NANOS_PER_MILLI && !holdingReplies && engine.mayHoldReplies()) {
+            holdingReplies = true;
             engine.holdReplies();
             // models the fsync latency: the node is stalled until the timer fires
-            engine.timers().after(0, this::release);
+            engine.timers().after(0, this::releaseReplies);
         }
-        lasts(writtenBytes, engine.streamOffset());
+        markFsynced(writtenBytes, engine.replicationOffset());
     }
 
     private void syncLater(Disk.Appender open) {
-        int now = life;
+        int startGeneration = generation;
         long bytes = writtenBytes;
-        long upTo = buffer.length() == 0 ? engine.streamOffset() : lastingOffset;
-        long beganNs = engine.clock().monotonicNs();
+        long upTo = buffer.length() == 0 ? engine.replicationOffset() : fsyncedOffset;
+        long startNs = engine.clock().monotonicNs();
         syncing = true;
         syncedMs = nowMs();
-        open.syncLater(failure -> {
-            if (life != now) {
+        open.syncAsync(failure -> {
+            if (generation != startGeneration) {
                 return;
             }
             syncing = false;
-            if (holding) {
-                engine.took("aof-fsync-always", engine.clock().monotonicNs() - beganNs);
+            if (holdingReplies) {
+                engine.recordLatency("aof-fsync-always", engine.clock().monotonicNs() - startNs);
             }
             if (failure == null && file == open) {
-                lasts(bytes, upTo);
+                markFsynced(bytes, upTo);
             }
-            ended(failure);
+            onSyncDone(failure);
             Runnable next = whenSynced;
             whenSynced = null;
             if (next != null && failure == null) {
@@ -483,67 +483,67 @@ final class AofWriter {
     }
 
     /** Handles the completion of a background fsync. */
-    private void ended(@Nullable Throwable failure) {
+    private void onSyncDone(@Nullable Throwable failure) {
         if (failure != null) {
             if (always) {
-                throw cannotLast(failure);
+                throw fatalFsyncError(failure);
             }
-            failedToSync(failure);
+            onFsyncError(failure);
         }
-        release();
+        releaseReplies();
     }
 
-    private RuntimeException cannotLast(Throwable failure) {
+    private RuntimeException fatalFsyncError(Throwable failure) {
         engine.log()
                 .warning("Can't persist AOF for fsync error when the AOF fsync policy is 'always': "
-                        + AofTrouble.words(failure) + ". Exiting...");
+                        + AofErrors.osMessage(failure) + ". Exiting...");
         return failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
     }
 
-    private void failedToSync(Throwable failure) {
-        trouble.warn("Fail to fsync the AOF file: " + AofTrouble.words(failure));
-        trouble.syncing(AofTrouble.words(failure));
-        wakeAfter(SYNC_EVERY_MS);
+    private void onFsyncError(Throwable failure) {
+        errors.warn("Fail to fsync the AOF file: " + AofErrors.osMessage(failure));
+        errors.setFsyncError(AofErrors.osMessage(failure));
+        wakeAfter(SYNC_INTERVAL_MS);
     }
 
-    private void lasts(long bytes, long upTo) {
-        lastingBytes = Math.max(lastingBytes, bytes);
-        if (trouble.isSyncing()) {
-            trouble.syncing(null);
+    private void markFsynced(long bytes, long upTo) {
+        fsyncedBytes = Math.max(fsyncedBytes, bytes);
+        if (errors.hasFsyncError()) {
+            errors.setFsyncError(null);
         }
-        tellLasting(upTo);
+        advanceFsyncedOffset(upTo);
     }
 
     /** Marks the whole replication offset as durable, including stream bytes such as pings that are not in the AOF. */
-    private void allLasts() {
+    private void markAllFsynced() {
         if (buffer.length() == 0 && (always || everySecond)) {
-            tellLasting(engine.streamOffset());
+            advanceFsyncedOffset(engine.replicationOffset());
         }
     }
 
-    private void tellLasting(long upTo) {
-        if (closing == 0 && upTo > lastingOffset) {
-            lastingOffset = upTo;
-            whenLasting.run();
+    private void advanceFsyncedOffset(long upTo) {
+        if (closing == 0 && upTo > fsyncedOffset) {
+            fsyncedOffset = upTo;
+            onFsynced.run();
         }
     }
 
     /** Ensures that an iteration runs within {@code delayMs}; its end retries the write or fsync. */
     private void wakeAfter(long delayMs) {
-        if (wake == null) {
-            wake = engine.timers().after(delayMs, () -> wake = null);
+        if (wakeTimer == null) {
+            wakeTimer = engine.timers().after(delayMs, () -> wakeTimer = null);
         }
     }
 
     // ---- status
 
-    AofTrouble trouble() {
-        return trouble;
+    AofErrors errors() {
+        return errors;
     }
 
     /** Returns the replication offset up to which all writes are fsynced, or -1 if no file is open. */
-    long lastingOffset() {
-        return file == null ? -1 : lastingOffset;
+    long fsyncedOffset() {
+        return file == null ? -1 : fsyncedOffset;
     }
 
     long writtenBytes() {

@@ -1,16 +1,16 @@
 package io.clusterjar.engine.aof;
 
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ConfigRefused;
+import io.clusterjar.config.InvalidConfigException;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Caller;
-import io.clusterjar.engine.Check;
+import io.clusterjar.engine.CommandCheck;
 import io.clusterjar.engine.Connection;
+import io.clusterjar.engine.DatasetLoader;
 import io.clusterjar.engine.Engine;
-import io.clusterjar.engine.Feed;
-import io.clusterjar.engine.Load;
-import io.clusterjar.engine.saving.Child;
-import io.clusterjar.engine.saving.Saving;
+import io.clusterjar.engine.PropagationSink;
+import io.clusterjar.engine.saving.RdbPersistence;
+import io.clusterjar.engine.saving.SnapshotWriter;
 import io.clusterjar.engine.server.InfoText;
 import io.clusterjar.persistence.Disk;
 import io.clusterjar.persistence.RdbInfo;
@@ -29,64 +29,65 @@ import org.jspecify.annotations.Nullable;
  * two replace all earlier files. Enabling {@code appendonly} at run time starts with a rewrite, and the AOF is valid
  * only after it. Confined to the node's thread.
  */
-public final class AppendOnlyFile implements Feed {
+public final class AppendOnlyFile implements PropagationSink {
     private static final long DISK_WARNING_INTERVAL_MS = 10_000;
-    private static final long CHECK_EVERY_MS = 1000;
+    private static final long CHECK_INTERVAL_MS = 1000;
 
     private enum State {
         OFF,
         /** The first base is being written, so there is no loadable AOF yet. */
-        BEGINS,
+        WAIT_REWRITE,
         ON
     }
 
     private final Engine engine;
-    private final Child child;
+    private final SnapshotWriter snapshotWriter;
     private final ServerConfig config;
     private final Disk disk;
-    private final Saving saving;
+    private final RdbPersistence saving;
     private final AofFiles files;
     private final AofWriter writer;
-    private final Runnable whenLasting;
-    private final RewriteLimits limits = new RewriteLimits();
-    private final Runnable checks = this::check;
+    private final Runnable onFsynced;
+    private final RewriteBackoff backoff = new RewriteBackoff();
+    private final Runnable checkTask = this::check;
     private State state = State.OFF;
     private boolean started;
-    private @Nullable AofBase base;
+    private @Nullable AofBaseWriter base;
     private boolean scheduled;
     private boolean lastFailed;
     private long nextDiskWarningMs = Long.MIN_VALUE;
     private long lastSeconds = -1;
-    private long rewrites;
+    private long rewriteCount;
     /** The total length of the files that precede the open one. */
     private long closedBytes;
     /** The total length after the last rewrite. */
     private long rewrittenBytes;
 
-    private @Nullable RdbInfo origin;
+    private @Nullable RdbInfo replicationInfo;
     private Timers.@Nullable Timer check;
 
     /**
      * Creates the AOF of {@code engine} and registers its command and write check.
      *
-     * @param child writes the base files
+     * @param snapshotWriter writes the base files
      * @param saving the RDB saves, which never run concurrently with a rewrite
-     * @param whenLasting runs when {@link #lastingOffset} changes
+     * @param onFsynced runs when {@link #fsyncedOffset} changes
      */
-    public AppendOnlyFile(Engine engine, Child child, Saving saving, Disk disk, Runnable whenLasting) {
+    public AppendOnlyFile(
+            Engine engine, SnapshotWriter snapshotWriter, RdbPersistence saving, Disk disk, Runnable onFsynced) {
         this.engine = engine;
         this.config = engine.config();
-        this.child = child;
+        this.snapshotWriter = snapshotWriter;
         this.saving = saving;
         this.disk = disk;
-        this.whenLasting = whenLasting;
+        this.onFsynced = onFsynced;
         files = new AofFiles(disk, config);
-        writer = new AofWriter(engine, disk, () -> rewrites() || othersWrite(), whenLasting);
-        engine.addFeed(this);
-        engine.add(new AofCommands(this));
-        engine.check(Check.Stage.LOG, new AofCheck(this));
-        child.whenFree(this::rewriteIfScheduled);
-        config.onChange(ConfigKey.APPENDONLY, this::switched);
+        writer = new AofWriter(engine, disk, () -> isRewriting() || isSnapshotRunning(), onFsynced);
+        engine.addSink(this);
+        engine.addCommands(new AofCommands(this));
+        engine.setCheck(CommandCheck.Stage.AOF, new AofCheck(this));
+        snapshotWriter.onIdle(this::rewriteIfScheduled);
+        config.onChange(ConfigKey.APPENDONLY, this::onAppendOnlyChanged);
     }
 
     // ---- lifecycle
@@ -94,45 +95,46 @@ public final class AppendOnlyFile implements Feed {
     /**
      * Starts loading the AOF if it is enabled. It is opened for writing when loading completes.
      *
-     * @param lines receives progress messages
+     * @param logger receives progress messages
      * @return null if the AOF is disabled; otherwise, as in Redis, no RDB must be loaded
-     * @throws CorruptAof if the AOF is corrupt, now or during loading; no file is changed and the node must not start
+     * @throws CorruptAofException if the AOF is corrupt, now or during loading; no file is changed and the node must
+     *     not start
      * @throws UncheckedIOException on a disk error
      */
-    public @Nullable Load start(Consumer<String> lines) {
+    public @Nullable DatasetLoader start(Consumer<String> logger) {
         started = true;
         if (!config.flag(ConfigKey.APPENDONLY)) {
             return null;
         }
-        files.findToLoad();
-        return new Opening(null, lines);
+        files.readManifestAndUpgrade();
+        return new StartupLoad(null, logger);
     }
 
     /**
      * Starts loading the commands after {@code from}, on top of data that was restored up to that position.
      *
      * @return null, without any effect, if the AOF no longer contains that position
-     * @throws CorruptAof as for {@link #start}
+     * @throws CorruptAofException as for {@link #start}
      */
-    public @Nullable Load resume(Position from, Consumer<String> lines) {
-        files.find();
-        boolean reaches = files.manifest().increments().stream()
+    public @Nullable DatasetLoader resume(AofPosition from, Consumer<String> logger) {
+        files.readManifest();
+        boolean containsPosition = files.manifest().increments().stream()
                 .anyMatch(part -> part.name().equals(from.file()) && files.lengthBytes(part) >= from.offsetBytes());
-        if (!reaches) {
+        if (!containsPosition) {
             return null;
         }
         started = true;
-        return new Opening(from, lines);
+        return new StartupLoad(from, logger);
     }
 
     /** Returns true if nothing has been appended after {@code position}. */
-    public boolean endsAt(Position place) {
+    public boolean endsAt(AofPosition position) {
         AofManifest.Part newest = files.manifest().newestIncrement();
-        return newest.name().equals(place.file()) && files.lengthBytes(newest) == place.offsetBytes();
+        return newest.name().equals(position.file()) && files.lengthBytes(newest) == position.offsetBytes();
     }
 
     /** Returns true if the manifest still lists that incremental file. */
-    public boolean has(String increment) {
+    public boolean hasIncrement(String increment) {
         return files.manifest().increments().stream()
                 .anyMatch(part -> part.name().equals(increment));
     }
@@ -142,35 +144,35 @@ public final class AppendOnlyFile implements Feed {
      *
      * @throws UncheckedIOException if that fails, so that the node does not silently run without persistence
      */
-    public void startAnew() {
+    public void startFromMemory() {
         started = true;
-        if (config.flag(ConfigKey.APPENDONLY) && !begin()) {
+        if (config.flag(ConfigKey.APPENDONLY) && !enable()) {
             throw Disk.failure("Cannot create the append only file in " + disk.path());
         }
     }
 
     /** Returns true if the AOF is on or its first base is being written. */
-    public boolean isKept() {
+    public boolean isEnabled() {
         return state != State.OFF;
     }
 
     /** Returns the position of the next command, or null if the AOF is off or cannot be written. */
-    public @Nullable Position position() {
-        long offsetBytes = state == State.ON ? writer.pauseAt() : AofWriter.NOWHERE;
-        return offsetBytes == AofWriter.NOWHERE
+    public @Nullable AofPosition position() {
+        long offsetBytes = state == State.ON ? writer.markPosition() : AofWriter.NO_POSITION;
+        return offsetBytes == AofWriter.NO_POSITION
                 ? null
-                : new Position(files.manifest().newestIncrement().name(), offsetBytes);
+                : new AofPosition(files.manifest().newestIncrement().name(), offsetBytes);
     }
 
     /**
      * Returns the name of the newest incremental file on disk, or empty if there is no loadable AOF. The name changes
      * with every rewrite.
      */
-    public String newestPart() {
+    public String newestIncrementName() {
         AofFiles found = new AofFiles(disk, config);
         try {
-            found.find();
-        } catch (CorruptAof e) {
+            found.readManifest();
+        } catch (CorruptAofException e) {
             return "";
         }
         return found.manifest().increments().isEmpty()
@@ -184,12 +186,12 @@ public final class AppendOnlyFile implements Feed {
     }
 
     /** Loads the files, then opens the last one for writing. */
-    private final class Opening implements Load {
+    private final class StartupLoad implements DatasetLoader {
         private final AofLoader loader;
 
-        Opening(@Nullable Position from, Consumer<String> lines) {
+        StartupLoad(@Nullable AofPosition from, Consumer<String> logger) {
             files.removeTemporary();
-            loader = new AofLoader(engine, files, from, lines);
+            loader = new AofLoader(engine, files, from, logger);
         }
 
         @Override
@@ -225,28 +227,28 @@ public final class AppendOnlyFile implements Feed {
     private void open(AofLoader loader) {
         closedBytes = 0;
         rewrittenBytes = 0;
-        origin = loader.origin();
+        replicationInfo = loader.replicationInfo();
         if (loader.foundAny()) {
             rewrittenBytes = loader.baseBytes();
             closedBytes = loader.totalBytes();
         } else {
-            AofBase first = new AofBase(engine, child, files);
-            first.writeAtOnce(); // the data set is empty
+            AofBaseWriter first = new AofBaseWriter(engine, snapshotWriter, files);
+            first.writeBlocking(); // the data set is empty
             closedBytes = first.close();
             rewrittenBytes = closedBytes;
-            files.putBaseInPlace(first.isRdb(), false, 0);
+            files.installBase(first.isRdb(), false, 0);
         }
         Disk.Appender increment = files.openIncrement();
         writer.open(increment, increment.lengthBytes());
         closedBytes -= increment.lengthBytes();
         files.removeHistory();
         state = State.ON;
-        watch();
+        scheduleCheck();
     }
 
-    private void watch() {
+    private void scheduleCheck() {
         if (check == null) {
-            check = engine.timers().after(CHECK_EVERY_MS, checks);
+            check = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
         }
     }
 
@@ -255,34 +257,34 @@ public final class AppendOnlyFile implements Feed {
      * restart would load the state from before the AOF was enabled.
      */
     public void writeFirstBase() {
-        if (mayEnd() || engine.isLoading()) {
+        if (canShutDown() || engine.isLoading()) {
             return;
         }
-        cancelRewriting();
+        cancelRewrite();
         scheduled = false;
-        AofBase first = new AofBase(engine, child, files);
+        AofBaseWriter first = new AofBaseWriter(engine, snapshotWriter, files);
         try {
             writer.close();
-            writer.open(files.beginApart(), 0);
-            first.writeAtOnce();
+            writer.open(files.createUnlistedIncrement(), 0);
+            first.writeBlocking();
         } catch (UncheckedIOException e) {
-            failed(e);
+            onRewriteFailed(e);
             return;
         }
-        written(first, null);
+        onBaseWritten(first, null);
     }
 
     /**
      * Writes and fsyncs everything before shutdown, and records the replication state. A node that is still loading
      * does not know that state and leaves the existing record in place.
      */
-    public void makeLast(RdbInfo origin) {
-        writer.makeLast(engine.isLoading() ? "" : EndMark.of(origin));
+    public void flushAndSync(RdbInfo replicationInfo) {
+        writer.flushAndSync(engine.isLoading() ? "" : AofReplicationMark.format(replicationInfo));
     }
 
     /** Returns the replication state found in the AOF at start-up, or null. */
-    public @Nullable RdbInfo origin() {
-        return origin;
+    public @Nullable RdbInfo replicationInfo() {
+        return replicationInfo;
     }
 
     /** Writes, fsyncs and closes the AOF. */
@@ -294,54 +296,54 @@ public final class AppendOnlyFile implements Feed {
     private void stop() {
         state = State.OFF;
         scheduled = false;
-        cancelRewriting();
-        writer.makeLast();
+        cancelRewrite();
+        writer.flushAndSync();
         writer.close();
         if (check != null) {
             check.cancel();
             check = null;
         }
         engine.conditionsChanged();
-        whenLasting.run(); // unblocks WAITAOF clients with an error
+        onFsynced.run(); // unblocks WAITAOF clients with an error
     }
 
     /** Closes the AOF and deletes all its files, when the node is reset. */
-    public void beginAnew() {
+    public void reset() {
         close();
         writer.closeRetired();
         files.removeAll();
-        origin = null;
+        replicationInfo = null;
         lastFailed = false;
         lastSeconds = -1;
-        rewrites = 0;
-        limits.succeeded();
+        rewriteCount = 0;
+        backoff.reset();
     }
 
-    private void switched() {
+    private void onAppendOnlyChanged() {
         if (!started) {
             return;
         }
-        boolean wanted = config.flag(ConfigKey.APPENDONLY);
-        if (!wanted && state != State.OFF) {
+        boolean enabled = config.flag(ConfigKey.APPENDONLY);
+        if (!enabled && state != State.OFF) {
             stop();
-        } else if (wanted && state == State.OFF && !begin()) {
-            throw new ConfigRefused("Unable to turn on AOF. Check server logs.");
+        } else if (enabled && state == State.OFF && !enable()) {
+            throw new InvalidConfigException("Unable to turn on AOF. Check server logs.");
         }
     }
 
     /** Turns the AOF on for existing data. Returns false on failure. */
-    private boolean begin() {
-        cancelRewriting(); // a rewrite requested while the AOF was off has no incremental file
+    private boolean enable() {
+        cancelRewrite(); // a rewrite requested while the AOF was off has no incremental file
         try {
-            files.find();
-        } catch (CorruptAof | UncheckedIOException e) {
+            files.readManifest();
+        } catch (CorruptAofException | UncheckedIOException e) {
             engine.log().warning("Cannot enable the AOF: " + e.getMessage());
             return false;
         }
-        state = State.BEGINS;
-        watch();
-        if (!mayRewrite()) {
-            schedule();
+        state = State.WAIT_REWRITE;
+        scheduleCheck();
+        if (!canRewrite()) {
+            scheduleRewrite();
         } else if (!rewrite()) {
             state = State.OFF;
             scheduled = false;
@@ -352,16 +354,16 @@ public final class AppendOnlyFile implements Feed {
 
     /** Implements {@code DEBUG LOADAOF}. Returns false if the AOF is missing or corrupt. */
     public boolean reload() {
-        writer.makeLast();
+        writer.flushAndSync();
         engine.clear();
         AofFiles found = new AofFiles(disk, config);
         try {
-            found.findToLoad();
+            found.readManifestAndUpgrade();
             try (AofLoader loader = new AofLoader(engine, found, null, line -> {})) {
                 loader.load(Long.MAX_VALUE);
                 return loader.foundAny();
             }
-        } catch (CorruptAof | UncheckedIOException e) {
+        } catch (CorruptAofException | UncheckedIOException e) {
             engine.log().warning("Cannot load the AOF: " + e.getMessage());
         }
         return false;
@@ -371,29 +373,29 @@ public final class AppendOnlyFile implements Feed {
 
     @Override
     public int kind() {
-        return Feed.LOG;
+        return PropagationSink.AOF;
     }
 
     @Override
     public boolean isIdle() {
-        return !writer.isOpen() && !saving.refusesWrites();
+        return !writer.isOpen() && !saving.rejectsWrites();
     }
 
     @Override
-    public void feed(int database, Args words) {
-        String failure = saving.refusesWrites()
+    public void feed(int database, Args args) {
+        String failure = saving.rejectsWrites()
                 ? "the last background save failed"
-                : writer.trouble().why();
-        if (failure != null && engine.isReplica() && !isForAClient()) {
-            applyDespite(failure);
+                : writer.errors().current();
+        if (failure != null && engine.isReplica() && !isClientCommand()) {
+            checkReplicaDiskError(failure);
         }
         if (writer.isOpen()) {
-            writer.append(database, words);
+            writer.append(database, args);
         }
     }
 
     /** Stops a replica that cannot persist a write, unless {@code replica-ignore-disk-write-errors} is set. */
-    private void applyDespite(String failure) {
+    private void checkReplicaDiskError(String failure) {
         if (!config.flag(ConfigKey.REPLICA_IGNORE_DISK_WRITE_ERRORS)) {
             throw Disk.failure("Replica was unable to write command to disk: " + failure);
         }
@@ -407,43 +409,43 @@ public final class AppendOnlyFile implements Feed {
      * Returns true if a client caused the write. On a replica, a read such as {@code PFCOUNT} can update a cached
      * value.
      */
-    private boolean isForAClient() {
-        Connection asking = engine.running();
-        return asking != null && asking.kind() != Caller.Kind.MASTER && asking.kind() != Caller.Kind.NODE;
+    private boolean isClientCommand() {
+        Connection caller = engine.running();
+        return caller != null && caller.kind() != Caller.Kind.MASTER && caller.kind() != Caller.Kind.NODE;
     }
 
     /** Stops appending to an AOF that has missed a write, and schedules a rewrite after this iteration. */
     @Override
-    public void lostTrack() {
+    public void onUnpropagatedChange() {
         if (state != State.OFF) {
-            cancelRewriting();
+            cancelRewrite();
             writer.close();
-            state = State.BEGINS;
-            schedule();
+            state = State.WAIT_REWRITE;
+            scheduleRewrite();
         }
     }
 
     @Override
-    public void endOfTurn() {
+    public void endIteration() {
         writer.flush();
     }
 
     /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
-    public void keepPromise() {
-        writer.keepPromise();
+    public void ensureDurable() {
+        writer.ensureDurable();
     }
 
     /**
      * Returns a condition that becomes true when the writes so far satisfy the fsync policy, or null if they already
      * do. It must be evaluated between iterations.
      */
-    public @Nullable BooleanSupplier promise() {
-        return writer.promise();
+    public @Nullable BooleanSupplier durabilityCondition() {
+        return writer.durabilityCondition();
     }
 
     // ---- rewriting
 
-    public boolean rewrites() {
+    public boolean isRewriting() {
         return base != null;
     }
 
@@ -451,29 +453,29 @@ public final class AppendOnlyFile implements Feed {
      * Returns true if a rewrite can start now. Inside a transaction or script it cannot: the base would contain some of
      * the writes, and the incremental file all of them again.
      */
-    boolean mayRewrite() {
+    boolean canRewrite() {
         Connection running = engine.running();
-        return !rewrites()
-                && !othersWrite()
+        return !isRewriting()
+                && !isSnapshotRunning()
                 && !engine.isLoading()
-                && !engine.innerCalls().isSuspended()
+                && !engine.nestedCalls().isSuspended()
                 && (running == null || !running.session().inTransaction());
     }
 
-    private boolean othersWrite() {
-        return child.task() != null || saving.inProgress();
+    private boolean isSnapshotRunning() {
+        return snapshotWriter.task() != null || saving.inProgress();
     }
 
     /** Schedules a rewrite for the earliest opportunity, and clears the backoff from earlier failures. */
-    void schedule() {
+    void scheduleRewrite() {
         scheduled = true;
-        limits.succeeded();
+        backoff.reset();
         engine.timers().after(0, this::rewriteIfScheduled);
-        watch();
+        scheduleCheck();
     }
 
     private void rewriteIfScheduled() {
-        if (scheduled && mayRewrite() && !limits.hold(engine.monotonicMs())) {
+        if (scheduled && canRewrite() && !backoff.isActive(engine.monotonicMs())) {
             rewrite();
         }
     }
@@ -482,51 +484,51 @@ public final class AppendOnlyFile implements Feed {
     boolean rewrite() {
         scheduled = false;
         if (state == State.ON && !writer.finish()) {
-            failed(Disk.failure("cannot fsync the previous AOF file"));
+            onRewriteFailed(Disk.failure("cannot fsync the previous AOF file"));
             return false;
         }
         try {
             if (state == State.OFF) {
-                files.find(); // the manifest is unread, or may have changed since it was read
-            } else if (state == State.BEGINS) {
+                files.readManifest(); // the manifest is unread, or may have changed since it was read
+            } else if (state == State.WAIT_REWRITE) {
                 writer.close();
-                writer.open(files.beginApart(), 0);
+                writer.open(files.createUnlistedIncrement(), 0);
             } else {
-                closedBytes += writer.open(files.beginIncrement(), 0);
+                closedBytes += writer.open(files.createIncrement(), 0);
             }
-        } catch (CorruptAof | UncheckedIOException e) {
-            failed(e);
+        } catch (CorruptAofException | UncheckedIOException e) {
+            onRewriteFailed(e);
             return false;
         }
-        rewrites++;
+        rewriteCount++;
         engine.log().progress("Background append only file rewriting started");
-        AofBase begun = new AofBase(engine, child, files);
-        base = begun;
-        begun.write(failure -> {
-            if (base == begun) {
-                written(begun, failure);
+        AofBaseWriter newBase = new AofBaseWriter(engine, snapshotWriter, files);
+        base = newBase;
+        newBase.write(failure -> {
+            if (base == newBase) {
+                onBaseWritten(newBase, failure);
             }
         });
         return true;
     }
 
-    private void written(AofBase written, @Nullable Throwable failure) {
-        lastSeconds = written.seconds();
+    private void onBaseWritten(AofBaseWriter written, @Nullable Throwable failure) {
+        lastSeconds = written.elapsedSeconds();
         if (failure != null) {
             written.discard();
             base = null;
-            failed(failure);
+            onRewriteFailed(failure);
             return;
         }
         long baseBytes = written.close();
         base = null;
         try {
-            files.putBaseInPlace(written.isRdb(), state == State.BEGINS, state == State.OFF ? 0 : 1);
+            files.installBase(written.isRdb(), state == State.WAIT_REWRITE, state == State.OFF ? 0 : 1);
         } catch (UncheckedIOException e) {
-            failed(e);
+            onRewriteFailed(e);
             return;
         }
-        writer.baseEnded(true);
+        writer.onRewriteEnded(true);
         try {
             files.removeHistory();
         } catch (UncheckedIOException e) {
@@ -537,51 +539,51 @@ public final class AppendOnlyFile implements Feed {
         closedBytes = baseBytes;
         rewrittenBytes = baseBytes + writer.writtenBytes();
         lastFailed = false;
-        limits.succeeded();
-        if (state == State.BEGINS) {
+        backoff.reset();
+        if (state == State.WAIT_REWRITE) {
             state = State.ON;
-            whenLasting.run();
+            onFsynced.run();
         }
     }
 
-    private void failed(Throwable failure) {
+    private void onRewriteFailed(Throwable failure) {
         engine.log().warning("Background AOF rewrite terminated with error: " + failure.getMessage());
         lastFailed = true;
-        limits.failed(engine.monotonicMs());
-        writer.baseEnded(false);
-        if (state == State.BEGINS) {
+        backoff.onFailure(engine.monotonicMs());
+        writer.onRewriteEnded(false);
+        if (state == State.WAIT_REWRITE) {
             writer.close(); // the incremental file is useless without a base
             scheduled = true;
         }
     }
 
-    private void cancelRewriting() {
-        AofBase cancelled = base;
+    private void cancelRewrite() {
+        AofBaseWriter cancelled = base;
         base = null;
         if (cancelled != null) {
-            lastSeconds = cancelled.seconds();
+            lastSeconds = cancelled.elapsedSeconds();
             cancelled.discard();
-            writer.baseEnded(false);
+            writer.onRewriteEnded(false);
         }
     }
 
     private void check() {
         check = null;
         if (state != State.OFF || scheduled) {
-            watch();
+            scheduleCheck();
         }
         rewriteIfScheduled();
-        if (isTooLong()) {
+        if (shouldAutoRewrite()) {
             writer.prepareToFinish(() -> {
-                if (isTooLong()) {
+                if (shouldAutoRewrite()) {
                     rewrite();
                 }
             });
         }
     }
 
-    private boolean isTooLong() {
-        return state == State.ON && mayRewrite() && hasGrown() && !limits.hold(engine.monotonicMs());
+    private boolean shouldAutoRewrite() {
+        return state == State.ON && canRewrite() && hasGrown() && !backoff.isActive(engine.monotonicMs());
     }
 
     private boolean hasGrown() {
@@ -601,32 +603,32 @@ public final class AppendOnlyFile implements Feed {
     /** Returns the disk error that blocks writes, or null. */
     @Nullable
     String failure() {
-        return state == State.OFF ? null : writer.trouble().why();
+        return state == State.OFF ? null : writer.errors().current();
     }
 
     /** Returns the replication offset up to which all writes are fsynced, or -1 if the AOF is off. */
-    public long lastingOffset() {
-        return state == State.ON ? writer.lastingOffset() : -1;
+    public long fsyncedOffset() {
+        return state == State.ON ? writer.fsyncedOffset() : -1;
     }
 
     /** Returns false while the first base is being written, when a shutdown would lose data. */
-    public boolean mayEnd() {
-        return state != State.BEGINS;
+    public boolean canShutDown() {
+        return state != State.WAIT_REWRITE;
     }
 
     /** Writes the {@code Persistence} section of {@code INFO}. */
     public void writeInfo(InfoText out) {
-        AofBase running = base;
+        AofBaseWriter running = base;
         saving.writeInfo(out);
         out.add("aof_enabled", state == State.OFF ? 0 : 1)
                 .add("aof_rewrite_in_progress", running == null ? 0 : 1)
                 .add("aof_rewrite_scheduled", scheduled ? 1 : 0)
                 .add("aof_last_rewrite_time_sec", lastSeconds)
-                .add("aof_current_rewrite_time_sec", running == null ? -1 : running.seconds())
+                .add("aof_current_rewrite_time_sec", running == null ? -1 : running.elapsedSeconds())
                 .add("aof_last_bgrewrite_status", lastFailed ? "err" : "ok")
-                .add("aof_rewrites", rewrites)
-                .add("aof_rewrites_consecutive_failures", limits.failures())
-                .add("aof_last_write_status", writer.trouble().why() != null ? "err" : "ok")
+                .add("aof_rewrites", rewriteCount)
+                .add("aof_rewrites_consecutive_failures", backoff.failures())
+                .add("aof_last_write_status", writer.errors().current() != null ? "err" : "ok")
                 .add("aof_last_cow_size", 0)
                 .add("module_fork_in_progress", 0)
                 .add("module_fork_last_cow_size", 0);

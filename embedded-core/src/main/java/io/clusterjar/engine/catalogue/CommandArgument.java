@@ -20,22 +20,22 @@ import org.jspecify.annotations.Nullable;
 final class CommandArgument {
     private final String type;
     private final String name;
-    private String shown;
+    private String displayText;
     private int keySpec = -1;
     private @Nullable String token;
     private @Nullable String since;
     private @Nullable String deprecatedSince;
     private final List<String> flags = new ArrayList<>(0);
-    private List<CommandArgument> within = List.of();
+    private List<CommandArgument> children = List.of();
 
     private CommandArgument(String type, String name) {
         this.type = type;
         this.name = name;
-        shown = name;
+        displayText = name;
     }
 
     static List<CommandArgument> parse(String text) {
-        return new Parser(text).list();
+        return new Parser(text).parseList();
     }
 
     private static String type(char letter) {
@@ -53,10 +53,10 @@ final class CommandArgument {
         };
     }
 
-    private void part(String part) {
-        String value = part.substring(1);
-        switch (part.charAt(0)) {
-            case '$' -> shown = value;
+    private void applyAttribute(String attribute) {
+        String value = attribute.substring(1);
+        switch (attribute.charAt(0)) {
+            case '$' -> displayText = value;
             case '@' -> keySpec = Integer.parseInt(value);
             case '=' -> token = value.equals("\"\"") ? "" : value;
             case '+' -> since = value;
@@ -66,7 +66,7 @@ final class CommandArgument {
                     flags.add(flag(value.charAt(i)));
                 }
             }
-            default -> throw new AssertionError("part=" + part);
+            default -> throw new AssertionError("part=" + attribute);
         }
     }
 
@@ -87,7 +87,7 @@ final class CommandArgument {
     }
 
     private void write(Reply reply) {
-        boolean leaf = within.isEmpty();
+        boolean leaf = children.isEmpty();
         int pairs = 2
                 + (leaf ? 1 : 0)
                 + (keySpec >= 0 ? 1 : 0)
@@ -100,7 +100,7 @@ final class CommandArgument {
         text(reply, "name", name);
         text(reply, "type", type);
         if (leaf) {
-            text(reply, "display_text", shown);
+            text(reply, "display_text", displayText);
         }
         if (keySpec >= 0) {
             reply.bulk("key_spec_index");
@@ -116,7 +116,7 @@ final class CommandArgument {
         }
         if (!leaf) {
             reply.bulk("arguments");
-            write(reply, within);
+            write(reply, children);
         }
     }
 
@@ -139,35 +139,35 @@ final class CommandArgument {
             this.text = text;
         }
 
-        List<CommandArgument> list() {
+        List<CommandArgument> parseList() {
             List<CommandArgument> arguments = new ArrayList<>();
             while (at < text.length() && text.charAt(at) != ')') {
                 if (text.charAt(at) == ' ') {
                     at++;
                 } else {
-                    arguments.add(one());
+                    arguments.add(parseArgument());
                 }
             }
             return arguments;
         }
 
-        private CommandArgument one() {
+        private CommandArgument parseArgument() {
             char letter = text.charAt(at);
             at += 2;
-            CommandArgument argument = new CommandArgument(type(letter), word());
+            CommandArgument argument = new CommandArgument(type(letter), nextToken());
             while (at < text.length() && text.charAt(at) == ',') {
                 at++;
-                argument.part(word());
+                argument.applyAttribute(nextToken());
             }
             if (at < text.length() && text.charAt(at) == '(') {
                 at++;
-                argument.within = list();
+                argument.children = parseList();
                 at++;
             }
             return argument;
         }
 
-        private String word() {
+        private String nextToken() {
             int begin = at;
             while (at < text.length() && " ,()".indexOf(text.charAt(at)) < 0) {
                 at++;

@@ -5,12 +5,12 @@ import static io.clusterjar.command.CommandFlag.SENTINEL;
 import static io.clusterjar.command.CommandFlag.STALE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of {@code COMMAND} and its subcommands. */
-enum CommandCommand implements CommandRow {
+enum CommandCommand implements CommandDefinition {
     COMMAND("command", -1, LOADING | STALE | SENTINEL, AclCategory.CONNECTION),
     COMMAND_COUNT("command|count", 2, LOADING | STALE | SENTINEL, AclCategory.CONNECTION),
     COMMAND_DOCS("command|docs", -2, LOADING | STALE | SENTINEL, AclCategory.CONNECTION),

@@ -5,10 +5,10 @@ import io.clusterjar.base.Glob;
 import io.clusterjar.command.AclCategory;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
 import io.clusterjar.command.KeyFinder;
 import io.clusterjar.command.KeyFlag;
@@ -22,32 +22,32 @@ import java.util.function.Predicate;
 
 /** Implements {@code COMMAND} and its subcommands. */
 public final class CommandCommands implements CommandGroup {
-    private final CommandFacts facts = new CommandFacts();
+    private final CommandDocs docs = new CommandDocs();
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return CommandCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        EngineCall own = EngineCall.of(call);
-        return switch ((CommandCommand) row) {
-            case COMMAND -> infoOfAll(own);
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        EngineCall engineCall = EngineCall.of(call);
+        return switch ((CommandCommand) definition) {
+            case COMMAND -> infoOfAll(engineCall);
             case COMMAND_COUNT ->
-                call.reply().integer(own.engine().commands().commands().size());
-            case COMMAND_INFO -> info(own);
-            case COMMAND_DOCS -> docs(own);
-            case COMMAND_LIST -> list(own);
-            case COMMAND_GETKEYS -> keys(own, false);
-            case COMMAND_GETKEYSANDFLAGS -> keys(own, true);
+                call.reply().integer(engineCall.engine().commands().commands().size());
+            case COMMAND_INFO -> info(engineCall);
+            case COMMAND_DOCS -> docs(engineCall);
+            case COMMAND_LIST -> list(engineCall);
+            case COMMAND_GETKEYS -> keys(engineCall, false);
+            case COMMAND_GETKEYSANDFLAGS -> keys(engineCall, true);
             case COMMAND_HELP -> Help.reply(call, "COMMAND");
         };
     }
 
     private CallOutcome infoOfAll(EngineCall call) {
         List<Command> commands = call.engine().commands().commands();
-        CommandDescription description = new CommandDescription(facts, call.reply());
+        CommandDescription description = new CommandDescription(docs, call.reply());
         call.reply().array(commands.size());
         commands.forEach(description::info);
         return call.reply().done();
@@ -57,7 +57,7 @@ public final class CommandCommands implements CommandGroup {
         if (call.args().count() == 2) {
             return infoOfAll(call);
         }
-        CommandDescription description = new CommandDescription(facts, call.reply());
+        CommandDescription description = new CommandDescription(docs, call.reply());
         call.reply().array(call.args().count() - 2);
         for (int i = 2; i < call.args().count(); i++) {
             Command command = call.engine().commands().find(call.args().text(i));
@@ -81,7 +81,7 @@ public final class CommandCommands implements CommandGroup {
                 commands.add(command);
             }
         }
-        CommandDescription description = new CommandDescription(facts, call.reply());
+        CommandDescription description = new CommandDescription(docs, call.reply());
         call.reply().map(commands.size());
         commands.forEach(description::docs);
         return call.reply().done();
@@ -117,7 +117,7 @@ public final class CommandCommands implements CommandGroup {
             return command -> false;
         }
         if (args.is(3, "aclcat")) {
-            int category = AclCategory.named(args.text(4));
+            int category = AclCategory.byName(args.text(4));
             return command -> (command.spec().categories() & category) != 0;
         }
         if (args.is(3, "pattern")) {
@@ -128,38 +128,38 @@ public final class CommandCommands implements CommandGroup {
     }
 
     private CallOutcome keys(EngineCall call, boolean withFlags) {
-        Args words = call.args();
-        Args line = new Args();
-        line.reset(words.buffer());
-        for (int i = 2; i < words.count(); i++) {
-            line.add(words.offset(i), words.length(i));
+        Args args = call.args();
+        Args request = new Args();
+        request.reset(args.buffer());
+        for (int i = 2; i < args.count(); i++) {
+            request.add(args.offset(i), args.length(i));
         }
-        Command command = call.engine().commands().find(line);
+        Command command = call.engine().commands().find(request);
         if (command == null) {
             throw new CommandError("ERR Invalid command specified");
         }
-        if (!command.keyed() || onlyChannels(command)) {
+        if (!command.hasKeys() || onlyChannels(command)) {
             throw new CommandError("ERR The command has no key arguments");
         }
-        if (!command.spec().takes(line.count())) {
+        if (!command.spec().acceptsArgCount(request.count())) {
             throw new CommandError("ERR Invalid number of arguments specified for command");
         }
         KeyFinder finder = new KeyFinder();
-        int count = finder.find(command.spec(), line);
+        int count = finder.find(command.spec(), request);
         if (count == 0 && !command.has(CommandFlag.NO_MANDATORY_KEYS)) {
             throw new CommandError("ERR Invalid arguments specified for command");
         }
         Reply reply = call.reply();
-        CommandDescription description = new CommandDescription(facts, reply);
+        CommandDescription description = new CommandDescription(docs, reply);
         reply.array(count);
         for (int i = 0; i < count; i++) {
-            int word = finder.word(i);
+            int argIndex = finder.argIndex(i);
             if (withFlags) {
                 reply.array(2);
             }
-            reply.bulk(line.buffer(), line.offset(word), line.length(word));
+            reply.bulk(request.buffer(), request.offset(argIndex), request.length(argIndex));
             if (withFlags) {
-                description.keyFlags(finder.flags(i, command.spec(), line));
+                description.keyFlags(finder.flags(i, command.spec(), request));
             }
         }
         return reply.done();

@@ -61,14 +61,13 @@ public final class CommandDescription {
     private static final List<String> KEY_FLAGS = List.of(
             "RO", "RW", "OW", "RM", "access", "update", "insert", "delete", "not_key", "incomplete", "variable_flags");
 
-    private final CommandFacts facts;
+    private final CommandDocs commandDocs;
     private final Reply reply;
 
-    CommandDescription(CommandFacts facts, Reply reply) {
-        this.facts = facts;
+    CommandDescription(CommandDocs commandDocs, Reply reply) {
+        this.commandDocs = commandDocs;
         this.reply = reply;
     }
-
 
     CallOutcome info(Command command) {
         CommandSpec spec = command.spec();
@@ -83,13 +82,13 @@ public final class CommandDescription {
         List<String> categories = names(spec.categories(), AclCategory.NAMES);
         reply.set(categories.size());
         categories.forEach(category -> reply.status("@" + category));
-        CommandFacts.Facts known = facts.of(spec.name());
-        List<String> tips = known.tips();
+        CommandDocs.Doc doc = commandDocs.of(spec.name());
+        List<String> tips = doc.tips();
         reply.set(tips.size());
         tips.forEach(reply::bulk);
         reply.set(spec.keys().size());
         for (int i = 0; i < spec.keys().size(); i++) {
-            keySpec(spec.keys().get(i), known.keyNote(i));
+            keySpec(spec.keys().get(i), doc.keyNote(i));
         }
         if (command.children().isEmpty()) {
             reply.set(0);
@@ -133,8 +132,8 @@ public final class CommandDescription {
         names.forEach(reply::status);
     }
 
-    private void keySpec(KeySpec of, @Nullable String note) {
-        KeySpec spec = of.shown();
+    private void keySpec(KeySpec declared, @Nullable String note) {
+        KeySpec spec = declared.reported();
         reply.map(note == null ? 3 : 4);
         if (note != null) {
             reply.bulk("notes");
@@ -192,30 +191,29 @@ public final class CommandDescription {
         reply.integer(value);
     }
 
-
     CallOutcome docs(Command command) {
-        CommandFacts.Facts known = facts.of(command.name());
-        List<CommandArgument> arguments = known.arguments();
+        CommandDocs.Doc doc = commandDocs.of(command.name());
+        List<CommandArgument> arguments = doc.arguments();
         String[] texts = {
-            "summary", known.summary(), "since", known.since(), "group", known.group(), "complexity", known.complexity()
+            "summary", doc.summary(), "since", doc.since(), "group", doc.group(), "complexity", doc.complexity()
         };
-        String[] deprecation = {"deprecated_since", known.deprecatedSince(), "replaced_by", known.replacedBy()};
+        String[] deprecation = {"deprecated_since", doc.deprecatedSince(), "replaced_by", doc.replacedBy()};
         reply.bulk(command.name());
         reply.map(count(texts)
-                + (known.docFlags().isEmpty() ? 0 : 1)
+                + (doc.docFlags().isEmpty() ? 0 : 1)
                 + count(deprecation)
-                + (known.history().isEmpty() ? 0 : 1)
+                + (doc.history().isEmpty() ? 0 : 1)
                 + (arguments.isEmpty() ? 0 : 1)
                 + (command.children().isEmpty() ? 0 : 1));
         texts(texts);
-        if (!known.docFlags().isEmpty()) {
+        if (!doc.docFlags().isEmpty()) {
             reply.bulk("doc_flags");
-            reply.set(known.docFlags().size());
-            known.docFlags().forEach(flag -> reply.status(flag.toLowerCase(Locale.ROOT)));
+            reply.set(doc.docFlags().size());
+            doc.docFlags().forEach(flag -> reply.status(flag.toLowerCase(Locale.ROOT)));
         }
         texts(deprecation);
-        if (!known.history().isEmpty()) {
-            history(known.history());
+        if (!doc.history().isEmpty()) {
+            history(doc.history());
         }
         if (!arguments.isEmpty()) {
             reply.bulk("arguments");
@@ -229,12 +227,12 @@ public final class CommandDescription {
         return reply.done();
     }
 
-    private void history(List<CommandFacts.Note> history) {
+    private void history(List<CommandDocs.Note> history) {
         reply.bulk("history");
         reply.set(history.size());
-        for (CommandFacts.Note change : history) {
+        for (CommandDocs.Note change : history) {
             reply.array(2);
-            reply.bulk(change.to());
+            reply.bulk(change.subject());
             reply.bulk(change.text());
         }
     }

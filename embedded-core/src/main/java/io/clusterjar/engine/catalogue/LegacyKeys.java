@@ -13,7 +13,7 @@ import java.util.List;
  */
 record LegacyKeys(int first, int last, int step, boolean movable) {
     static LegacyKeys of(List<KeySpec> keys) {
-        List<KeySpec> specs = keys.stream().map(KeySpec::shown).toList();
+        List<KeySpec> specs = keys.stream().map(KeySpec::reported).toList();
         if (specs.isEmpty()) {
             return new LegacyKeys(0, 0, 0, false);
         }

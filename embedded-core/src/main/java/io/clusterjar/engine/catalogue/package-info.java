@@ -1,6 +1,6 @@
 /**
  * Command introspection. {@link CommandCommands} implements {@code COMMAND} from the command table and the texts in
- * {@link CommandFacts}. Must not depend on command handlers.
+ * {@link CommandDocs}. Must not depend on command handlers.
  */
 @NullMarked
 package io.clusterjar.engine.catalogue;

@@ -2,21 +2,21 @@ package io.clusterjar.engine.cellar;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.engine.DatasetLoader;
 import io.clusterjar.engine.Engine;
-import io.clusterjar.engine.Load;
+import io.clusterjar.engine.aof.AofPosition;
 import io.clusterjar.engine.aof.AppendOnlyFile;
-import io.clusterjar.engine.aof.Position;
-import io.clusterjar.persistence.Annex;
 import io.clusterjar.persistence.BlobStore;
-import io.clusterjar.persistence.BlobStore.CorruptBlobs;
+import io.clusterjar.persistence.BlobStore.CorruptBlobStoreException;
+import io.clusterjar.persistence.BlobValueStore;
+import io.clusterjar.persistence.ByteSource;
 import io.clusterjar.persistence.Disk;
+import io.clusterjar.persistence.OffHeapConfig;
 import io.clusterjar.persistence.RdbInfo;
-import io.clusterjar.persistence.Source;
-import io.clusterjar.persistence.ValueCellar;
-import io.clusterjar.store.CorruptImage;
+import io.clusterjar.store.CheckpointReader;
+import io.clusterjar.store.CheckpointWriter;
+import io.clusterjar.store.CorruptCheckpointException;
 import io.clusterjar.store.EncodingLimits;
-import io.clusterjar.store.ImageIn;
-import io.clusterjar.store.ImageOut;
 import io.clusterjar.store.Keyspace;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
@@ -35,76 +35,75 @@ import org.jspecify.annotations.Nullable;
  * two event-loop iterations, plus the off-heap values that it references. Replaying the AOF from the checkpoint's
  * position restores the latest state.
  *
- * <p>A clean shutdown leaves the marker file {@value #IN_ORDER} with the number of value chunks. The next start then
- * only reads the key tables. Without the marker, the off-heap store is recovered and the AOF tail is replayed. On any
- * inconsistency the checkpoint is discarded and the whole AOF is loaded, which does not depend on it.
+ * <p>A clean shutdown leaves the marker file {@value #CLEAN_SHUTDOWN_MARKER} with the number of value chunks. The next
+ * start then only reads the key tables. Without the marker, the off-heap store is recovered and the AOF tail is
+ * replayed. On any inconsistency the checkpoint is discarded and the whole AOF is loaded, which does not depend on it.
  *
  * <p>Used by the node's thread only.
  */
 public final class Checkpoints {
-    private static final String IMAGE = "checkpoint";
-    private static final String TEMPORARY = "temp-checkpoint";
-    private static final String IN_ORDER = "ended-in-order";
+    private static final String CHECKPOINT_FILE = "checkpoint";
+    private static final String TEMP_FILE = "temp-checkpoint";
+    private static final String CLEAN_SHUTDOWN_MARKER = "ended-in-order";
     /** Marker file: an RDB was saved after the last checkpoint. It matters only if the AOF is disabled. */
-    private static final String SAVED_SINCE = "saved-since";
+    private static final String SAVE_MARKER = "saved-since";
 
-    private static final byte[] HEAD = Bytes.latin1("clusterjar checkpoint 3");
-    private static final long CHECK_EVERY_MS = 1000;
+    private static final byte[] MAGIC = Bytes.latin1("clusterjar checkpoint 3");
+    private static final long CHECK_INTERVAL_MS = 1000;
     /** A new checkpoint also requires the AOF to have grown by its covered size divided by this. */
-    private static final int TAIL_PART = 4;
+    private static final int TAIL_DIVISOR = 4;
     /** After a checkpoint, the next one waits for this multiple of its duration. */
-    private static final int TIME_PART = 30;
+    private static final int IDLE_FACTOR = 30;
     /** Delay after a failed checkpoint. */
     private static final long RETRY_MS = 60_000;
 
     private final Engine engine;
     private final Disk disk;
-    private final Annex annex;
-    private final AppendOnlyFile log;
-    private final Supplier<RdbInfo> origin;
-    private final BooleanSupplier incomplete;
-    private final Runnable checks = this::check;
-    private @Nullable ValueCellar cellar;
-    private Timers.@Nullable Timer check;
+    private final OffHeapConfig offHeapConfig;
+    private final AppendOnlyFile aof;
+    private final Supplier<RdbInfo> rdbInfo;
+    private final BooleanSupplier isLoading;
+    private final Runnable checkTask = this::check;
+    private @Nullable BlobValueStore offHeap;
+    private Timers.@Nullable Timer checkTimer;
     /** Earliest monotonic time for the next checkpoint. */
-    private long restedMs;
+    private long nextAllowedMs;
 
     /** The AOF position of the last checkpoint, or null if there is no checkpoint or no AOF. */
-    private @Nullable Position covered;
+    private @Nullable AofPosition covered;
 
     private long coveredBytes;
     /** Incremented for each checkpoint, so that a superseded one is not committed. */
-    private int image;
+    private int generation;
 
     private boolean writing;
     /** The file last written in the background. It may still be open for its fsync. */
     private Disk.@Nullable Appender background;
     /** The RDB file name that the next incarnation will load. */
-    private String savedName = "";
+    private String rdbFileName = "";
     /** True if an RDB was saved after the uncommitted checkpoint was started. */
-    private boolean savedMeanwhile;
+    private boolean savedDuringCheckpoint;
 
     /**
      * Creates the checkpoint manager of a node.
      *
-     * @param origin supplies the current replication ID and offset
-     * @param incomplete returns true during a load, when no checkpoint may be written
+     * @param rdbInfo supplies the current replication ID and offset
+     * @param isLoading returns true during a load, when no checkpoint may be written
      */
     public Checkpoints(
             Engine engine,
             Disk disk,
-            Annex annex,
-            AppendOnlyFile log,
-            Supplier<RdbInfo> origin,
-            BooleanSupplier incomplete) {
-        this.log = log;
-        this.incomplete = incomplete;
+            OffHeapConfig offHeapConfig,
+            AppendOnlyFile aof,
+            Supplier<RdbInfo> rdbInfo,
+            BooleanSupplier isLoading) {
+        this.aof = aof;
+        this.isLoading = isLoading;
         this.engine = engine;
         this.disk = disk;
-        this.annex = annex;
-        this.origin = origin;
+        this.offHeapConfig = offHeapConfig;
+        this.rdbInfo = rdbInfo;
     }
-
 
     /**
      * Restores the last checkpoint into an empty engine, or creates an empty off-heap store.
@@ -113,154 +112,157 @@ public final class Checkpoints {
      * @return null if the data must be loaded from the AOF or RDB
      */
     public @Nullable Restored load(Consumer<String> lines) {
-        byte[] inOrder = disk.read(IN_ORDER);
-        savedName = engine.config().text(ConfigKey.DBFILENAME);
-        if (inOrder == null
+        byte[] cleanShutdown = disk.read(CLEAN_SHUTDOWN_MARKER);
+        rdbFileName = engine.config().text(ConfigKey.DBFILENAME);
+        if (cleanShutdown == null
                 && !engine.config().flag(ConfigKey.APPENDONLY)
-                && disk.read(SAVED_SINCE) != null
-                && disk.list().contains(savedName)) {
-            disk.delete(IMAGE);
+                && disk.read(SAVE_MARKER) != null
+                && disk.list().contains(rdbFileName)) {
+            disk.delete(CHECKPOINT_FILE);
         }
-        disk.delete(SAVED_SINCE);
-        disk.delete(IN_ORDER); // first, so that a crash from now on is not mistaken for a clean shutdown
-        disk.delete(TEMPORARY);
-        try (Source file = disk.open(IMAGE);
-                Source again = disk.open(IMAGE)) {
-            Restored restored = file == null || again == null
+        disk.delete(SAVE_MARKER);
+        disk.delete(CLEAN_SHUTDOWN_MARKER); // first, so that a crash from now on is not mistaken for a clean shutdown
+        disk.delete(TEMP_FILE);
+        try (ByteSource file = disk.open(CHECKPOINT_FILE);
+                ByteSource secondInput = disk.open(CHECKPOINT_FILE)) {
+            Restored restored = file == null || secondInput == null
                     ? null
-                    : load(file, again, inOrder == null ? null : Bytes.text(inOrder), lines);
+                    : load(file, secondInput, cleanShutdown == null ? null : Bytes.text(cleanShutdown), lines);
             if (restored != null) {
                 return restored;
             }
-        } catch (CorruptImage | CorruptBlobs e) {
-            giveUp(e);
+        } catch (CorruptCheckpointException | CorruptBlobStoreException e) {
+            discard(e);
             return null;
         }
-        beginEmpty();
+        startEmpty();
         return null;
     }
 
     /** Discards a checkpoint that proved unusable and continues with an empty store. */
-    public void giveUp(RuntimeException why) {
-        engine.log().warning("Ignoring the checkpoint " + disk.path() + "/" + IMAGE + ": " + why.getMessage());
-        beginEmpty();
+    public void discard(RuntimeException cause) {
+        engine.log()
+                .warning("Ignoring the checkpoint " + disk.path() + "/" + CHECKPOINT_FILE + ": " + cause.getMessage());
+        startEmpty();
     }
 
-    private void beginEmpty() {
+    private void startEmpty() {
         engine.libraries().clear();
-        disk.delete(IMAGE);
+        disk.delete(CHECKPOINT_FILE);
         covered = null;
-        use(annex.opener().create());
+        attach(offHeapConfig.opener().create());
     }
 
-    private ValueCellar use(BlobStore blobs) {
-        ValueCellar opened = new ValueCellar(blobs, () -> EncodingLimits.of(engine.config()));
-        cellar = opened;
-        engine.databases().useCellar(opened, annex.heapBytes());
+    private BlobValueStore attach(BlobStore blobs) {
+        BlobValueStore opened = new BlobValueStore(blobs, () -> EncodingLimits.of(engine.config()));
+        offHeap = opened;
+        engine.databases().useOffHeap(opened, offHeapConfig.heapBytes());
         return opened;
     }
 
-    private Restored load(Source file, Source again, @Nullable String pieces, Consumer<String> lines) {
-        boolean inOrder = pieces != null;
-        ImageIn in = new ImageIn(file, again, file.lengthBytes(), engine.memory());
-        if (!Arrays.equals(in.bytes(), HEAD)) {
-            throw new CorruptImage("the checkpoint has an unsupported format version");
+    private Restored load(
+            ByteSource file, ByteSource secondInput, @Nullable String chunkCount, Consumer<String> lines) {
+        boolean cleanShutdown = chunkCount != null;
+        CheckpointReader in = new CheckpointReader(file, secondInput, file.lengthBytes(), engine.memory());
+        if (!Arrays.equals(in.bytes(), MAGIC)) {
+            throw new CorruptCheckpointException("the checkpoint has an unsupported format version");
         }
-        String logFile = Bytes.text(in.bytes());
-        Position position = new Position(logFile, in.number());
+        String aofFile = Bytes.text(in.bytes());
+        AofPosition position = new AofPosition(aofFile, in.number());
         String newestPart = Bytes.text(in.bytes());
-        Map<String, String> history = new LinkedHashMap<>();
+        Map<String, String> auxiliary = new LinkedHashMap<>();
         for (long left = in.number(); left > 0; left--) {
-            history.put(Bytes.text(in.bytes()), Bytes.text(in.bytes()));
+            auxiliary.put(Bytes.text(in.bytes()), Bytes.text(in.bytes()));
         }
         List<byte[]> functions = new ArrayList<>();
         for (long left = in.number(); left > 0; left--) {
             functions.add(in.bytes());
         }
-        ValueCellar opened = use(annex.opener().open(inOrder));
+        BlobValueStore opened = attach(offHeapConfig.opener().open(cleanShutdown));
         Keyspace keys = engine.databases();
         keys.read(in, opened);
         functions.forEach(engine.libraries()::put);
-        if (pieces != null && !pieces.equals(Long.toString(opened.pieces()))) {
-            throw new CorruptBlobs("expected " + pieces + " off-heap value chunks, found " + opened.pieces(), null);
+        if (chunkCount != null && !chunkCount.equals(Long.toString(opened.chunkCount()))) {
+            throw new CorruptBlobStoreException(
+                    "expected " + chunkCount + " off-heap value chunks, found " + opened.chunkCount(), null);
         }
-        opened.resume(keys.awayCount(), keys::forEachTicket, inOrder);
-        if (logFile.isEmpty() || !engine.config().flag(ConfigKey.APPENDONLY)) {
-            boolean logs = engine.config().flag(ConfigKey.APPENDONLY);
-            if (logs && !inOrder && !log.newestPart().equals(newestPart)) {
-                throw new CorruptImage("a new AOF was started after the checkpoint");
+        opened.resume(keys.offHeapCount(), keys::forEachHandle, cleanShutdown);
+        if (aofFile.isEmpty() || !engine.config().flag(ConfigKey.APPENDONLY)) {
+            boolean aofEnabled = engine.config().flag(ConfigKey.APPENDONLY);
+            if (aofEnabled && !cleanShutdown && !aof.newestIncrementName().equals(newestPart)) {
+                throw new CorruptCheckpointException("a new AOF was started after the checkpoint");
             }
-            return new Restored(RdbInfo.read(history), null);
+            return new Restored(RdbInfo.read(auxiliary), null);
         }
-        Load tail = log.resume(position, lines);
+        DatasetLoader tail = aof.resume(position, lines);
         if (tail == null) {
-            throw new CorruptImage("the AOF no longer contains the position of the checkpoint");
+            throw new CorruptCheckpointException("the AOF no longer contains the position of the checkpoint");
         }
         covered = position;
         coveredBytes = tail.loadedBytes() + position.offsetBytes();
-        return new Restored(inOrder && log.endsAt(position) ? RdbInfo.read(history) : null, tail);
+        return new Restored(cleanShutdown && aof.endsAt(position) ? RdbInfo.read(auxiliary) : null, tail);
     }
 
     /**
      * The result of restoring a checkpoint.
      *
-     * @param origin the replication state, or null if only the AOF can provide it
+     * @param rdbInfo the replication state, or null if only the AOF can provide it
      * @param tail the AOF tail to replay, or null if there is none and an enabled AOF must be rewritten. If it throws
-     *     {@link CorruptImage} or {@link CorruptBlobs}, call {@link #giveUp}
+     *     {@link CorruptCheckpointException} or {@link CorruptBlobStoreException}, call {@link #discard}
      */
     public record Restored(
-            @Nullable RdbInfo origin, @Nullable Load tail) {}
+            @Nullable RdbInfo rdbInfo, @Nullable DatasetLoader tail) {}
 
     /** Starts checking periodically whether a checkpoint is due. */
     public void start() {
-        check = engine.timers().after(CHECK_EVERY_MS, checks);
+        checkTimer = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
     }
 
     private long nowMs() {
         return engine.clock().monotonicNs() / 1_000_000;
     }
 
-
     private void check() {
-        check = engine.timers().after(CHECK_EVERY_MS, checks);
+        checkTimer = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
         // the AOF may have been rewritten
-        long knownBytes = covered != null && log.has(covered.file()) ? coveredBytes : 0;
-        long grownBytes = Math.abs(log.lengthBytes() - knownBytes); // negative if the AOF was disabled
-        boolean due = grownBytes > Math.max(annex.tailBytes(), knownBytes / TAIL_PART) && nowMs() >= restedMs;
-        if (due && !writing && !engine.innerCalls().isSuspended() && !incomplete.getAsBoolean()) {
-            begin();
+        long knownBytes = covered != null && aof.hasIncrement(covered.file()) ? coveredBytes : 0;
+        long grownBytes = Math.abs(aof.lengthBytes() - knownBytes); // negative if the AOF was disabled
+        boolean due =
+                grownBytes > Math.max(offHeapConfig.tailBytes(), knownBytes / TAIL_DIVISOR) && nowMs() >= nextAllowedMs;
+        if (due && !writing && !engine.nestedCalls().isSuspended() && !isLoading.getAsBoolean()) {
+            startCheckpoint();
         }
     }
 
     /** Writes a checkpoint of the current state. It takes effect once it is durable. */
-    private void begin() {
-        ValueCellar values = cellar;
-        Position place = log.position();
-        if (values == null || log.isKept() && place == null) { // the AOF tail could not be located later
+    private void startCheckpoint() {
+        BlobValueStore values = offHeap;
+        AofPosition position = aof.position();
+        if (values == null || aof.isEnabled() && position == null) { // the AOF tail could not be located later
             return;
         }
-        savedMeanwhile = false;
-        long beganMs = nowMs();
-        long placeBytes = log.lengthBytes();
+        savedDuringCheckpoint = false;
+        long startMs = nowMs();
+        long aofBytes = aof.lengthBytes();
         Disk.Appender file = null;
         try {
             file = write(values);
         } catch (UncheckedIOException e) {
-            failed(e);
+            onFailure(e);
         }
         long endedMs = nowMs();
-        restedMs = endedMs + (file == null ? RETRY_MS : (endedMs - beganMs) * TIME_PART);
+        nextAllowedMs = endedMs + (file == null ? RETRY_MS : (endedMs - startMs) * IDLE_FACTOR);
         if (file != null) {
             Disk.Appender written = file;
-            int number = ++image;
+            int started = ++generation;
             writing = true;
             background = written;
-            written.syncLater(failure -> {
+            written.syncAsync(failure -> {
                 written.close();
-                if (number == image) {
-                    putInPlace(failure, thrown -> {
-                        if (number == image) {
-                            ended(values, place, placeBytes, thrown);
+                if (started == generation) {
+                    commit(failure, thrown -> {
+                        if (started == generation) {
+                            onCommitDone(values, position, aofBytes, thrown);
                         }
                     });
                 }
@@ -268,36 +270,37 @@ public final class Checkpoints {
         }
     }
 
-    private void putInPlace(@Nullable Throwable failure, Consumer<@Nullable Throwable> whenDone) {
+    private void commit(@Nullable Throwable failure, Consumer<@Nullable Throwable> onDone) {
         if (failure != null) {
-            whenDone.accept(failure);
+            onDone.accept(failure);
             return;
         }
         try {
-            disk.renameLater(TEMPORARY, IMAGE, whenDone);
+            disk.renameAsync(TEMP_FILE, CHECKPOINT_FILE, onDone);
         } catch (UncheckedIOException e) {
-            whenDone.accept(e);
+            onDone.accept(e);
         }
     }
 
-    private void ended(ValueCellar values, @Nullable Position place, long placeBytes, @Nullable Throwable failure) {
+    private void onCommitDone(
+            BlobValueStore values, @Nullable AofPosition position, long aofBytes, @Nullable Throwable failure) {
         writing = false;
         if (failure == null) {
-            covered = place;
-            coveredBytes = placeBytes;
-            if (!savedMeanwhile) {
-                forgetSaved();
+            covered = position;
+            coveredBytes = aofBytes;
+            if (!savedDuringCheckpoint) {
+                deleteSaveMarker();
             }
-            values.keep();
+            values.commitCheckpoint();
         } else {
-            restedMs = nowMs() + RETRY_MS;
-            failed(failure);
+            nextAllowedMs = nowMs() + RETRY_MS;
+            onFailure(failure);
         }
     }
 
-    private void forgetSaved() {
+    private void deleteSaveMarker() {
         try {
-            disk.deleteLater(SAVED_SINCE);
+            disk.deleteAsync(SAVE_MARKER);
         } catch (UncheckedIOException e) {
             engine.log()
                     .warning(
@@ -306,31 +309,31 @@ public final class Checkpoints {
         }
     }
 
-    private void failed(Throwable failure) {
+    private void onFailure(Throwable failure) {
         engine.log().warning("Cannot write a checkpoint; the previous one remains valid: " + failure.getMessage());
         try {
-            disk.deleteLater(TEMPORARY); // the AOF needs the disk space
+            disk.deleteAsync(TEMP_FILE); // the AOF needs the disk space
         } catch (UncheckedIOException e) {
             engine.log().warning("Cannot delete the incomplete checkpoint: " + e.getMessage());
         }
     }
 
     /** Writes the temporary file and returns it open, or returns null if the off-heap store is full. */
-    private Disk.@Nullable Appender write(ValueCellar values) {
-        if (!engine.databases().prepareImage()) {
+    private Disk.@Nullable Appender write(BlobValueStore values) {
+        if (!engine.databases().prepareCheckpoint()) {
             return null;
         }
-        Disk.Appender file = disk.create(TEMPORARY);
+        Disk.Appender file = disk.create(TEMP_FILE);
         try {
-            ImageOut out = new ImageOut(file::write);
-            out.bytes(HEAD);
-            Position position = log.position();
+            CheckpointWriter out = new CheckpointWriter(file::write);
+            out.bytes(MAGIC);
+            AofPosition position = aof.position();
             out.bytes(Bytes.latin1(position == null ? "" : position.file()));
             out.number(position == null ? 0 : position.offsetBytes());
-            out.bytes(Bytes.latin1(position == null ? log.newestPart() : ""));
-            Map<String, String> history = origin.get().auxiliary();
-            out.number(history.size());
-            history.forEach((name, value) -> {
+            out.bytes(Bytes.latin1(position == null ? aof.newestIncrementName() : ""));
+            Map<String, String> auxiliary = rdbInfo.get().auxiliary();
+            out.number(auxiliary.size());
+            auxiliary.forEach((name, value) -> {
                 out.bytes(Bytes.latin1(name));
                 out.bytes(Bytes.latin1(value));
             });
@@ -339,7 +342,7 @@ public final class Checkpoints {
             sources.forEach(out::bytes);
             engine.databases().write(out);
             out.end();
-            values.begin();
+            values.beginCheckpoint();
             return file;
         } catch (UncheckedIOException e) {
             file.close();
@@ -351,14 +354,14 @@ public final class Checkpoints {
      * Records that an RDB was saved. Without an AOF, a node that is killed now restarts from that RDB instead of the
      * checkpoint, provided that it loads this file name.
      */
-    public void saved(String file) {
-        if (!file.equals(savedName)) {
+    public void onRdbSaved(String file) {
+        if (!file.equals(rdbFileName)) {
             return;
         }
-        savedMeanwhile = true;
+        savedDuringCheckpoint = true;
         try {
-            Disk.Appender mark = disk.create(SAVED_SINCE);
-            mark.syncLater(failure -> mark.close());
+            Disk.Appender marker = disk.create(SAVE_MARKER);
+            marker.syncAsync(failure -> marker.close());
         } catch (UncheckedIOException e) {
             engine.log()
                     .warning(
@@ -367,38 +370,37 @@ public final class Checkpoints {
         }
     }
 
-
     /**
      * Writes a final checkpoint and the clean shutdown marker. No command may run afterwards. During a load or a
      * suspended script nothing is written, so the next start recovers as after a kill, without the script's changes.
      */
-    public void end() {
-        ValueCellar values = cellar;
-        if (values == null || incomplete.getAsBoolean() || engine.innerCalls().isSuspended()) {
+    public void shutdown() {
+        BlobValueStore values = offHeap;
+        if (values == null || isLoading.getAsBoolean() || engine.nestedCalls().isSuspended()) {
             return;
         }
         stop();
-        image++;
+        generation++;
         try {
             if (writeAndSync(values)) {
-                disk.rename(TEMPORARY, IMAGE);
-                disk.delete(SAVED_SINCE);
-                values.keep();
-                String pieces = Long.toString(values.pieces());
+                disk.rename(TEMP_FILE, CHECKPOINT_FILE);
+                disk.delete(SAVE_MARKER);
+                values.commitCheckpoint();
+                String chunkCount = Long.toString(values.chunkCount());
                 values.close();
-                disk.replace(IN_ORDER, Bytes.latin1(pieces));
+                disk.replace(CLEAN_SHUTDOWN_MARKER, Bytes.latin1(chunkCount));
             }
         } catch (UncheckedIOException e) {
-            failed(e);
+            onFailure(e);
         }
-        cellar = null;
+        offHeap = null;
     }
 
     /**
      * Writes and closes the temporary file, because Windows cannot rename an open file. Returns false if the store is
      * full.
      */
-    private boolean writeAndSync(ValueCellar values) {
+    private boolean writeAndSync(BlobValueStore values) {
         try (Disk.Appender file = write(values)) {
             if (file != null) {
                 file.sync();
@@ -409,9 +411,9 @@ public final class Checkpoints {
 
     /** Stops without writing a checkpoint. */
     public void stop() {
-        if (check != null) {
-            check.cancel();
-            check = null;
+        if (checkTimer != null) {
+            checkTimer.cancel();
+            checkTimer = null;
         }
         if (background != null) {
             background.close(); // otherwise Windows cannot rename or delete the temporary file
@@ -420,11 +422,11 @@ public final class Checkpoints {
     }
 
     /** Stops and deletes the checkpoint, for a node reset. */
-    public void beginAnew() {
+    public void reset() {
         stop();
-        image++;
+        generation++;
         writing = false;
-        disk.delete(IMAGE);
-        disk.delete(SAVED_SINCE);
+        disk.delete(CHECKPOINT_FILE);
+        disk.delete(SAVE_MARKER);
     }
 }

@@ -8,12 +8,12 @@ import static io.clusterjar.command.CommandFlag.STALE;
 import static io.clusterjar.command.CommandFlag.STREAMS;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 
 /** The definitions of the {@code CLIENT} subcommands. */
-enum ClientCommand implements CommandRow {
+enum ClientCommand implements CommandDefinition {
     CLIENT("client", -2, SENTINEL, 0),
     CLIENT_CACHING("client|caching", 3, NOSCRIPT | LOADING | STALE | SENTINEL, AclCategory.CONNECTION),
     CLIENT_GETNAME("client|getname", 2, NOSCRIPT | LOADING | STALE | SENTINEL, AclCategory.CONNECTION),

@@ -2,12 +2,12 @@ package io.clusterjar.engine.connection;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Timeouts;
-import io.clusterjar.command.Words;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.engine.Pauses;
@@ -25,35 +25,37 @@ public final class ClientCommands implements CommandGroup {
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return ClientCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        EngineCall own = EngineCall.of(call);
-        return switch ((ClientCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        EngineCall engineCall = EngineCall.of(call);
+        return switch ((ClientCommand) definition) {
             case CLIENT, CLIENT_HELP -> Help.reply(call, "CLIENT");
-            case CLIENT_ID -> call.reply().integer(own.connection().id());
-            case CLIENT_GETNAME -> name(own);
-            case CLIENT_SETNAME -> setName(own);
-            case CLIENT_SETINFO -> setInfo(own);
+            case CLIENT_ID -> call.reply().integer(engineCall.connection().id());
+            case CLIENT_GETNAME -> name(engineCall);
+            case CLIENT_SETNAME -> setName(engineCall);
+            case CLIENT_SETINFO -> setInfo(engineCall);
             case CLIENT_INFO ->
                 call.reply()
-                        .verbatim(ClientLine.of(
-                                        own.connection(), own.engine().clock().nowMs()) + "\n");
-            case CLIENT_LIST -> list(own);
-            case CLIENT_KILL -> KillCommand.run(own);
-            case CLIENT_REPLY -> reply(own);
-            case CLIENT_PAUSE -> pause(own);
-            case CLIENT_UNPAUSE -> unpause(own);
-            case CLIENT_UNBLOCK -> unblock(own);
-            case CLIENT_NO_EVICT -> noEvict(own);
-            case CLIENT_NO_TOUCH -> noTouch(own);
-            case CLIENT_GETREDIR -> tracking.redirect(own);
-            case CLIENT_TRACKING -> tracking.tracking(own);
-            case CLIENT_TRACKINGINFO -> tracking.info(own);
-            case CLIENT_CACHING -> tracking.caching(own);
+                        .verbatim(
+                                ClientInfoFormatter.format(
+                                                engineCall.connection(),
+                                                engineCall.engine().clock().nowMs()) + "\n");
+            case CLIENT_LIST -> list(engineCall);
+            case CLIENT_KILL -> KillCommand.run(engineCall);
+            case CLIENT_REPLY -> reply(engineCall);
+            case CLIENT_PAUSE -> pause(engineCall);
+            case CLIENT_UNPAUSE -> unpause(engineCall);
+            case CLIENT_UNBLOCK -> unblock(engineCall);
+            case CLIENT_NO_EVICT -> noEvict(engineCall);
+            case CLIENT_NO_TOUCH -> noTouch(engineCall);
+            case CLIENT_GETREDIR -> tracking.redirect(engineCall);
+            case CLIENT_TRACKING -> tracking.tracking(engineCall);
+            case CLIENT_TRACKINGINFO -> tracking.info(engineCall);
+            case CLIENT_CACHING -> tracking.caching(engineCall);
         };
     }
 
@@ -65,18 +67,18 @@ public final class ClientCommands implements CommandGroup {
     private static CallOutcome setName(EngineCall call) {
         String name = call.args().text(2);
         checkName(name);
-        call.session().name(name);
+        call.session().setName(name);
         return call.reply().ok();
     }
 
     /** Rejects a name that would break the format of {@code CLIENT LIST}. */
     static void checkName(String name) {
-        if (!fitsInLine(name)) {
+        if (!isValidAttribute(name)) {
             throw new CommandError("ERR Client names cannot contain spaces, newlines or special characters.");
         }
     }
 
-    private static boolean fitsInLine(String text) {
+    private static boolean isValidAttribute(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < '!' || text.charAt(i) > '~') {
                 return false;
@@ -92,14 +94,14 @@ public final class ClientCommands implements CommandGroup {
             throw new CommandError("ERR Unrecognized option '" + args.text(2) + "'");
         }
         String value = args.text(3);
-        if (!fitsInLine(value)) {
+        if (!isValidAttribute(value)) {
             throw new CommandError("ERR " + args.text(2) + " cannot contain spaces, newlines or special characters.");
         }
         Connection client = call.connection();
         if (name) {
-            client.attach(ClientLibrary.class, ClientLibrary::new).name(value);
+            client.attach(ClientLibrary.class, ClientLibrary::new).setName(value);
         } else {
-            client.attach(ClientLibrary.class, ClientLibrary::new).version(value);
+            client.attach(ClientLibrary.class, ClientLibrary::new).setVersion(value);
         }
         return call.reply().ok();
     }
@@ -110,24 +112,25 @@ public final class ClientCommands implements CommandGroup {
         long nowMs = call.engine().clock().nowMs();
         if (args.count() == 2) {
             for (Connection client : call.engine().connections()) {
-                ClientLine.append(text, client, nowMs).append('\n');
+                ClientInfoFormatter.append(text, client, nowMs).append('\n');
             }
         } else if (args.is(2, "type") && args.count() == 4) {
             ClientType type = ClientType.parse(args.text(3));
             for (Connection client : call.engine().connections()) {
                 if (ClientType.of(client) == type) {
-                    ClientLine.append(text, client, nowMs).append('\n');
+                    ClientInfoFormatter.append(text, client, nowMs).append('\n');
                 }
             }
         } else if (args.is(2, "id") && args.count() > 3) {
             List<Connection> clients = new ArrayList<>();
             for (int i = 3; i < args.count(); i++) {
-                Connection client = call.engine().connection(Words.integer(args, i, "ERR Invalid client ID"));
+                Connection client = call.engine().connection(NumericArgs.parseLong(args, i, "ERR Invalid client ID"));
                 if (client != null) {
                     clients.add(client);
                 }
             }
-            clients.forEach(client -> ClientLine.append(text, client, nowMs).append('\n'));
+            clients.forEach(
+                    client -> ClientInfoFormatter.append(text, client, nowMs).append('\n'));
         } else {
             throw CommandError.syntax();
         }
@@ -186,17 +189,18 @@ public final class ClientCommands implements CommandGroup {
                 throw new CommandError("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
             }
         }
-        Connection client = call.engine().connection(Words.integer(args, 2));
-        return call.reply().integer(client != null && call.engine().waiters().unblock(client, withError));
+        Connection client = call.engine().connection(NumericArgs.parseLong(args, 2));
+        return call.reply()
+                .integer(client != null && call.engine().blockedClients().unblock(client, withError));
     }
 
     private static CallOutcome noEvict(EngineCall call) {
-        call.session().noEvict(isOn(call.args()));
+        call.session().setNoEvict(isOn(call.args()));
         return call.reply().ok();
     }
 
     private static CallOutcome noTouch(EngineCall call) {
-        call.session().noTouch(isOn(call.args()));
+        call.session().setNoTouch(isOn(call.args()));
         return call.reply().ok();
     }
 

@@ -10,11 +10,11 @@ public final class ClientLibrary {
 
     ClientLibrary() {}
 
-    void name(String newName) {
+    void setName(String newName) {
         name = newName;
     }
 
-    void version(String newVersion) {
+    void setVersion(String newVersion) {
         version = newVersion;
     }
 

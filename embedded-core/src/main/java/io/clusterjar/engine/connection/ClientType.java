@@ -15,7 +15,7 @@ enum ClientType {
         return switch (client.kind()) {
             case MASTER -> MASTER;
             case REPLICA -> REPLICA;
-            case CLIENT, GUEST, NODE -> client.subscriptions() > 0 ? PUBSUB : NORMAL;
+            case CLIENT, IN_PROCESS, NODE -> client.subscriptions() > 0 ? PUBSUB : NORMAL;
         };
     }
 

@@ -9,16 +9,16 @@ import static io.clusterjar.command.CommandFlag.SENTINEL;
 import static io.clusterjar.command.CommandFlag.STALE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
 import io.clusterjar.command.KeySpec;
-import io.clusterjar.command.Secrets;
+import io.clusterjar.command.Redaction;
 import io.clusterjar.protocol.Args;
 import java.util.BitSet;
 
 /** The definitions of the connection commands. */
-enum ConnectionCommand implements CommandRow {
+enum ConnectionCommand implements CommandDefinition {
     PING("ping", -1, FAST | SENTINEL, AclCategory.CONNECTION),
     ECHO("echo", 2, LOADING | STALE | FAST, AclCategory.CONNECTION),
     SELECT("select", 2, LOADING | STALE | FAST, AclCategory.CONNECTION),
@@ -49,27 +49,27 @@ enum ConnectionCommand implements CommandRow {
     }
 
     @Override
-    public Secrets secrets() {
+    public Redaction redaction() {
         return switch (this) {
             case AUTH -> ConnectionCommand::markPassword;
             case HELLO -> ConnectionCommand::markOptions;
-            default -> Secrets.NONE;
+            default -> Redaction.NONE;
         };
     }
 
-    private static void markPassword(Args args, BitSet words) {
+    private static void markPassword(Args args, BitSet secrets) {
         if (args.count() <= 3) { // Redis reports a syntax error before it redacts anything
-            words.set(1, args.count());
+            secrets.set(1, args.count());
         }
     }
 
-    private static void markOptions(Args args, BitSet words) {
-        for (int word = 2; word < args.count(); word++) {
-            if (args.is(word, "auth") && word + 2 < args.count()) {
-                words.set(word + 1, word + 3);
-                word += 2;
-            } else if (args.is(word, "setname") && word + 1 < args.count()) {
-                word++;
+    private static void markOptions(Args args, BitSet secrets) {
+        for (int index = 2; index < args.count(); index++) {
+            if (args.is(index, "auth") && index + 2 < args.count()) {
+                secrets.set(index + 1, index + 3);
+                index += 2;
+            } else if (args.is(index, "setname") && index + 1 < args.count()) {
+                index++;
             } else {
                 return;
             }

@@ -3,12 +3,12 @@ package io.clusterjar.engine.connection;
 import io.clusterjar.base.RedisVersion;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
-import io.clusterjar.engine.Access;
+import io.clusterjar.engine.AccessControl;
 import io.clusterjar.engine.Caller;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.EngineCall;
@@ -34,13 +34,13 @@ public final class ConnectionCommands implements CommandGroup {
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return ConnectionCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((ConnectionCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((ConnectionCommand) definition) {
             case PING -> ping(call);
             case ECHO ->
                 call.reply()
@@ -72,13 +72,13 @@ public final class ConnectionCommands implements CommandGroup {
     }
 
     private static CallOutcome select(Call call) {
-        EngineCall own = EngineCall.of(call);
-        int index = Words.shortInteger(call.args(), 1);
+        EngineCall engineCall = EngineCall.of(call);
+        int index = NumericArgs.parseInt(call.args(), 1);
         if (call.clusterEnabled() && index != 0) {
             throw new CommandError("ERR SELECT is not allowed in cluster mode");
         }
         call.db(index);
-        own.session().database(index);
+        engineCall.session().setDatabase(index);
         return call.reply().ok();
     }
 
@@ -88,12 +88,12 @@ public final class ConnectionCommands implements CommandGroup {
     }
 
     private CallOutcome reset(Call call) {
-        EngineCall own = EngineCall.of(call);
-        Connection client = own.connection();
+        EngineCall engineCall = EngineCall.of(call);
+        Connection client = engineCall.connection();
         if (client.kind() != Caller.Kind.CLIENT) {
             throw new CommandError("ERR can only reset normal connections");
         }
-        pubSub.forget(client);
+        pubSub.removeClient(client);
         tracking.disable(client);
         client.reset();
         return call.reply().status("RESET");
@@ -102,16 +102,16 @@ public final class ConnectionCommands implements CommandGroup {
     // ---- authentication
 
     private static CallOutcome hello(Call call) {
-        EngineCall own = EngineCall.of(call);
-        Connection client = own.connection();
+        EngineCall engineCall = EngineCall.of(call);
+        Connection client = engineCall.connection();
         Args args = call.args();
         int version = 0;
         if (args.count() > 1) {
-            long asked = Words.integer(args, 1, "ERR Protocol version is not an integer or out of range");
-            if (asked < 2 || asked > 3) {
+            long requested = NumericArgs.parseLong(args, 1, "ERR Protocol version is not an integer or out of range");
+            if (requested < 2 || requested > 3) {
                 throw new CommandError("NOPROTO unsupported protocol version");
             }
-            version = (int) asked;
+            version = (int) requested;
         }
         String user = null;
         byte[] password = null;
@@ -130,7 +130,7 @@ public final class ConnectionCommands implements CommandGroup {
             }
         }
         if (user != null && password != null) {
-            authenticate(own, user, password);
+            authenticate(engineCall, user, password);
         }
         if (!client.session().authenticated()) {
             throw new CommandError(
@@ -139,12 +139,12 @@ public final class ConnectionCommands implements CommandGroup {
                             + "the RESP protocol version at the same time");
         }
         if (name != null) {
-            client.session().name(name);
+            client.session().setName(name);
         }
         if (version != 0) {
-            client.protocolVersion(version);
+            client.setProtocolVersion(version);
         }
-        return describe(own);
+        return describe(engineCall);
     }
 
     private static CallOutcome describe(EngineCall call) {
@@ -171,18 +171,19 @@ public final class ConnectionCommands implements CommandGroup {
     }
 
     private static CallOutcome auth(Call call) {
-        EngineCall own = EngineCall.of(call);
+        EngineCall engineCall = EngineCall.of(call);
         Args args = call.args();
         if (args.count() > 3) {
             throw CommandError.syntax();
         }
-        if (own.session().isAdministrative()) {
+        if (engineCall.session().isAdministrative()) {
             return call.reply().ok(); // a reshard sends AUTH as redis-cli does, but keeps its superuser
         }
-        if (args.count() == 2 && own.engine().access().users().first().needsNoPassword()) {
-            throw new CommandError(Access.NO_PASSWORD_CONFIGURED);
+        if (args.count() == 2
+                && engineCall.engine().access().users().defaultUser().isNoPass()) {
+            throw new CommandError(AccessControl.NO_PASSWORD_CONFIGURED);
         }
-        authenticate(own, args.count() == 2 ? Users.DEFAULT : args.text(1), args.copy(args.count() - 1));
+        authenticate(engineCall, args.count() == 2 ? Users.DEFAULT : args.text(1), args.copy(args.count() - 1));
         return call.reply().ok();
     }
 
@@ -191,8 +192,8 @@ public final class ConnectionCommands implements CommandGroup {
         if (user == null) {
             Denial.Context context = call.session().inTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL;
             Denial denial = new Denial(name, Denial.Reason.AUTH, call.args().text(0));
-            call.engine().innerCalls().denied(call.connection(), context, denial);
-            throw new CommandError(Access.WRONGPASS);
+            call.engine().nestedCalls().notifyDenied(call.connection(), context, denial);
+            throw new CommandError(AccessControl.WRONGPASS);
         }
         call.connection().authenticate(user);
     }

@@ -2,7 +2,7 @@ package io.clusterjar.engine.connection;
 
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
-import io.clusterjar.command.Words;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.engine.Caller;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.EngineCall;
@@ -18,7 +18,7 @@ final class KillCommand {
     private @Nullable String user;
     private @Nullable ClientType type;
     private long id;
-    private boolean spareCaller = true;
+    private boolean skipMe = true;
 
     private KillCommand() {}
 
@@ -28,13 +28,13 @@ final class KillCommand {
         boolean oldForm = args.count() == 3;
         if (oldForm) {
             kill.address = args.text(2);
-            kill.spareCaller = false;
+            kill.skipMe = false;
         } else {
             kill.parse(args, call.engine().access().users());
         }
         int killed = 0;
         for (Connection client : new ArrayList<>(call.engine().connections())) {
-            if (kill.means(client, call.connection())) {
+            if (kill.matches(client, call.connection())) {
                 killed++;
                 if (client == call.connection()) {
                     client.closeAfterReply();
@@ -58,7 +58,7 @@ final class KillCommand {
                 throw CommandError.syntax();
             }
             if (args.is(i, "id")) {
-                id = Words.integer(args, i + 1, 1, Long.MAX_VALUE, "ERR client-id should be greater than 0");
+                id = NumericArgs.parseLong(args, i + 1, 1, Long.MAX_VALUE, "ERR client-id should be greater than 0");
             } else if (args.is(i, "type")) {
                 type = ClientType.parse(args.text(i + 1));
             } else if (args.is(i, "addr")) {
@@ -71,26 +71,26 @@ final class KillCommand {
                     throw new CommandError("ERR No such user '" + user + "'");
                 }
             } else if (args.is(i, "skipme") && args.is(i + 1, "yes")) {
-                spareCaller = true;
+                skipMe = true;
             } else if (args.is(i, "skipme") && args.is(i + 1, "no")) {
-                spareCaller = false;
+                skipMe = false;
             } else {
                 throw CommandError.syntax();
             }
         }
     }
 
-    private boolean means(Connection client, Connection caller) {
-        return (address == null || address.equals(client.from()))
-                && (localAddress == null || localAddress.equals(client.to()))
+    private boolean matches(Connection client, Connection caller) {
+        return (address == null || address.equals(client.remoteAddress()))
+                && (localAddress == null || localAddress.equals(client.localAddress()))
                 && (type == null || type == ClientType.of(client))
                 && (id == 0 || id == client.id())
-                && (user == null || isOf(user, client))
-                && !(spareCaller && client == caller);
+                && (user == null || hasUser(user, client))
+                && !(skipMe && client == caller);
     }
 
     /** The master link has no user. */
-    private static boolean isOf(String user, Connection client) {
+    private static boolean hasUser(String user, Connection client) {
         return client.kind() != Caller.Kind.MASTER
                 && user.equals(client.session().user().name());
     }

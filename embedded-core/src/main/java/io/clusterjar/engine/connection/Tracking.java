@@ -34,7 +34,7 @@ public final class Tracking implements KeyListener, CallListener {
     private static final String CHANNEL = "__redis__:invalidate";
 
     private final Engine engine;
-    private final KeyEvents.Ear ear;
+    private final KeyEvents.ListenerHandle registration;
     private final KeyFinder keys = new KeyFinder();
     /** The IDs of the clients that have read each key, oldest key first. */
     private final Map<String, Set<Long>> readers = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ public final class Tracking implements KeyListener, CallListener {
 
     public Tracking(Engine engine) {
         this.engine = engine;
-        ear = engine.addKeyListener(this);
+        registration = engine.addKeyListener(this);
         engine.addCallListener(this);
     }
 
@@ -61,30 +61,30 @@ public final class Tracking implements KeyListener, CallListener {
         return client.attach(TrackingState.class, TrackingState::new);
     }
 
-    void enable(Connection client, TrackingState wanted) {
+    void enable(Connection client, TrackingState requested) {
         TrackingState state = of(client);
         if (!state.on) {
             state.on = true;
             clients.put(client.id(), client);
-            ear.listen(true);
-            if (!state.heard) {
-                state.heard = true;
+            registration.setEnabled(true);
+            if (!state.hasCloseListener) {
+                state.hasCloseListener = true;
                 client.onClosed(() -> disable(client));
             }
         }
-        state.broadcast = wanted.broadcast;
-        state.optIn = wanted.optIn;
-        state.optOut = wanted.optOut;
-        state.noLoop = wanted.noLoop;
-        state.redirect = wanted.redirect;
+        state.broadcast = requested.broadcast;
+        state.optIn = requested.optIn;
+        state.optOut = requested.optOut;
+        state.noLoop = requested.noLoop;
+        state.redirect = requested.redirect;
         state.brokenRedirect = false;
-        if (wanted.broadcast) {
-            if (wanted.prefixes.isEmpty()) {
-                wanted.prefixes.add("");
+        if (requested.broadcast) {
+            if (requested.prefixes.isEmpty()) {
+                requested.prefixes.add("");
             }
-            for (String prefix : wanted.prefixes) {
+            for (String prefix : requested.prefixes) {
                 state.prefixes.add(prefix);
-                prefixes.computeIfAbsent(prefix, none -> new Prefix()).clients.add(client);
+                prefixes.computeIfAbsent(prefix, absent -> new Prefix()).clients.add(client);
             }
         }
     }
@@ -105,24 +105,24 @@ public final class Tracking implements KeyListener, CallListener {
             }
         }
         state.reset();
-        client.session().caching(false);
+        client.session().setCaching(false);
         clients.remove(client.id());
-        listen();
+        updateRegistration();
     }
 
     /** Key events are needed while there are tracking clients or tracked keys. */
-    private void listen() {
-        ear.listen(!clients.isEmpty() || !readers.isEmpty());
+    private void updateRegistration() {
+        registration.setEnabled(!clients.isEmpty() || !readers.isEmpty());
     }
 
     /** Rejects prefixes that overlap each other or the client's existing ones. */
-    void checkPrefixes(Connection client, List<String> wanted) {
-        for (int i = 0; i < wanted.size(); i++) {
+    void checkPrefixes(Connection client, List<String> requested) {
+        for (int i = 0; i < requested.size(); i++) {
             for (String old : of(client).prefixes) {
-                checkOverlap(wanted.get(i), old, "an existing");
+                checkOverlap(requested.get(i), old, "an existing");
             }
-            for (int j = i + 1; j < wanted.size(); j++) {
-                checkOverlap(wanted.get(i), wanted.get(j), "another provided");
+            for (int j = i + 1; j < requested.size(); j++) {
+                checkOverlap(requested.get(i), requested.get(j), "another provided");
             }
         }
     }
@@ -136,7 +136,7 @@ public final class Tracking implements KeyListener, CallListener {
 
     // ---- statistics
 
-    public int clients() {
+    public int clientCount() {
         return clients.size();
     }
 
@@ -156,48 +156,48 @@ public final class Tracking implements KeyListener, CallListener {
     // ---- events
 
     @Override
-    public void called(Connection client, Command command, Args args, long spentNs) {
-        look(client, command, args);
+    public void onCompleted(Connection client, Command command, Args args, long spentNs) {
+        trackIfRead(client, command, args);
     }
 
     /** Tracks the keys of a blocked command, so the client gets the invalidation before its reply. */
     @Override
-    public void waits(Connection client, Command command, Args args) {
-        look(client, command, args);
+    public void onBlocked(Connection client, Command command, Args args) {
+        trackIfRead(client, command, args);
     }
 
-    private void look(Connection client, Command command, Args args) {
+    private void trackIfRead(Connection client, Command command, Args args) {
         TrackingState state = clients.isEmpty() ? null : client.attached(TrackingState.class);
         if (state != null && command.has(CommandFlag.READONLY) && command.trait() != CommandTrait.SCRIPT) {
-            read(client, state, command, args);
+            trackKeys(client, state, command, args);
         }
     }
 
     /** Does nothing, because the keys were tracked when the command blocked. */
     @Override
-    public void gaveUp(Connection client, Command command, Args args, long spentNs) {}
+    public void onUnblocked(Connection client, Command command, Args args, long spentNs) {}
 
-    private void read(Connection client, TrackingState state, Command command, Args args) {
+    private void trackKeys(Connection client, TrackingState state, Command command, Args args) {
         boolean caching = client.session().caching();
         if (!state.on || state.broadcast || (state.optIn && !caching) || (state.optOut && caching)) {
             return;
         }
-        int count = keys.findUsed(command.spec(), args);
+        int count = keys.findEffective(command.spec(), args);
         for (int i = 0; i < count; i++) {
             if ((keys.flags(i) & KeyFlag.NOT_KEY) == 0) {
-                Set<Long> ids = readers.computeIfAbsent(args.text(keys.word(i)), none -> new LinkedHashSet<>(2));
+                Set<Long> ids = readers.computeIfAbsent(args.text(keys.argIndex(i)), absent -> new LinkedHashSet<>(2));
                 items += ids.add(client.id()) ? 1 : 0;
             }
         }
     }
 
     @Override
-    public void changed(Database db, byte[] key) {
-        changed(Bytes.text(key), engine.changing());
+    public void onChanged(Database db, byte[] key) {
+        changed(Bytes.text(key), engine.directClient());
     }
 
     @Override
-    public void vanished(Database db, byte[] key) {
+    public void onExpiredOrEvicted(Database db, byte[] key) {
         changed(Bytes.text(key), null);
     }
 
@@ -205,27 +205,27 @@ public final class Tracking implements KeyListener, CallListener {
      * As in Redis, {@code NOLOOP} suppresses only a broadcast client's own writes. For other clients it suppresses
      * every change made while their command runs.
      */
-    private void changed(String name, @Nullable Connection by) {
+    private void changed(String name, @Nullable Connection writer) {
         for (Map.Entry<String, Prefix> entry : prefixes.entrySet()) {
             if (name.startsWith(entry.getKey())) {
-                entry.getValue().changed.put(name, by);
+                entry.getValue().changed.put(name, writer);
             }
         }
         invalidate(name, engine.running());
     }
 
-    private void invalidate(String key, @Nullable Connection by) {
+    private void invalidate(String key, @Nullable Connection writer) {
         Set<Long> ids = readers.remove(key);
         if (ids == null) {
             return;
         }
         items -= ids.size();
-        listen();
+        updateRegistration();
         for (long id : ids) {
             Connection client = clients.get(id);
             if (client != null) {
                 TrackingState state = of(client);
-                if (!state.broadcast && !(state.noLoop && isOwn(by, client))) {
+                if (!state.broadcast && !(state.noLoop && isSameClient(writer, client))) {
                     send(client, state, List.of(key));
                 }
             }
@@ -233,17 +233,17 @@ public final class Tracking implements KeyListener, CallListener {
     }
 
     @Override
-    public void flushing() {
+    public void beforeFlush() {
         for (Connection client : clients.values()) {
             send(client, of(client), null);
         }
         readers.clear(); // for all databases, even if only one was flushed
         items = 0;
-        listen();
+        updateRegistration();
     }
 
     @Override
-    public void endOfTurn() {
+    public void endIteration() {
         if (!readers.isEmpty()) {
             long limit = engine.config().number(ConfigKey.TRACKING_TABLE_MAX_KEYS);
             while (limit > 0 && readers.size() > limit) {
@@ -257,8 +257,8 @@ public final class Tracking implements KeyListener, CallListener {
         }
     }
 
-    private static boolean isOwn(@Nullable Connection by, Connection client) {
-        return by == client;
+    private static boolean isSameClient(@Nullable Connection writer, Connection client) {
+        return writer == client;
     }
 
     private void broadcast(Prefix prefix) {
@@ -266,14 +266,14 @@ public final class Tracking implements KeyListener, CallListener {
         prefix.changed.clear();
         for (Connection client : new ArrayList<>(prefix.clients)) {
             TrackingState state = of(client);
-            List<String> keysForIt = new ArrayList<>(changed.size());
+            List<String> invalidated = new ArrayList<>(changed.size());
             for (Map.Entry<String, @Nullable Connection> entry : changed.entrySet()) {
-                if (!(state.noLoop && isOwn(entry.getValue(), client))) {
-                    keysForIt.add(entry.getKey());
+                if (!(state.noLoop && isSameClient(entry.getValue(), client))) {
+                    invalidated.add(entry.getKey());
                 }
             }
-            if (!keysForIt.isEmpty()) {
-                send(client, state, keysForIt);
+            if (!invalidated.isEmpty()) {
+                send(client, state, invalidated);
             }
         }
     }

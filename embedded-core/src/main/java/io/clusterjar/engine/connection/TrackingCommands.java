@@ -2,8 +2,8 @@ package io.clusterjar.engine.connection;
 
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
@@ -18,39 +18,39 @@ final class TrackingCommands {
     }
 
     CallOutcome tracking(EngineCall call) {
-        TrackingState wanted = new TrackingState();
-        List<String> prefixes = parse(call, wanted);
+        TrackingState requested = new TrackingState();
+        List<String> prefixes = parse(call, requested);
         if (ClientCommands.isOn(call.args())) {
-            check(call, wanted, prefixes);
-            wanted.prefixes.addAll(prefixes);
-            tracking.enable(call.connection(), wanted);
+            check(call, requested, prefixes);
+            requested.prefixes.addAll(prefixes);
+            tracking.enable(call.connection(), requested);
         } else {
             tracking.disable(call.connection());
         }
         return call.reply().ok();
     }
 
-    private static List<String> parse(EngineCall call, TrackingState wanted) {
+    private static List<String> parse(EngineCall call, TrackingState requested) {
         Args args = call.args();
         List<String> prefixes = new ArrayList<>();
         for (int i = 3; i < args.count(); i++) {
             boolean more = i + 1 < args.count();
             if (args.is(i, "redirect") && more) {
-                if (wanted.redirect != 0) {
+                if (requested.redirect != 0) {
                     throw new CommandError("ERR A client can only redirect to a single other client");
                 }
-                wanted.redirect = Words.integer(args, ++i);
-                if (call.engine().connection(wanted.redirect) == null) {
+                requested.redirect = NumericArgs.parseLong(args, ++i);
+                if (call.engine().connection(requested.redirect) == null) {
                     throw new CommandError("ERR The client ID you want redirect to does not exist");
                 }
             } else if (args.is(i, "bcast")) {
-                wanted.broadcast = true;
+                requested.broadcast = true;
             } else if (args.is(i, "optin")) {
-                wanted.optIn = true;
+                requested.optIn = true;
             } else if (args.is(i, "optout")) {
-                wanted.optOut = true;
+                requested.optOut = true;
             } else if (args.is(i, "noloop")) {
-                wanted.noLoop = true;
+                requested.noLoop = true;
             } else if (args.is(i, "prefix") && more) {
                 prefixes.add(args.text(++i));
             } else {
@@ -60,28 +60,28 @@ final class TrackingCommands {
         return prefixes;
     }
 
-    private void check(EngineCall call, TrackingState wanted, List<String> prefixes) {
+    private void check(EngineCall call, TrackingState requested, List<String> prefixes) {
         TrackingState current = Tracking.of(call.connection());
-        if (!wanted.broadcast && !prefixes.isEmpty()) {
+        if (!requested.broadcast && !prefixes.isEmpty()) {
             throw new CommandError("ERR PREFIX option requires BCAST mode to be enabled");
         }
-        if (current.on && current.broadcast != wanted.broadcast) {
+        if (current.on && current.broadcast != requested.broadcast) {
             throw new CommandError(
                     "ERR You can't switch BCAST mode on/off before disabling tracking for this client, and "
                             + "then re-enabling it with a different mode.");
         }
-        if (wanted.broadcast && (wanted.optIn || wanted.optOut)) {
+        if (requested.broadcast && (requested.optIn || requested.optOut)) {
             throw new CommandError("ERR OPTIN and OPTOUT are not compatible with BCAST");
         }
-        if (wanted.optIn && wanted.optOut) {
+        if (requested.optIn && requested.optOut) {
             throw new CommandError("ERR You can't specify both OPTIN mode and OPTOUT mode");
         }
-        if ((wanted.optIn && current.optOut) || (wanted.optOut && current.optIn)) {
+        if ((requested.optIn && current.optOut) || (requested.optOut && current.optIn)) {
             throw new CommandError(
                     "ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, and "
                             + "then re-enabling it with a different mode.");
         }
-        if (wanted.broadcast) {
+        if (requested.broadcast) {
             tracking.checkPrefixes(call.connection(), prefixes);
         }
     }
@@ -105,7 +105,7 @@ final class TrackingCommands {
         } else {
             throw CommandError.syntax();
         }
-        call.session().caching(true);
+        call.session().setCaching(true);
         return call.reply().ok();
     }
 

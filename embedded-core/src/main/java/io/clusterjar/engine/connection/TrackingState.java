@@ -10,7 +10,7 @@ final class TrackingState implements ClientMemory.Attachment {
     private static final int PREFIX_BYTES = 64;
 
     /** True once the close listener is registered. */
-    boolean heard;
+    boolean hasCloseListener;
 
     boolean on;
     boolean broadcast;
@@ -40,7 +40,7 @@ final class TrackingState implements ClientMemory.Attachment {
     }
 
     /** Returns the tracking flags for {@code CLIENT LIST}. */
-    String letters() {
+    String flags() {
         return !on ? "" : "t" + (brokenRedirect ? "R" : "") + (broadcast ? "B" : "");
     }
 }

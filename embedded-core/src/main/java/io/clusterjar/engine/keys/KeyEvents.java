@@ -9,91 +9,91 @@ import org.jspecify.annotations.Nullable;
  * The dispatcher of key events. Listeners are called in registration order. Without enabled listeners it costs nothing.
  */
 public final class KeyEvents {
-    private final List<Ear> ears = new ArrayList<>();
-    private int listening;
+    private final List<ListenerHandle> registrations = new ArrayList<>();
+    private int enabledCount;
     private boolean muted;
 
     public KeyEvents() {}
 
     /** A listener's registration. The listener enables it only while it needs events. */
-    public final class Ear {
+    public final class ListenerHandle {
         private final KeyListener listener;
-        private boolean open;
+        private boolean enabled;
 
-        private Ear(KeyListener listener) {
+        private ListenerHandle(KeyListener listener) {
             this.listener = listener;
         }
 
-        public void listen(boolean wanted) {
-            if (open != wanted) {
-                open = wanted;
-                listening += wanted ? 1 : -1;
+        public void setEnabled(boolean value) {
+            if (enabled != value) {
+                enabled = value;
+                enabledCount += value ? 1 : -1;
             }
         }
     }
 
     /** Registers a listener, initially disabled. */
-    public Ear add(KeyListener listener) {
-        Ear ear = new Ear(listener);
-        ears.add(ear);
-        return ear;
+    public ListenerHandle add(KeyListener listener) {
+        ListenerHandle registration = new ListenerHandle(listener);
+        registrations.add(registration);
+        return registration;
     }
 
     /** Suppresses all key events while set. */
-    public void mute(boolean wanted) {
-        muted = wanted;
+    public void setMuted(boolean value) {
+        muted = value;
     }
 
     /** Returns true if no listener receives events, so that keys need not be copied. */
     public boolean isIdle() {
-        return listening == 0 || muted;
+        return enabledCount == 0 || muted;
     }
 
-    public void changed(Database db, byte[] key) {
-        for (int i = 0; !isIdle() && i < ears.size(); i++) {
-            Ear ear = ears.get(i);
-            if (ear.open) {
-                ear.listener.changed(db, key);
+    public void notifyChanged(Database db, byte[] key) {
+        for (int i = 0; !isIdle() && i < registrations.size(); i++) {
+            ListenerHandle registration = registrations.get(i);
+            if (registration.enabled) {
+                registration.listener.onChanged(db, key);
             }
         }
     }
 
     /** Reports a key that expired or was evicted. */
-    public void vanished(Database db, byte[] key) {
-        for (int i = 0; !isIdle() && i < ears.size(); i++) {
-            Ear ear = ears.get(i);
-            if (ear.open) {
-                ear.listener.vanished(db, key);
+    public void notifyExpiredOrEvicted(Database db, byte[] key) {
+        for (int i = 0; !isIdle() && i < registrations.size(); i++) {
+            ListenerHandle registration = registrations.get(i);
+            if (registration.enabled) {
+                registration.listener.onExpiredOrEvicted(db, key);
             }
         }
     }
 
     /** Reports that a database is about to be emptied or replaced. */
-    public void replacing(Database going, @Nullable Database replacement) {
-        for (Ear ear : ears) {
-            if (ear.open && !muted) {
-                ear.listener.replacing(going, replacement);
+    public void notifyReplace(Database db, @Nullable Database replacement) {
+        for (ListenerHandle registration : registrations) {
+            if (registration.enabled && !muted) {
+                registration.listener.beforeReplace(db, replacement);
             }
         }
     }
 
     /** Reports that the databases are about to be flushed. The list may be empty. */
-    public void flushing(List<Database> going) {
-        for (Database db : going) {
-            replacing(db, null);
+    public void notifyFlush(List<Database> databases) {
+        for (Database db : databases) {
+            notifyReplace(db, null);
         }
-        for (Ear ear : ears) {
-            if (ear.open && !muted) {
-                ear.listener.flushing();
+        for (ListenerHandle registration : registrations) {
+            if (registration.enabled && !muted) {
+                registration.listener.beforeFlush();
             }
         }
     }
 
-    public void endOfTurn() {
-        for (int i = 0; listening > 0 && i < ears.size(); i++) {
-            Ear ear = ears.get(i);
-            if (ear.open) {
-                ear.listener.endOfTurn();
+    public void endIteration() {
+        for (int i = 0; enabledCount > 0 && i < registrations.size(); i++) {
+            ListenerHandle registration = registrations.get(i);
+            if (registration.enabled) {
+                registration.listener.endIteration();
             }
         }
     }

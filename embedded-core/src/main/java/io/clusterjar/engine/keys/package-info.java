@@ -1,6 +1,6 @@
 /**
- * Key change events. {@link KeyEvents} dispatches them to each {@link KeyListener}, and {@link Notifications} publishes
- * keyspace notifications.
+ * Key change events. {@link KeyEvents} dispatches them to each {@link KeyListener}, and {@link KeyspaceNotifications}
+ * publishes keyspace notifications.
  *
  * <p>Must not depend on connections, commands or the engine.
  */

@@ -25,13 +25,13 @@ public final class PubSub implements Publisher {
     /** An index of {@link #shardChannels} by slot, because a node can lose thousands of slots at once. */
     private final Map<Integer, Set<String>> shardChannelsBySlot = new LinkedHashMap<>();
 
-    private final Map<String, Listeners> patterns = new LinkedHashMap<>();
+    private final Map<String, PatternSubscribers> patterns = new LinkedHashMap<>();
     private @Nullable ClusterPublisher cluster;
 
-    private record Listeners(byte[] pattern, Set<Connection> clients) {}
+    private record PatternSubscribers(byte[] pattern, Set<Connection> clients) {}
 
     /** Sets the cluster transport. Without one, messages stay on this node. */
-    public void cluster(ClusterPublisher publisher) {
+    public void setClusterPublisher(ClusterPublisher publisher) {
         cluster = publisher;
     }
 
@@ -48,16 +48,16 @@ public final class PubSub implements Publisher {
         Set<Connection> clients = channels.isEmpty() ? null : channels.get(Bytes.text(channel));
         if (clients != null) {
             for (Connection client : clients) {
-                message(client, "message", channel, message.apply(client));
+                writeMessage(client, "message", channel, message.apply(client));
             }
             count = clients.size();
         }
-        for (Listeners listeners : patterns.values()) {
-            if (Glob.matches(listeners.pattern, channel)) {
-                for (Connection client : listeners.clients) {
-                    patternMessage(client, listeners.pattern, channel, message.apply(client));
+        for (PatternSubscribers subscribers : patterns.values()) {
+            if (Glob.matches(subscribers.pattern, channel)) {
+                for (Connection client : subscribers.clients) {
+                    writePatternMessage(client, subscribers.pattern, channel, message.apply(client));
                 }
-                count += listeners.clients.size();
+                count += subscribers.clients.size();
             }
         }
         return count;
@@ -70,13 +70,13 @@ public final class PubSub implements Publisher {
             return 0;
         }
         for (Connection client : clients) {
-            message(client, "smessage", channel, message);
+            writeMessage(client, "smessage", channel, message);
         }
         return clients.size();
     }
 
     /** Implements {@code PUBLISH}. Returns the number of local receivers. */
-    int publishEverywhere(byte[] channel, byte[] message) {
+    int publishAndBroadcast(byte[] channel, byte[] message) {
         int count = publish(channel, message);
         ClusterPublisher others = cluster;
         if (others != null) {
@@ -86,7 +86,7 @@ public final class PubSub implements Publisher {
     }
 
     /** Implements {@code SPUBLISH}. Returns the number of local receivers. */
-    int publishThroughShard(byte[] channel, byte[] message) {
+    int publishAndBroadcastToShard(byte[] channel, byte[] message) {
         int count = publishToShard(channel, message);
         ClusterPublisher others = cluster;
         if (others != null) {
@@ -95,7 +95,7 @@ public final class PubSub implements Publisher {
         return count;
     }
 
-    private static void message(Connection client, String kind, byte[] channel, byte[] message) {
+    private static void writeMessage(Connection client, String kind, byte[] channel, byte[] message) {
         RespWriter out = client.pushOut();
         out.push(3);
         out.bulk(kind);
@@ -103,7 +103,7 @@ public final class PubSub implements Publisher {
         out.bulk(message);
     }
 
-    private static void patternMessage(Connection client, byte[] pattern, byte[] channel, byte[] message) {
+    private static void writePatternMessage(Connection client, byte[] pattern, byte[] channel, byte[] message) {
         RespWriter out = client.pushOut();
         out.push(4);
         out.bulk("pmessage");
@@ -114,49 +114,49 @@ public final class PubSub implements Publisher {
 
     // ---- subscriptions
 
-    public boolean hears(Connection client, String channel) {
+    public boolean isSubscribed(Connection client, String channel) {
         Set<Connection> clients = channels.get(channel);
         return clients != null && clients.contains(client);
     }
 
     void subscribe(Connection client, Kind kind, byte[] name, RespWriter out) {
         String text = Bytes.text(name);
-        Subscriptions own = own(client);
-        if (kind.of(own).add(text)) {
+        Subscriptions subscriptions = subscriptionsOf(client);
+        if (kind.of(subscriptions).add(text)) {
             clients(kind, text, name).add(client);
         }
-        confirm(client, own, kind.verb, name, kind, out);
+        confirm(client, subscriptions, kind.verb, name, kind, out);
     }
 
     void unsubscribe(Connection client, Kind kind, byte[] name, RespWriter out) {
-        Subscriptions own = own(client);
-        remove(client, own, kind, Bytes.text(name));
-        confirm(client, own, kind.endVerb, name, kind, out);
+        Subscriptions subscriptions = subscriptionsOf(client);
+        remove(client, subscriptions, kind, Bytes.text(name));
+        confirm(client, subscriptions, kind.unsubscribeVerb, name, kind, out);
     }
 
     void unsubscribeAll(Connection client, Kind kind, RespWriter out) {
-        Subscriptions own = own(client);
-        if (kind.of(own).isEmpty()) {
-            confirm(client, own, kind.endVerb, null, kind, out);
+        Subscriptions subscriptions = subscriptionsOf(client);
+        if (kind.of(subscriptions).isEmpty()) {
+            confirm(client, subscriptions, kind.unsubscribeVerb, null, kind, out);
             return;
         }
-        for (String name : new ArrayList<>(kind.of(own))) {
+        for (String name : new ArrayList<>(kind.of(subscriptions))) {
             unsubscribe(client, kind, Bytes.latin1(name), out);
         }
     }
 
     /** Removes all subscriptions of a closed or reset client, without confirmations. */
-    public void forget(Connection client) {
-        Subscriptions own = Subscriptions.of(client);
-        if (own == null) {
+    public void removeClient(Connection client) {
+        Subscriptions subscriptions = Subscriptions.of(client);
+        if (subscriptions == null) {
             return;
         }
         for (Kind kind : Kind.values()) {
-            for (String name : new ArrayList<>(kind.of(own))) {
-                remove(client, own, kind, name);
+            for (String name : new ArrayList<>(kind.of(subscriptions))) {
+                remove(client, subscriptions, kind, name);
             }
         }
-        client.subscriptions(0);
+        client.setSubscriptions(0);
     }
 
     /** Unsubscribes all clients from the shard channels of a slot that this node has lost, and notifies them. */
@@ -173,31 +173,32 @@ public final class PubSub implements Publisher {
         }
     }
 
-    private Subscriptions own(Connection client) {
-        Subscriptions own = Subscriptions.of(client);
-        if (own == null) {
-            own = client.attach(Subscriptions.class, Subscriptions::new);
-            client.onClosed(() -> forget(client));
+    private Subscriptions subscriptionsOf(Connection client) {
+        Subscriptions subscriptions = Subscriptions.of(client);
+        if (subscriptions == null) {
+            subscriptions = client.attach(Subscriptions.class, Subscriptions::new);
+            client.onClosed(() -> removeClient(client));
         }
-        return own;
+        return subscriptions;
     }
 
     private Set<Connection> clients(Kind kind, String text, byte[] name) {
         return switch (kind) {
-            case CHANNEL -> channels.computeIfAbsent(text, none -> new LinkedHashSet<>());
+            case CHANNEL -> channels.computeIfAbsent(text, absent -> new LinkedHashSet<>());
             case SHARD_CHANNEL ->
-                shardChannels.computeIfAbsent(text, none -> {
+                shardChannels.computeIfAbsent(text, absent -> {
                     shardChannelsBySlot
                             .computeIfAbsent(Slots.slotOf(name), first -> new LinkedHashSet<>())
                             .add(text);
                     return new LinkedHashSet<>();
                 });
-            case PATTERN -> patterns.computeIfAbsent(text, none -> new Listeners(name, new LinkedHashSet<>())).clients;
+            case PATTERN ->
+                patterns.computeIfAbsent(text, absent -> new PatternSubscribers(name, new LinkedHashSet<>())).clients;
         };
     }
 
-    private void remove(Connection client, Subscriptions own, Kind kind, String name) {
-        if (!kind.of(own).remove(name)) {
+    private void remove(Connection client, Subscriptions subscriptions, Kind kind, String name) {
+        if (!kind.of(subscriptions).remove(name)) {
             return;
         }
         Set<Connection> clients = clients(kind, name, Bytes.latin1(name));
@@ -221,8 +222,13 @@ public final class PubSub implements Publisher {
     }
 
     private static void confirm(
-            Connection client, Subscriptions own, String verb, byte @Nullable [] name, Kind kind, RespWriter out) {
-        client.subscriptions(own.count());
+            Connection client,
+            Subscriptions subscriptions,
+            String verb,
+            byte @Nullable [] name,
+            Kind kind,
+            RespWriter out) {
+        client.setSubscriptions(subscriptions.count());
         out.push(3);
         out.bulk(verb);
         if (name == null) {
@@ -232,8 +238,8 @@ public final class PubSub implements Publisher {
         }
         out.integer(
                 kind == Kind.SHARD_CHANNEL
-                        ? own.shardChannels.size()
-                        : own.channels.size() + (long) own.patterns.size());
+                        ? subscriptions.shardChannels.size()
+                        : subscriptions.channels.size() + (long) subscriptions.patterns.size());
     }
 
     // ---- introspection
@@ -261,10 +267,10 @@ public final class PubSub implements Publisher {
     }
 
     /** Returns the number of channel and pattern subscriptions that a message would reach. */
-    int subscribersOf(byte[] channel) {
+    int receiverCount(byte[] channel) {
         int count = subscribers(Bytes.text(channel));
-        for (Listeners listeners : patterns.values()) {
-            count += Glob.matches(listeners.pattern, channel) ? listeners.clients.size() : 0;
+        for (PatternSubscribers subscribers : patterns.values()) {
+            count += Glob.matches(subscribers.pattern, channel) ? subscribers.clients.size() : 0;
         }
         return count;
     }
@@ -285,18 +291,18 @@ public final class PubSub implements Publisher {
         SHARD_CHANNEL("ssubscribe", "sunsubscribe");
 
         private final String verb;
-        private final String endVerb;
+        private final String unsubscribeVerb;
 
-        Kind(String verb, String endVerb) {
+        Kind(String verb, String unsubscribeVerb) {
             this.verb = verb;
-            this.endVerb = endVerb;
+            this.unsubscribeVerb = unsubscribeVerb;
         }
 
-        private Set<String> of(Subscriptions own) {
+        private Set<String> of(Subscriptions subscriptions) {
             return switch (this) {
-                case CHANNEL -> own.channels;
-                case PATTERN -> own.patterns;
-                case SHARD_CHANNEL -> own.shardChannels;
+                case CHANNEL -> subscriptions.channels;
+                case PATTERN -> subscriptions.patterns;
+                case SHARD_CHANNEL -> subscriptions.shardChannels;
             };
         }
     }

@@ -10,14 +10,14 @@ import static io.clusterjar.command.CommandFlag.SHARD_CHANNELS;
 import static io.clusterjar.command.CommandFlag.STALE;
 import static io.clusterjar.command.CommandFlag.STREAMS;
 
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
 /** The definitions of the pub/sub commands. */
-enum PubSubCommand implements CommandRow {
+enum PubSubCommand implements CommandDefinition {
     SUBSCRIBE("subscribe", -2, PUBSUB | NOSCRIPT | LOADING | STALE | SENTINEL | STREAMS, 0),
     UNSUBSCRIBE("unsubscribe", -1, PUBSUB | NOSCRIPT | LOADING | STALE | SENTINEL | STREAMS, 0),
     PSUBSCRIBE("psubscribe", -2, PUBSUB | NOSCRIPT | LOADING | STALE | SENTINEL | STREAMS, 0),

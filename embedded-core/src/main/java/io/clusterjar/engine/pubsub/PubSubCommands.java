@@ -4,9 +4,9 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.base.Glob;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
 import io.clusterjar.command.Reply;
 import io.clusterjar.engine.EngineCall;
@@ -24,13 +24,13 @@ public final class PubSubCommands implements CommandGroup {
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return PubSubCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((PubSubCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((PubSubCommand) definition) {
             case SUBSCRIBE -> subscribe(call, Kind.CHANNEL);
             case PSUBSCRIBE -> subscribe(call, Kind.PATTERN);
             case SSUBSCRIBE -> subscribe(call, Kind.SHARD_CHANNEL);
@@ -49,35 +49,36 @@ public final class PubSubCommands implements CommandGroup {
     }
 
     private CallOutcome subscribe(Call call, Kind kind) {
-        EngineCall own = EngineCall.of(call);
-        boolean queued = own.session().inTransaction();
-        if (!own.mayWait() && !(queued && kind != Kind.SHARD_CHANNEL)) {
-            throw new CommandError("ERR " + own.command().name().toUpperCase(java.util.Locale.ROOT)
+        EngineCall engineCall = EngineCall.of(call);
+        boolean queued = engineCall.session().inTransaction();
+        if (!engineCall.mayBlock() && !(queued && kind != Kind.SHARD_CHANNEL)) {
+            throw new CommandError("ERR " + engineCall.command().name().toUpperCase(java.util.Locale.ROOT)
                     + " isn't allowed for a DENY BLOCKING client");
         }
-        RespWriter out = own.connection().confirmTo(call.reply().out());
+        RespWriter out = engineCall.connection().confirmationOut(call.reply().out());
         for (int i = 1; i < call.args().count(); i++) {
-            pubSub.subscribe(own.connection(), kind, call.args().copy(i), out);
+            pubSub.subscribe(engineCall.connection(), kind, call.args().copy(i), out);
         }
         return call.reply().done();
     }
 
     private CallOutcome unsubscribe(Call call, Kind kind) {
-        EngineCall own = EngineCall.of(call);
-        RespWriter out = own.connection().confirmTo(call.reply().out());
+        EngineCall engineCall = EngineCall.of(call);
+        RespWriter out = engineCall.connection().confirmationOut(call.reply().out());
         if (call.args().count() == 1) {
-            pubSub.unsubscribeAll(own.connection(), kind, out);
+            pubSub.unsubscribeAll(engineCall.connection(), kind, out);
         }
         for (int i = 1; i < call.args().count(); i++) {
-            pubSub.unsubscribe(own.connection(), kind, call.args().copy(i), out);
+            pubSub.unsubscribe(engineCall.connection(), kind, call.args().copy(i), out);
         }
         return call.reply().done();
     }
 
     private CallOutcome publish(Call call) {
         byte[] channel = call.args().copy(1);
-        int receivers =
-                isHeard(call) ? pubSub.publishEverywhere(channel, call.args().copy(2)) : pubSub.subscribersOf(channel);
+        int receivers = shouldDeliver(call)
+                ? pubSub.publishAndBroadcast(channel, call.args().copy(2))
+                : pubSub.receiverCount(channel);
         if (!call.clusterEnabled()) { // in a cluster, the bus also delivers it to replicas
             EngineCall.of(call).propagateToReplicas(call.args().toArray());
         }
@@ -86,8 +87,8 @@ public final class PubSubCommands implements CommandGroup {
 
     private CallOutcome publishToShard(Call call) {
         byte[] channel = call.args().copy(1);
-        int receivers = isHeard(call)
-                ? pubSub.publishThroughShard(channel, call.args().copy(2))
+        int receivers = shouldDeliver(call)
+                ? pubSub.publishAndBroadcastToShard(channel, call.args().copy(2))
                 : pubSub.shardSubscribers(Bytes.text(channel));
         if (!call.clusterEnabled()) {
             EngineCall.of(call).propagateToReplicas(call.args().toArray());
@@ -96,8 +97,8 @@ public final class PubSubCommands implements CommandGroup {
     }
 
     /** Returns false in a forked script debugging session, whose messages are not delivered. */
-    private static boolean isHeard(Call call) {
-        return !EngineCall.of(call).engine().innerCalls().isForked();
+    private static boolean shouldDeliver(Call call) {
+        return !EngineCall.of(call).engine().nestedCalls().isForked();
     }
 
     private static CallOutcome list(Call call, List<String> channels) {

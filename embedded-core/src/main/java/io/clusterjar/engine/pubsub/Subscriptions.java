@@ -19,20 +19,20 @@ public final class Subscriptions {
         return client.attached(Subscriptions.class);
     }
 
-    public int channels() {
+    public int channelCount() {
         return channels.size();
     }
 
-    public int patterns() {
+    public int patternCount() {
         return patterns.size();
     }
 
-    public int shardChannels() {
+    public int shardChannelCount() {
         return shardChannels.size();
     }
 
     /** Returns true if the predicate accepts every subscription. Its second argument is true for a pattern. */
-    public boolean all(BiPredicate<String, Boolean> test) {
+    public boolean allMatch(BiPredicate<String, Boolean> test) {
         return patterns.stream().allMatch(pattern -> test.test(pattern, true))
                 && channels.stream().allMatch(channel -> test.test(channel, false))
                 && shardChannels.stream().allMatch(channel -> test.test(channel, false));

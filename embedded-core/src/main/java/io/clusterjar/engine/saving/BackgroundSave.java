@@ -11,58 +11,58 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One {@code BGSAVE}. The {@link Child} writes a temporary file, which is then synced and renamed. The save takes at
- * least as long as {@code rdb-key-save-delay} would delay Redis' child process.
+ * One {@code BGSAVE}. The {@link SnapshotWriter} writes a temporary file, which is then synced and renamed. The save
+ * takes at least as long as {@code rdb-key-save-delay} would delay Redis' child process.
  */
 final class BackgroundSave {
     private static final long MIN_DURATION_MS = 1;
     private static final long MICROS_PER_MILLI = 1000;
 
     private final Engine engine;
-    private final Child child;
-    private final Consumer<@Nullable Throwable> whenDone;
-    private final long beganMs;
-    private final long dirtyAtBegin;
+    private final SnapshotWriter snapshotWriter;
+    private final Consumer<@Nullable Throwable> onDone;
+    private final long startMs;
+    private final long dirtyAtStart;
     private final long keys;
     private final long durationMs;
     private final String fileName;
     private final Timers.Timer timer;
-    private @Nullable SaveFile file;
+    private @Nullable TempRdbFile file;
     private @Nullable Throwable failure;
-    private boolean timeIsOver;
+    private boolean delayElapsed;
     private boolean written;
     private boolean cancelled;
 
     /** Starts the save. Unless it is cancelled, {@code onDone} later receives null or the failure. */
     BackgroundSave(
             Engine engine,
-            Child child,
+            SnapshotWriter snapshotWriter,
             ServerConfig config,
             Disk disk,
             RdbInfo info,
-            Consumer<@Nullable Throwable> whenDone) {
+            Consumer<@Nullable Throwable> onDone) {
         this.engine = engine;
-        this.child = child;
-        this.whenDone = whenDone;
+        this.snapshotWriter = snapshotWriter;
+        this.onDone = onDone;
         fileName = config.text(ConfigKey.DBFILENAME);
-        beganMs = engine.clock().nowMs();
-        dirtyAtBegin = engine.stats().unsavedChanges;
+        startMs = engine.clock().nowMs();
+        dirtyAtStart = engine.stats().unsavedChanges;
         keys = engine.databases().size();
         durationMs = Math.max(
                 MIN_DURATION_MS, delayMicros(config.number(ConfigKey.RDB_KEY_SAVE_DELAY), keys) / MICROS_PER_MILLI);
         timer = engine.timers().after(durationMs, () -> {
-            timeIsOver = true;
+            delayElapsed = true;
             finishIfDone();
         });
         try {
-            SaveFile saved = new SaveFile(config, disk, SaveFile.Kind.IN_BACKGROUND);
-            file = saved;
-            SteadyFile to = saved.steadily(child, config.flag(ConfigKey.RDB_SAVE_INCREMENTAL_FSYNC));
-            child.begin(Child.Task.SAVE, info, to, thrown -> {
+            TempRdbFile tempFile = new TempRdbFile(config, disk, TempRdbFile.Kind.BACKGROUND);
+            file = tempFile;
+            IncrementalFsyncSink to = tempFile.sink(snapshotWriter, config.flag(ConfigKey.RDB_SAVE_INCREMENTAL_FSYNC));
+            snapshotWriter.start(SnapshotWriter.Task.SAVE, info, to, thrown -> {
                 if (thrown == null) {
-                    to.syncLater(this::ended);
+                    to.syncAsync(this::onWritten);
                 } else {
-                    ended(thrown);
+                    onWritten(thrown);
                 }
             });
         } catch (UncheckedIOException e) {
@@ -71,7 +71,7 @@ final class BackgroundSave {
         }
     }
 
-    private void ended(@Nullable Throwable thrown) {
+    private void onWritten(@Nullable Throwable thrown) {
         written = true;
         failure = thrown;
         finishIfDone();
@@ -83,28 +83,28 @@ final class BackgroundSave {
     }
 
     private void finishIfDone() {
-        if (!timeIsOver || !written) {
+        if (!delayElapsed || !written) {
             return;
         }
-        SaveFile saved = file;
+        TempRdbFile tempFile = file;
         file = null;
         try {
-            if (saved != null && failure == null) {
-                saved.putInPlaceLater(this::tell);
+            if (tempFile != null && failure == null) {
+                tempFile.commitAsync(this::notifyDone);
                 return;
             }
-            if (saved != null) {
-                saved.discard();
+            if (tempFile != null) {
+                tempFile.discard();
             }
         } catch (UncheckedIOException e) {
             failure = failure == null ? e : failure;
         }
-        tell(failure);
+        notifyDone(failure);
     }
 
-    private void tell(@Nullable Throwable thrown) {
+    private void notifyDone(@Nullable Throwable thrown) {
         if (!cancelled) {
-            whenDone.accept(thrown);
+            onDone.accept(thrown);
         }
     }
 
@@ -112,27 +112,27 @@ final class BackgroundSave {
     void cancel() {
         cancelled = true;
         timer.cancel();
-        timeIsOver = false;
-        if (child.task() == Child.Task.SAVE) {
-            child.cancel();
+        delayElapsed = false;
+        if (snapshotWriter.task() == SnapshotWriter.Task.SAVE) {
+            snapshotWriter.cancel();
         }
-        SaveFile saved = file;
+        TempRdbFile tempFile = file;
         file = null;
-        if (saved != null) {
-            saved.discard();
+        if (tempFile != null) {
+            tempFile.discard();
         }
     }
 
     long seconds() {
-        return Math.max(0, engine.clock().nowMs() - beganMs) / 1000;
+        return Math.max(0, engine.clock().nowMs() - startMs) / 1000;
     }
 
     String fileName() {
         return fileName;
     }
 
-    long dirtyAtBegin() {
-        return dirtyAtBegin;
+    long dirtyAtStart() {
+        return dirtyAtStart;
     }
 
     long keys() {
@@ -141,7 +141,7 @@ final class BackgroundSave {
 
     /** Returns the number of keys written, limited to the progress that the configured delay allows. */
     long keysProcessed() {
-        long written = child.task() == Child.Task.SAVE ? child.keysWritten() : keys;
-        return Math.min(written, keys * Math.max(0, engine.clock().nowMs() - beganMs) / durationMs);
+        long written = snapshotWriter.task() == SnapshotWriter.Task.SAVE ? snapshotWriter.keysWritten() : keys;
+        return Math.min(written, keys * Math.max(0, engine.clock().nowMs() - startMs) / durationMs);
     }
 }

@@ -13,23 +13,23 @@ public final class LoadingLog {
 
     private final Consumer<String> lines;
     private final Clock clock;
-    private final long beganNs;
-    private boolean introduced;
+    private final long startNs;
+    private boolean metadataLogged;
 
     /** Creates the log and starts timing the load. */
     public LoadingLog(Consumer<String> lines, Clock clock) {
         this.lines = lines;
         this.clock = clock;
-        beganNs = clock.monotonicNs();
+        startNs = clock.monotonicNs();
     }
 
     /** Logs the RDB's metadata once, as soon as it is available. Called after each step. */
-    public void look(RdbLoader loader) {
+    public void logMetadata(RdbLoader loader) {
         Map<String, String> fields = loader.auxiliary();
-        if (introduced || fields.isEmpty()) {
+        if (metadataLogged || fields.isEmpty()) {
             return;
         }
-        introduced = true;
+        metadataLogged = true;
         lines.accept("Loading RDB produced by version " + fields.getOrDefault("redis-ver", "?"));
         long ageSeconds = clock.nowMs() / MILLIS_PER_SECOND - number(fields, "ctime");
         lines.accept("RDB age " + Math.max(0, ageSeconds) + " seconds");
@@ -49,15 +49,15 @@ public final class LoadingLog {
     }
 
     /** Logs the key counts of a fully loaded RDB. */
-    public void ended(RdbLoader loader) {
+    public void logRdbLoaded(RdbLoader loader) {
         lines.accept("Done loading RDB, keys loaded: " + loader.loaded() + ", keys expired: "
                 + loader.expired().size() + ".");
     }
 
     /** Logs the source and duration of the load. */
-    public void loadedFrom(String what) {
-        long tookMs = (clock.monotonicNs() - beganNs) / NANOS_PER_MILLI;
-        lines.accept("DB loaded from " + what + ": " + decimal(tookMs, 3) + " seconds");
+    public void logLoadedFrom(String source) {
+        long tookMs = (clock.monotonicNs() - startNs) / NANOS_PER_MILLI;
+        lines.accept("DB loaded from " + source + ": " + decimal(tookMs, 3) + " seconds");
     }
 
     /** Formats a fixed-point number with {@code digits} decimal places. */
@@ -68,7 +68,7 @@ public final class LoadingLog {
         return padded.substring(0, point) + "." + padded.substring(point);
     }
 
-    public void say(String line) {
+    public void log(String line) {
         lines.accept(line);
     }
 }

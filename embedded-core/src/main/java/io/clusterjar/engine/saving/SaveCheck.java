@@ -2,8 +2,8 @@ package io.clusterjar.engine.saving;
 
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.command.CommandTrait;
-import io.clusterjar.engine.Check;
-import io.clusterjar.engine.Refusal;
+import io.clusterjar.engine.CommandCheck;
+import io.clusterjar.engine.Rejection;
 import io.clusterjar.engine.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
  * Implements {@code stop-writes-on-bgsave-error}: rejects writes after a failed save. {@code PING} is rejected too, so
  * that monitoring notices.
  */
-record SaveCheck(Saving saving) implements Check {
-    private static final Refusal MISCONF = Refusal.of(
+record SaveCheck(RdbPersistence persistence) implements CommandCheck {
+    private static final Rejection MISCONF = Rejection.of(
             "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. "
                     + "Commands that may modify the data set are disabled, because this instance is configured to "
                     + "report errors during writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). "
                     + "Please check the Redis logs for details about the RDB error.");
 
     @Override
-    public int concerns() {
-        return saving.refusesWrites() ? ALL : NONE;
+    public int flagMask() {
+        return persistence.rejectsWrites() ? ALL : NONE;
     }
 
     @Override
-    public @Nullable Refusal judge(Request request) {
+    public @Nullable Rejection check(Request request) {
         boolean ping = request.command().trait() == CommandTrait.PING;
         return ping || request.hasAny(CommandFlag.WRITE) ? MISCONF : null;
     }

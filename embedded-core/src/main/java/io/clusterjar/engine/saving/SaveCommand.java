@@ -9,11 +9,11 @@ import static io.clusterjar.command.CommandFlag.NO_MULTI;
 import static io.clusterjar.command.CommandFlag.STALE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 
 /** The definitions of the RDB save commands. */
-enum SaveCommand implements CommandRow {
+enum SaveCommand implements CommandDefinition {
     BGSAVE("bgsave", -1, ADMIN | NO_ASYNC_LOADING | NOSCRIPT, 0),
     LASTSAVE("lastsave", 1, FAST | LOADING | STALE, AclCategory.ADMIN | AclCategory.DANGEROUS),
     SAVE("save", 1, ADMIN | NO_ASYNC_LOADING | NO_MULTI | NOSCRIPT, 0);

@@ -2,61 +2,61 @@ package io.clusterjar.engine.saving;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.engine.EngineCall;
 
 /** The handlers of {@code SAVE}, {@code BGSAVE} and {@code LASTSAVE}. */
 public final class SaveCommands implements CommandGroup {
-    private final Saving saving;
+    private final RdbPersistence persistence;
 
-    public SaveCommands(Saving saving) {
-        this.saving = saving;
+    public SaveCommands(RdbPersistence persistence) {
+        this.persistence = persistence;
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return SaveCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((SaveCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((SaveCommand) definition) {
             case BGSAVE -> bgsave(call);
-            case LASTSAVE -> call.reply().integer(saving.lastSaveSeconds());
+            case LASTSAVE -> call.reply().integer(persistence.lastSaveSeconds());
             case SAVE -> save(call);
         };
     }
 
     private CallOutcome save(Call call) {
         checkNotSaving();
-        return saving.save() ? call.reply().ok() : call.reply().error("ERR");
+        return persistence.save() ? call.reply().ok() : call.reply().error("ERR");
     }
 
     private void checkNotSaving() {
-        saving.makeWay();
-        if (saving.childWrites()) {
+        persistence.cancelImplicitSave();
+        if (persistence.isWritingRdb()) {
             throw new CommandError("ERR Background save already in progress");
         }
     }
 
     private CallOutcome bgsave(Call call) {
-        int words = call.args().count();
-        if (words > 2 || words == 2 && !call.args().is(1, "schedule")) {
+        int argCount = call.args().count();
+        if (argCount > 2 || argCount == 2 && !call.args().is(1, "schedule")) {
             throw CommandError.syntax();
         }
         checkNotSaving();
-        boolean busy = saving.hindrance() != null;
-        if (busy && words == 1) {
+        boolean busy = persistence.blockingTask() != null;
+        if (busy && argCount == 1) {
             throw new CommandError("ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE "
                     + "SCHEDULE in order to schedule a BGSAVE whenever possible.");
         }
-        if (busy || !EngineCall.of(call).mayWait()) { // in a transaction, start after it ends
-            saving.schedule();
+        if (busy || !EngineCall.of(call).mayBlock()) { // in a transaction, start after it ends
+            persistence.schedule();
             return call.reply().status("Background saving scheduled");
         }
-        saving.begin();
+        persistence.startBackgroundSave();
         return call.reply().status("Background saving started");
     }
 }

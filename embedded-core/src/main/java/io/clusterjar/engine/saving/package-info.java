@@ -1,8 +1,8 @@
 /**
  * RDB saving and loading on a running node: {@code SAVE}, {@code BGSAVE}, save points and the load at start-up.
  *
- * <p>{@link Saving} manages the RDB file. {@link Child} writes snapshots incrementally, and {@link Loading} loads them
- * incrementally. This package must not depend on replication, the AOF or the cluster.
+ * <p>{@link RdbPersistence} manages the RDB file. {@link SnapshotWriter} writes snapshots incrementally, and
+ * {@link SnapshotLoader} loads them incrementally. This package must not depend on replication, the AOF or the cluster.
  */
 @NullMarked
 package io.clusterjar.engine.saving;

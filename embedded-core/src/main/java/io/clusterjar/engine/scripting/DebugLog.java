@@ -13,7 +13,7 @@ final class DebugLog {
     /** Values and replies are truncated at this length; 0 for no limit. */
     private int maxLength = DEFAULT_LENGTH;
 
-    private boolean hinted;
+    private boolean hintShown;
 
     void add(String line) {
         lines.add(line);
@@ -27,18 +27,18 @@ final class DebugLog {
             line.append(" ...");
         }
         add(line.toString());
-        if (tooLong && !hinted) {
-            hinted = true;
+        if (tooLong && !hintShown) {
+            hintShown = true;
             add("<hint> The above reply was trimmed. Use 'maxlen 0' to disable trimming.");
         }
     }
 
-    void maxLength(int wanted) {
-        hinted = true; // The user already knows about maxlen.
-        maxLength = wanted == 0 ? 0 : Math.max(wanted, MIN_LENGTH);
+    void setMaxLength(int length) {
+        hintShown = true; // The user already knows about maxlen.
+        maxLength = length == 0 ? 0 : Math.max(length, MIN_LENGTH);
     }
 
-    void tellMaxLength() {
+    void reportMaxLength() {
         add(
                 maxLength == 0
                         ? "<value> replies are unlimited."

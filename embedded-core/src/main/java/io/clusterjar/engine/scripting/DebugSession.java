@@ -3,8 +3,8 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.lua.LineListener;
-import io.clusterjar.lua.Lua;
-import io.clusterjar.lua.ScriptStopped;
+import io.clusterjar.lua.LuaVm;
+import io.clusterjar.lua.ScriptAbortedException;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaFunction;
@@ -22,94 +22,94 @@ import org.jspecify.annotations.Nullable;
  */
 final class DebugSession implements LineListener {
     private static final String USER_SCRIPT = "user_script";
-    private static final LuaString EVALUATED = LuaString.of("@ldb_eval");
+    private static final LuaString EVAL_CHUNK = LuaString.of("@ldb_eval");
     private static final String PLAIN_CODE = "ERR ";
-    private static final int MAX_WORDS = 1024;
-    private static final int MAX_WORD_BYTES = 1024;
+    private static final int MAX_ARGS = 1024;
+    private static final int MAX_ARG_BYTES = 1024;
     private static final int CONTEXT_LINES = 5;
-    private static final int SHOWN_WORDS = 10;
+    private static final int MAX_LOGGED_ARGS = 10;
     /** Controls the script that is being debugged. */
-    interface Script {
+    interface Debuggee {
         /** Resumes the script until it stops again or ends. */
-        void goOn();
+        void resume();
 
         /** Runs {@code task} in the script's context. */
-        void within(Runnable task);
+        void runInContext(Runnable task);
     }
 
     private final Connection client;
-    private final ScriptMachine machine;
+    private final LuaSandbox sandbox;
     private final DebugSource source;
     private final DebugLog log = new DebugLog();
-    private final DebugView view;
-    private final Script script;
+    private final DebugInspector view;
+    private final Debuggee debuggee;
 
     /** True in step mode: stop at the next line and log Redis calls. */
-    private boolean steps = true;
+    private boolean stepping = true;
     /** Reason to stop at the next line, or null. */
-    private @Nullable String reason;
+    private @Nullable String stopReason;
     /** Error to raise when the script resumes, or null. */
-    private @Nullable String failure;
+    private @Nullable String pendingError;
 
     private boolean stopped;
-    private boolean left;
+    private boolean detached;
 
-    DebugSession(Connection client, ScriptMachine machine, byte[] source, Script script) {
+    DebugSession(Connection client, LuaSandbox sandbox, byte[] source, Debuggee debuggee) {
         this.client = client;
-        this.machine = machine;
+        this.sandbox = sandbox;
         this.source = new DebugSource(source);
-        this.script = script;
-        view = new DebugView(machine, this.source, log);
+        this.debuggee = debuggee;
+        view = new DebugInspector(sandbox, this.source, log);
     }
 
     // ---- Stopping
 
     @Override
-    public boolean pausesBefore(String chunk, int line, boolean possible) {
-        goesOn();
+    public boolean onLine(String chunk, int line, boolean canPause) {
+        onResume();
         source.current(line);
         if (!chunk.contains(USER_SCRIPT)) {
             return false; // Code from the debugger's eval command.
         }
-        if (source.isBreakpoint(line) && reason == null) {
-            reason = "break point";
+        if (source.isBreakpoint(line) && stopReason == null) {
+            stopReason = "break point";
         }
-        if (!possible || !steps && reason == null) {
+        if (!canPause || !stepping && stopReason == null) {
             return false; // Inside a callback from Java, the stop is deferred until it returns.
         }
-        stop(reason == null ? "step over" : reason);
+        stop(stopReason == null ? "step over" : stopReason);
         return true;
     }
 
-    private void stop(String why) {
-        steps = false;
-        reason = null;
+    private void stop(String cause) {
+        stepping = false;
+        stopReason = null;
         stopped = true;
-        log.add("* Stopped at " + source.current() + ", stop reason = " + why);
-        source.show(source.current(), log);
+        log.add("* Stopped at " + source.current() + ", stop reason = " + cause);
+        source.printLine(source.current(), log);
     }
 
     /** Stops the script between two instructions, because it has not reached a stopping line in time. */
     void interrupt() {
-        String why = steps ? "step over" : "timeout reached, infinite loop?";
-        source.current(machine.lua.stack().get(0).line());
-        stop(why);
+        String cause = stepping ? "step over" : "timeout reached, infinite loop?";
+        source.current(sandbox.lua.stack().get(0).line());
+        stop(cause);
     }
 
     boolean isStopped() {
         return stopped;
     }
 
-    boolean steps() {
-        return steps;
+    boolean isStepping() {
+        return stepping;
     }
 
     @Override
-    public void goesOn() {
-        String error = failure;
+    public void onResume() {
+        String error = pendingError;
         if (error != null) {
-            failure = null;
-            throw new LuaError(RedisError.of(error));
+            pendingError = null;
+            throw new LuaError(ErrorTables.of(error));
         }
     }
 
@@ -118,26 +118,26 @@ final class DebugSession implements LineListener {
     /** Reports the stop reason and starts accepting debugger commands. */
     void open() {
         send();
-        client.handTo(this::command);
+        client.setRequestHandler(this::handleCommand);
     }
 
     /** Ends the session. The connection closes after the script's reply. */
     void end() {
-        client.handTo(null);
+        client.setRequestHandler(null);
         log.add("<endsession>");
         send();
         client.closeAfterReply();
     }
 
-    boolean isLeft() {
-        return left;
+    boolean isDetached() {
+        return detached;
     }
 
     /** Clears the breakpoints and lets the script finish, because the client has disconnected. */
-    void leave() {
-        left = true;
+    void detach() {
+        detached = true;
         source.breakpoints().clear();
-        steps = false;
+        stepping = false;
         if (stopped) {
             resume();
         }
@@ -145,29 +145,29 @@ final class DebugSession implements LineListener {
 
     private void send() {
         log.sendTo(client.out());
-        client.touch();
+        client.markPending();
     }
 
     private void resume() {
         stopped = false;
-        client.handTo(null);
-        script.goOn();
+        client.setRequestHandler(null);
+        debuggee.resume();
     }
 
     private void fail(String error) {
-        failure = error;
+        pendingError = error;
         resume();
     }
 
-    private void command(Args args) {
-        if (isBroken(args)) {
+    private void handleCommand(Args args) {
+        if (isMalformed(args)) {
             fail("protocol error");
             return;
         }
         boolean answered = true;
         switch (args.text(0).toLowerCase(Locale.ROOT)) {
             case "s", "step", "n", "next" -> {
-                steps = true;
+                stepping = true;
                 resume();
                 answered = false;
             }
@@ -183,9 +183,9 @@ final class DebugSession implements LineListener {
             case "t", "trace" -> view.trace();
             case "m", "maxlen" -> {
                 if (args.count() == 2) {
-                    log.maxLength(number(args, 1));
+                    log.setMaxLength(number(args, 1));
                 }
-                log.tellMaxLength();
+                log.reportMaxLength();
             }
             case "b", "break" -> view.breakpoints(args);
             case "e", "eval" -> evaluate(args);
@@ -217,17 +217,17 @@ final class DebugSession implements LineListener {
         }
     }
 
-    private static boolean isBroken(Args args) {
-        boolean broken = args.count() > MAX_WORDS;
+    private static boolean isMalformed(Args args) {
+        boolean malformed = args.count() > MAX_ARGS;
         for (int i = 0; i < args.count(); i++) {
-            broken |= args.length(i) == 0 || args.length(i) > MAX_WORD_BYTES;
+            malformed |= args.length(i) == 0 || args.length(i) > MAX_ARG_BYTES;
         }
-        return broken;
+        return malformed;
     }
 
     /** Parses the leading digits of an argument like {@code atoi}. */
-    private static int number(Args args, int word) {
-        String text = args.text(word);
+    private static int number(Args args, int argIndex) {
+        String text = args.text(argIndex);
         int end = text.startsWith("-") ? 1 : 0;
         while (end < text.length() && Character.isDigit(text.charAt(end)) && end < 10) {
             end++;
@@ -244,13 +244,13 @@ final class DebugSession implements LineListener {
             code.append(i == 1 ? "" : " ").append(args.text(i));
         }
         int line = source.current();
-        script.within(() -> {
+        debuggee.runInContext(() -> {
             try {
-                @Nullable Object[] results = machine.lua.callWhilePaused(compile(code.toString()));
-                view.show("<retval> ", results.length == 0 ? null : results[0]);
+                @Nullable Object[] results = sandbox.lua.callWhilePaused(compile(code.toString()));
+                view.printValue("<retval> ", results.length == 0 ? null : results[0]);
             } catch (LuaError error) {
-                log.add("<error> " + RedisError.textOf(error));
-            } catch (ScriptStopped tooLong) {
+                log.add("<error> " + ErrorTables.textOf(error));
+            } catch (ScriptAbortedException tooLong) {
                 log.add("<error> " + tooLong.getMessage());
             }
         });
@@ -258,42 +258,42 @@ final class DebugSession implements LineListener {
     }
 
     private LuaFunction compile(String code) {
-        Lua lua = machine.lua;
+        LuaVm lua = sandbox.lua;
         try {
-            return lua.load(EVALUATED, LuaString.of("return " + code));
-        } catch (LuaError noExpression) {
-            return lua.load(EVALUATED, LuaString.of(code));
+            return lua.load(EVAL_CHUNK, LuaString.of("return " + code));
+        } catch (LuaError notExpression) {
+            return lua.load(EVAL_CHUNK, LuaString.of(code));
         }
     }
 
     /** Invokes {@code redis.call} in step mode, which logs the command and its reply. */
     private void callRedis(Args args) {
-        @Nullable Object[] words = new Object[args.count() - 1];
-        for (int i = 0; i < words.length; i++) {
-            words[i] = LuaString.of(args.copy(i + 1));
+        @Nullable Object[] argv = new Object[args.count() - 1];
+        for (int i = 0; i < argv.length; i++) {
+            argv[i] = LuaString.of(args.copy(i + 1));
         }
-        LuaTable redis = (LuaTable) Objects.requireNonNull(machine.lua.globals().get("redis"));
+        LuaTable redis = (LuaTable) Objects.requireNonNull(sandbox.lua.globals().get("redis"));
         LuaFunction call = (LuaFunction) Objects.requireNonNull(redis.get("call"));
-        steps = true;
-        script.within(() -> {
+        stepping = true;
+        debuggee.runInContext(() -> {
             try {
-                machine.lua.callWhilePaused(call, words);
-            } catch (LuaError shown) {
+                sandbox.lua.callWhilePaused(call, argv);
+            } catch (LuaError logged) {
                 // Already logged by redis.call.
             }
         });
-        steps = false;
+        stepping = false;
     }
 
     // ---- Callbacks from the redis table
 
     void breakpoint() {
-        reason = "redis.breakpoint() called";
+        stopReason = "redis.breakpoint() called";
     }
 
     void debug(LuaCall call) {
         StringBuilder line = new StringBuilder("<debug> line " + source.current() + ": ");
-        ValueText values = new ValueText(line, machine::text);
+        DebugValueFormatter values = new DebugValueFormatter(line, sandbox::text);
         for (int i = 1; i <= call.count(); i++) {
             line.append(i == 1 ? "" : ", ");
             values.add(call.get(i));
@@ -302,34 +302,34 @@ final class DebugSession implements LineListener {
     }
 
     /** Logs a command that {@code redis.call} is about to run. */
-    void calls(Args args) {
-        if (steps) {
+    void onCommand(Args args) {
+        if (stepping) {
             StringBuilder line = new StringBuilder("<redis>");
-            for (int i = 0; i < Math.min(args.count(), SHOWN_WORDS); i++) {
+            for (int i = 0; i < Math.min(args.count(), MAX_LOGGED_ARGS); i++) {
                 line.append(' ').append(args.text(i));
             }
-            if (args.count() > SHOWN_WORDS) {
-                line.append(" ... (").append(args.count() - SHOWN_WORDS - 1).append(" more)");
+            if (args.count() > MAX_LOGGED_ARGS) {
+                line.append(" ... (").append(args.count() - MAX_LOGGED_ARGS - 1).append(" more)");
             }
             log.add(line.toString());
         }
     }
 
-    void replied(RespWriter out) {
-        if (steps) {
+    void onReply(RespWriter out) {
+        if (stepping) {
             byte[] reply = out.buffer();
             if (reply[0] == '-') {
                 log.add("<error> " + Bytes.text(reply, 0, out.length()).stripTrailing());
             }
             StringBuilder line = new StringBuilder("<reply> ");
-            ReplyText.append(line, reply);
+            DebugReplyFormatter.append(line, reply);
             log.addValue(line);
         }
     }
 
     /** Logs a rejected command. The error code is omitted if it is {@code ERR}. */
-    void refused(String error) {
-        if (steps) {
+    void onRejected(String error) {
+        if (stepping) {
             log.add("<error> " + (error.startsWith(PLAIN_CODE) ? error.substring(PLAIN_CODE.length()) : "-" + error));
         }
     }

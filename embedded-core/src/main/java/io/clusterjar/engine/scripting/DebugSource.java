@@ -29,7 +29,6 @@ final class DebugSource {
         current = line;
     }
 
-
     List<Integer> breakpoints() {
         return breakpoints;
     }
@@ -39,7 +38,7 @@ final class DebugSource {
     }
 
     /** Adds a breakpoint. Returns false if the line does not exist. */
-    boolean add(long line) {
+    boolean addBreakpoint(long line) {
         if (line <= 0 || line > lines.length) {
             return false;
         }
@@ -50,28 +49,27 @@ final class DebugSource {
     }
 
     /** Removes a breakpoint. Returns false if there was none. */
-    boolean remove(long line) {
+    boolean removeBreakpoint(long line) {
         return breakpoints.removeIf(breakpoint -> breakpoint == line);
     }
-
 
     /** Prints the lines within {@code context} lines of {@code around}. */
     void list(int around, int context, DebugLog log) {
         for (int line = 1; line <= lines.length; line++) {
             if (Math.abs((long) around - line) <= context) {
-                show(line, log);
+                printLine(line, log);
             }
         }
     }
 
-    void show(int line, DebugLog log) {
+    void printLine(int line, DebugLog log) {
         String mark = isBreakpoint(line) ? "#" : " ";
         String text = line > 0 && line <= lines.length ? lines[line - 1] : "<out of range source code line>";
-        StringBuilder shown =
+        StringBuilder output =
                 new StringBuilder(line == current ? "->" : "  ").append(mark).append(line);
-        while (shown.length() < 6) {
-            shown.append(' ');
+        while (output.length() < 6) {
+            output.append(' ');
         }
-        log.add(shown.append(' ').append(text).toString());
+        log.add(output.append(' ').append(text).toString());
     }
 }

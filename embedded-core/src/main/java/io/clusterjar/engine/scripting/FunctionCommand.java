@@ -8,14 +8,14 @@ import static io.clusterjar.command.CommandFlag.STALE;
 import static io.clusterjar.command.CommandFlag.WRITE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
 
 /** Metadata of {@code FCALL} and {@code FUNCTION}. */
-enum FunctionCommand implements CommandRow {
-    FCALL(ScriptCommand.running("fcall", false)),
-    FCALL_RO(ScriptCommand.running("fcall_ro", true)),
+enum FunctionCommand implements CommandDefinition {
+    FCALL(ScriptCommand.evalSpec("fcall", false)),
+    FCALL_RO(ScriptCommand.evalSpec("fcall_ro", true)),
     FUNCTION(CommandSpec.of("function", -2, 0, 0)),
     FUNCTION_DELETE("function|delete", 3, NOSCRIPT | WRITE),
     FUNCTION_DUMP("function|dump", 2, NOSCRIPT),

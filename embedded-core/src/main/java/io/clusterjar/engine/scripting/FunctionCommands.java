@@ -4,20 +4,20 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.base.Glob;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.EngineCall;
-import io.clusterjar.engine.scripting.Functions.Restoring;
+import io.clusterjar.engine.scripting.FunctionRegistry.RestorePolicy;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.persistence.DumpPayload;
 import io.clusterjar.persistence.FunctionsPayload;
 import io.clusterjar.protocol.Args;
-import io.clusterjar.store.Libraries;
+import io.clusterjar.store.FunctionLibraries;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,28 +27,30 @@ final class FunctionCommands implements CommandGroup {
     private static final int FIRST_KEY = 3;
     private static final String ENGINE = "LUA";
 
-    private final Functions functions;
+    private final FunctionRegistry functions;
     private final ScriptRunner runner;
 
-    FunctionCommands(Functions functions, ScriptRunner runner) {
+    FunctionCommands(FunctionRegistry functions, ScriptRunner runner) {
         this.functions = functions;
         this.runner = runner;
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return FunctionCommand.values();
     }
 
     @Override
-    public int flags(CommandRow row, Args args, int own) {
-        LibraryFunction function = args.count() < 2 ? null : functions.named(args, 1);
-        return function == null ? own : ScriptFlag.ofCommand(function.script().flags(), own);
+    public int flags(CommandDefinition definition, Args args, int commandFlags) {
+        LibraryFunction function = args.count() < 2 ? null : functions.find(args, 1);
+        return function == null
+                ? commandFlags
+                : ScriptFlag.toCommandFlags(function.script().flags(), commandFlags);
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((FunctionCommand) row) {
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((FunctionCommand) definition) {
             case FCALL -> call(EngineCall.of(call), false);
             case FCALL_RO -> call(EngineCall.of(call), true);
             case FUNCTION, FUNCTION_HELP -> Help.reply(call, "FUNCTION");
@@ -68,38 +70,37 @@ final class FunctionCommands implements CommandGroup {
     }
 
     private CallOutcome call(EngineCall call, boolean readOnly) {
-        call.show();
+        call.feedMonitors();
         Args args = call.args();
-        LibraryFunction function = functions.named(args, 1);
+        LibraryFunction function = functions.find(args, 1);
         if (function == null) {
             throw error("Function not found");
         }
-        long keys = Words.integer(args, 2, "ERR Bad number of keys provided");
+        long keys = NumericArgs.parseLong(args, 2, "ERR Bad number of keys provided");
         if (keys > args.count() - FIRST_KEY) {
             throw error("Number of keys can't be greater than number of args");
         } else if (keys < 0) {
             throw error("Number of keys can't be negative");
         }
         int firstValue = FIRST_KEY + (int) keys;
-        LuaTable names = Scripts.words(args, FIRST_KEY, (int) keys);
-        LuaTable values = Scripts.words(args, firstValue, args.count() - firstValue);
-        return runner.run(call, function.machine(), function.script(), false, readOnly, names, values);
+        LuaTable names = ScriptingService.toTable(args, FIRST_KEY, (int) keys);
+        LuaTable values = ScriptingService.toTable(args, firstValue, args.count() - firstValue);
+        return runner.run(call, function.sandbox(), function.script(), false, readOnly, names, values);
     }
-
 
     private CallOutcome load(Call call) {
         Args args = call.args();
         boolean replaces = false;
-        int word = 2;
-        for (; word < args.count() - 1; word++) {
-            if (!args.is(word, "replace")) {
-                throw error("Unknown option given: " + args.text(word));
+        int argIndex = 2;
+        for (; argIndex < args.count() - 1; argIndex++) {
+            if (!args.is(argIndex, "replace")) {
+                throw error("Unknown option given: " + args.text(argIndex));
             }
             replaces = true;
         }
         String name;
         try {
-            name = functions.load(args.copy(word), replaces, call.obeysMaster());
+            name = functions.load(args.copy(argIndex), replaces, call.mustObey());
         } catch (IllegalArgumentException e) {
             throw error(e.getMessage());
         }
@@ -131,7 +132,7 @@ final class FunctionCommands implements CommandGroup {
         byte[] payload = FunctionsPayload.encode(
                 functions.libraries().stream().map(FunctionLibrary::source).toList(),
                 call.config().flag(ConfigKey.RDBCOMPRESSION),
-                call::lends);
+                call::hasMemoryFor);
         return call.reply().bulk(payload);
     }
 
@@ -140,15 +141,15 @@ final class FunctionCommands implements CommandGroup {
         if (args.count() > 4) {
             throw CommandError.wrongSubcommand(args);
         }
-        Restoring how = args.count() == 4 ? restoring(args, 3) : Restoring.APPEND;
+        RestorePolicy policy = args.count() == 4 ? parsePolicy(args, 3) : RestorePolicy.APPEND;
         byte[] payload = args.copy(2);
         if (!DumpPayload.verify(payload)) {
             throw error("DUMP payload version or checksum are wrong");
         }
         try {
-            Functions.Arrival arrival = functions.new Arrival();
-            FunctionsPayload.decode(payload, call::claim, arrival::add);
-            arrival.end(how);
+            FunctionRegistry.RestoreBatch batch = functions.new RestoreBatch();
+            FunctionsPayload.decode(payload, call::reserveMemory, batch::add);
+            batch.commit(policy);
         } catch (IllegalArgumentException e) {
             throw error(e.getMessage());
         }
@@ -156,17 +157,16 @@ final class FunctionCommands implements CommandGroup {
         return call.reply().ok();
     }
 
-    private static Restoring restoring(Args args, int word) {
-        if (args.is(word, "append")) {
-            return Restoring.APPEND;
-        } else if (args.is(word, "replace")) {
-            return Restoring.REPLACE;
-        } else if (args.is(word, "flush")) {
-            return Restoring.FLUSH;
+    private static RestorePolicy parsePolicy(Args args, int argIndex) {
+        if (args.is(argIndex, "append")) {
+            return RestorePolicy.APPEND;
+        } else if (args.is(argIndex, "replace")) {
+            return RestorePolicy.REPLACE;
+        } else if (args.is(argIndex, "flush")) {
+            return RestorePolicy.FLUSH;
         }
         throw error("Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
     }
-
 
     private CallOutcome list(Call call) {
         Args args = call.args();
@@ -184,21 +184,21 @@ final class FunctionCommands implements CommandGroup {
                 throw error("Unknown argument " + args.text(i));
             }
         }
-        List<FunctionLibrary> shown = new ArrayList<>();
+        List<FunctionLibrary> matching = new ArrayList<>();
         for (FunctionLibrary library : functions.libraries()) {
             if (pattern == null || Glob.matches(pattern, Bytes.latin1(library.name()), true)) {
-                shown.add(library);
+                matching.add(library);
             }
         }
         Reply reply = call.reply();
-        reply.array(shown.size());
-        for (FunctionLibrary library : shown) {
-            show(library, withCode, reply);
+        reply.array(matching.size());
+        for (FunctionLibrary library : matching) {
+            describe(library, withCode, reply);
         }
         return reply.done();
     }
 
-    private static void show(FunctionLibrary library, boolean withCode, Reply reply) {
+    private static void describe(FunctionLibrary library, boolean withCode, Reply reply) {
         reply.map(withCode ? 4 : 3);
         reply.bulk("library_name");
         reply.bulk(library.name());
@@ -207,7 +207,7 @@ final class FunctionCommands implements CommandGroup {
         reply.bulk("functions");
         reply.array(library.functions().size());
         for (LibraryFunction function : library.functions()) {
-            show(function, reply);
+            describe(function, reply);
         }
         if (withCode) {
             reply.bulk("library_code");
@@ -215,7 +215,7 @@ final class FunctionCommands implements CommandGroup {
         }
     }
 
-    private static void show(LibraryFunction function, Reply reply) {
+    private static void describe(LibraryFunction function, Reply reply) {
         reply.map(3);
         reply.bulk("name");
         reply.bulk(function.script().name());
@@ -228,8 +228,8 @@ final class FunctionCommands implements CommandGroup {
         reply.bulk("flags");
         int flags = function.script().flags();
         reply.set(Integer.bitCount(flags));
-        for (int left = flags; left != 0; left &= left - 1) {
-            reply.status(String.valueOf(ScriptFlag.name(Integer.lowestOneBit(left))));
+        for (int remaining = flags; remaining != 0; remaining &= remaining - 1) {
+            reply.status(String.valueOf(ScriptFlag.name(Integer.lowestOneBit(remaining))));
         }
     }
 
@@ -239,18 +239,18 @@ final class FunctionCommands implements CommandGroup {
     }
 
     private CallOutcome stats(Call call) {
-        Run run = runner.current();
+        ScriptRun run = runner.current();
         if (run != null && run.isEval) {
-            throw new CommandError(BusyCheck.refusal(run).text());
+            throw new CommandError(BusyCheck.rejection(run).text());
         }
-        Libraries libraries = EngineCall.of(call).engine().libraries();
+        FunctionLibraries libraries = EngineCall.of(call).engine().libraries();
         Reply reply = call.reply();
         reply.map(2);
         reply.bulk("running_script");
         if (run == null) {
             reply.nullBulk();
         } else {
-            show(run, call);
+            describe(run, call);
         }
         reply.bulk("engines");
         reply.map(1);
@@ -262,7 +262,7 @@ final class FunctionCommands implements CommandGroup {
         return reply.integer(libraries.functionCount());
     }
 
-    private static void show(Run run, Call call) {
+    private static void describe(ScriptRun run, Call call) {
         Reply reply = call.reply();
         reply.map(3);
         reply.bulk("name");
@@ -273,6 +273,6 @@ final class FunctionCommands implements CommandGroup {
             reply.bulk(run.request.copy(i));
         }
         reply.bulk("duration_ms");
-        reply.integer((EngineCall.of(call).engine().clock().monotonicNs() - run.beganNs) / 1_000_000);
+        reply.integer((EngineCall.of(call).engine().clock().monotonicNs() - run.startNs) / 1_000_000);
     }
 }

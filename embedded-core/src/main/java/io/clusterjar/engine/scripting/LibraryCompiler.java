@@ -2,8 +2,8 @@ package io.clusterjar.engine.scripting;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.engine.Engine;
-import io.clusterjar.lua.ScriptStopped;
-import io.clusterjar.lua.Watch;
+import io.clusterjar.lua.ScriptAbortedException;
+import io.clusterjar.lua.ScriptSupervisor;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaFunction;
 import io.clusterjar.lua.value.LuaString;
@@ -24,22 +24,22 @@ final class LibraryCompiler {
     /** Time limit for a library from the master or a file. It loaded in time before, possibly on a faster machine. */
     private static final long TRUSTED_LIMIT_NS = 10 * CLIENT_LIMIT_NS;
     /** Limit in virtual time, in interpreter checks. There is one check per 10,000 jumps and calls. */
-    private static final int TIMELESS_LIMIT = 2_000;
+    private static final int VIRTUAL_TIME_LIMIT = 2_000;
 
     private final Engine engine;
-    private final ScriptMachine machine;
-    private final Watch usual;
+    private final LuaSandbox sandbox;
+    private final ScriptSupervisor defaultHook;
 
     /**
      * Creates a compiler.
      *
-     * @param usual the interpreter hook to restore after each load
+     * @param defaultHook the interpreter hook to restore after each load
      */
-    LibraryCompiler(Engine engine, ScriptMachine machine, Watch usual) {
+    LibraryCompiler(Engine engine, LuaSandbox sandbox, ScriptSupervisor defaultHook) {
         this.engine = engine;
-        this.machine = machine;
-        this.usual = usual;
-        machine.lua.watch(usual);
+        this.sandbox = sandbox;
+        this.defaultHook = defaultHook;
+        sandbox.lua.setSupervisor(defaultHook);
     }
 
     /**
@@ -51,15 +51,15 @@ final class LibraryCompiler {
     FunctionLibrary compile(byte[] source, boolean trusted) {
         LibraryHeader header = LibraryHeader.of(source);
         byte[] code = Arrays.copyOfRange(source, header.lengthBytes(), source.length);
-        Registration registration = new Registration(header.name(), machine);
-        machine.show(globals(registration));
-        machine.lua.watch(new TimeLimit(engine, trusted ? TRUSTED_LIMIT_NS : CLIENT_LIMIT_NS));
+        FunctionRegistrar registration = new FunctionRegistrar(header.name(), sandbox);
+        sandbox.setGlobals(globals(registration));
+        sandbox.lua.setSupervisor(new TimeLimit(engine, trusted ? TRUSTED_LIMIT_NS : CLIENT_LIMIT_NS));
         try {
             run(header.name(), LuaString.of(code));
         } finally {
-            registration.end();
-            machine.lua.watch(usual);
-            machine.showGlobals();
+            registration.close();
+            sandbox.lua.setSupervisor(defaultHook);
+            sandbox.restoreGlobals();
         }
         List<LibraryFunction> functions = registration.functions();
         if (functions.isEmpty()) {
@@ -68,70 +68,70 @@ final class LibraryCompiler {
         return new FunctionLibrary(header.name(), source, functions);
     }
 
-    private LuaTable globals(Registration registration) {
+    private LuaTable globals(FunctionRegistrar registration) {
         LuaTable redis = RedisLibrary.openLoading(engine, registration::register);
-        ScriptMachine.knowsItsNames(redis);
+        LuaSandbox.rejectMissingFields(redis);
         LuaTable globals = new LuaTable(0, 1);
         globals.set("redis", redis);
-        ScriptMachine.knowsItsNames(globals);
-        ScriptMachine.protect(globals);
+        LuaSandbox.rejectMissingFields(globals);
+        LuaSandbox.protect(globals);
         return globals;
     }
 
     private void run(String library, LuaString code) {
         LuaFunction chunk;
         try {
-            chunk = machine.lua.load(CHUNK, code);
+            chunk = sandbox.lua.load(CHUNK, code);
         } catch (LuaError error) {
             throw new IllegalArgumentException("Error compiling function: " + error.getMessage(), error);
-        } catch (RuntimeException unforeseen) {
-            String message = ScriptMachine.failed(engine, library, unforeseen);
-            throw new IllegalArgumentException("Error compiling function: " + message, unforeseen);
+        } catch (RuntimeException unexpected) {
+            String message = LuaSandbox.logInternalError(engine, library, unexpected);
+            throw new IllegalArgumentException("Error compiling function: " + message, unexpected);
         }
         try {
-            machine.lua.call(chunk);
+            sandbox.lua.call(chunk);
         } catch (LuaError error) {
-            Object text = machine.handled(error.value(), null).get(RedisError.ERR);
+            Object text = sandbox.toErrorTable(error.value(), null).get(ErrorTables.ERR);
             throw new IllegalArgumentException(
                     "Error registering functions: "
                             + (text instanceof LuaString string ? Bytes.text(string.bytes()) : text),
                     error);
-        } catch (ScriptStopped stopped) {
-            machine.lua.reset();
+        } catch (ScriptAbortedException stopped) {
+            sandbox.lua.reset();
             throw new IllegalArgumentException("Error registering functions: ERR " + stopped.getMessage(), stopped);
-        } catch (RuntimeException unforeseen) {
-            machine.lua.reset();
-            String message = ScriptMachine.failed(engine, library, unforeseen);
-            throw new IllegalArgumentException("Error registering functions: ERR " + message, unforeseen);
+        } catch (RuntimeException unexpected) {
+            sandbox.lua.reset();
+            String message = LuaSandbox.logInternalError(engine, library, unexpected);
+            throw new IllegalArgumentException("Error registering functions: ERR " + message, unexpected);
         }
     }
 
     /** Aborts a library that takes too long to load. */
-    private static final class TimeLimit implements Watch {
+    private static final class TimeLimit implements ScriptSupervisor {
         private final Engine engine;
         private final long limitNs;
         private final Processor processor;
-        private final long beganNs;
-        private int asked;
+        private final long startNs;
+        private int checks;
 
         TimeLimit(Engine engine, long limitNs) {
             this.engine = engine;
             this.limitNs = limitNs;
             processor = engine.timers().processor();
-            beganNs = processor.realNs();
+            startNs = processor.realNs();
         }
 
         @Override
-        public boolean pauses(boolean possible) {
-            if (processor.isRealTime() ? processor.realNs() - beganNs > limitNs : ++asked > TIMELESS_LIMIT) {
-                throw new ScriptStopped("FUNCTION LOAD timeout");
+        public boolean shouldPause(boolean canPause) {
+            if (processor.isRealTime() ? processor.realNs() - startNs > limitNs : ++checks > VIRTUAL_TIME_LIMIT) {
+                throw new ScriptAbortedException("FUNCTION LOAD timeout");
             }
             return false;
         }
 
         @Override
-        public boolean lends(long bytes) {
-            return engine.memory().lends(bytes);
+        public boolean canAllocate(long bytes) {
+            return engine.memory().canAllocate(bytes);
         }
     }
 }

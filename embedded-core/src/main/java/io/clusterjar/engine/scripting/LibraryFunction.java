@@ -7,17 +7,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A function that a library has registered.
  *
- * @param machine the Lua state that it runs in
+ * @param sandbox the Lua state that it runs in
  * @param key the lower-case name, used for lookups
  * @param library the library's name
  */
 record LibraryFunction(
-        Script script,
-        ScriptMachine machine,
+        CompiledScript script,
+        LuaSandbox sandbox,
         String key,
         String library,
         @Nullable LuaString description) {
-    static LibraryFunction of(Script script, ScriptMachine machine, String library, @Nullable LuaString description) {
-        return new LibraryFunction(script, machine, script.name().toLowerCase(Locale.ROOT), library, description);
+    static LibraryFunction of(
+            CompiledScript script, LuaSandbox sandbox, String library, @Nullable LuaString description) {
+        return new LibraryFunction(script, sandbox, script.name().toLowerCase(Locale.ROOT), library, description);
     }
 }

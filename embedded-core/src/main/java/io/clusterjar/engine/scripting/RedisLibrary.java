@@ -8,7 +8,7 @@ import io.clusterjar.engine.Caller;
 import io.clusterjar.engine.Command;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaNumbers;
@@ -29,37 +29,37 @@ final class RedisLibrary {
     private static final int REPL_AOF = 1;
     private static final int REPL_REPLICA = 2;
     private static final int REPL_ALL = REPL_AOF | REPL_REPLICA;
-    private static final int SMALL_BYTES = 1024;
-    private static final int KEPT_BYTES = 64 * 1024;
+    private static final int INITIAL_BUFFER_BYTES = 1024;
+    private static final int MAX_RETAINED_BYTES = 64 * 1024;
     /** Estimated overhead of a call, excluding its arguments. */
     private static final long CALL_BYTES = 256;
     /** Maximum total size of a call's arguments: the JVM's array limit. */
     private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
     private final Engine engine;
-    private final Supplier<@Nullable Run> running;
-    private final ReplyReader replies = new ReplyReader();
+    private final Supplier<@Nullable ScriptRun> currentRun;
+    private final RespToLua replies = new RespToLua();
     private final Args args = new Args();
-    private byte[] words = new byte[SMALL_BYTES];
+    private byte[] buffer = new byte[INITIAL_BUFFER_BYTES];
     private int end;
 
     /**
      * Creates the library for one Lua state.
      *
-     * @param running supplies the running script, or null while a library loads
+     * @param currentRun supplies the running script, or null while a library loads
      */
-    RedisLibrary(Engine engine, Supplier<@Nullable Run> running) {
+    RedisLibrary(Engine engine, Supplier<@Nullable ScriptRun> currentRun) {
         this.engine = engine;
-        this.running = running;
+        this.currentRun = currentRun;
     }
 
     /** Builds the table for scripts or for running functions. */
     LuaTable open(boolean forFunctions) {
         LuaTable table = new LuaTable(0, 32);
-        LateFunction.add(
+        LazyFunction.add(
                 table, this::function, "call pcall setresp error_reply status_reply sha1hex acl_check_cmd set_repl");
         if (!forFunctions) {
-            LateFunction.add(table, this::function, "replicate_commands breakpoint debug");
+            LazyFunction.add(table, this::function, "replicate_commands breakpoint debug");
         }
         table.set("REPL_NONE", 0.0);
         table.set("REPL_AOF", (double) REPL_AOF);
@@ -96,25 +96,25 @@ final class RedisLibrary {
         return switch (name) {
             case "call" -> call -> call(call, true);
             case "pcall" -> call -> call(call, false);
-            case "setresp" -> this::setVersion;
+            case "setresp" -> this::setResp;
             case "error_reply" -> RedisLibrary::errorReply;
             case "status_reply" -> RedisLibrary::statusReply;
             case "sha1hex" -> RedisLibrary::sha1;
-            case "acl_check_cmd" -> this::mayCall;
+            case "acl_check_cmd" -> this::aclCheckCmd;
             case "set_repl" -> this::setReplication;
             case "replicate_commands" -> call -> call.returns(true);
-            case "breakpoint" -> this::stop;
-            case "debug" -> this::show;
+            case "breakpoint" -> this::breakpoint;
+            case "debug" -> this::debug;
             default -> throw new IllegalArgumentException(name);
         };
     }
 
     private static LuaError error(String message) {
-        return new LuaError(RedisError.of(message));
+        return new LuaError(ErrorTables.of(message));
     }
 
-    private Run run() {
-        Run run = running.get();
+    private ScriptRun requireRun() {
+        ScriptRun run = currentRun.get();
         if (run == null) {
             throw error("redis.call/pcall can only be called inside a script invocation");
         }
@@ -124,92 +124,92 @@ final class RedisLibrary {
     // ---- redis.call and redis.pcall
 
     private void call(LuaCall call, boolean raises) {
-        Run run = run();
+        ScriptRun run = requireRun();
         Object reply;
         try {
-            String wrong = takeWords(call);
-            if (wrong != null) {
-                reply = RedisError.of(wrong);
+            String problem = readArgs(call);
+            if (problem != null) {
+                reply = ErrorTables.of(problem);
                 if (run.session != null) {
-                    run.session.refused("ERR " + wrong);
+                    run.session.onRejected("ERR " + problem);
                 }
             } else {
-                call.claim(end + CALL_BYTES); // Writes are buffered for propagation until the script ends.
+                call.trackAllocation(end + CALL_BYTES); // Writes are buffered for propagation until the script ends.
                 reply = call(run, call);
             }
         } finally {
-            if (words.length > KEPT_BYTES) { // Do not retain a large buffer between calls.
-                words = new byte[SMALL_BYTES];
-                args.reset(words);
+            if (buffer.length > MAX_RETAINED_BYTES) { // Do not retain a large buffer between calls.
+                buffer = new byte[INITIAL_BUFFER_BYTES];
+                args.reset(buffer);
             }
         }
-        if (raises && reply instanceof LuaTable table && table.get(RedisError.ERR) != null) {
+        if (raises && reply instanceof LuaTable table && table.get(ErrorTables.ERR) != null) {
             throw new LuaError(table);
         }
         call.returns(reply);
     }
 
-    private @Nullable Object call(Run run, LuaCall call) {
+    private @Nullable Object call(ScriptRun run, LuaCall call) {
         DebugSession session = run.session;
         if (session != null) {
-            session.calls(args);
+            session.onCommand(args);
         }
-        run.isInNode = true;
+        run.isInCommand = true;
         try {
             Command command = engine.commands().find(args);
-            String error = refusal(run, command);
+            String error = checkCommand(run, command);
             if (error != null || command == null) {
-                engine.innerCalls().refused(command, String.valueOf(error));
+                engine.nestedCalls().countRejection(command, String.valueOf(error));
                 if (session != null) {
-                    session.refused(String.valueOf(error));
+                    session.onRejected(String.valueOf(error));
                 }
-                run.isInNode = false;
-                return RedisError.counted(LuaString.of(Bytes.latin1(String.valueOf(error))));
+                run.isInCommand = false;
+                return ErrorTables.counted(LuaString.of(Bytes.latin1(String.valueOf(error))));
             }
-            engine.innerCalls().run(run.caller, command, args);
-            run.isInNode = false;
+            engine.nestedCalls().run(run.caller, command, args);
+            run.isInCommand = false;
             return reply(run, call);
         } catch (OutOfMemoryError e) { // The node survives this, and so does a script that catches it.
-            run.isInNode = false;
+            run.isInCommand = false;
             throw e;
         } finally {
             run.caller.out().truncate(0); // The next call must not see this reply.
         }
     }
 
-    private @Nullable String refusal(Run run, @Nullable Command command) {
+    private @Nullable String checkCommand(ScriptRun run, @Nullable Command command) {
         if (command == null) {
             return "ERR Unknown Redis command called from script";
-        } else if (!command.spec().takes(args.count())) {
+        } else if (!command.spec().acceptsArgCount(args.count())) {
             return "ERR Wrong number of args calling Redis command from script";
         }
-        return run.rules.refuse(command, args);
+        return run.rules.check(command, args);
     }
 
-    private @Nullable Object reply(Run run, LuaCall call) {
+    private @Nullable Object reply(ScriptRun run, LuaCall call) {
         RespWriter out = run.caller.out();
-        if (out.isCut()) {
+        if (out.isOverflowed()) {
             throw new LuaError("not enough memory");
         }
         run.pacing.countCall(out.length());
-        if (run.isPieceOver()) {
-            call.tookLong();
+        if (run.shouldYield()) {
+            call.requestPoll();
         }
         Object reply = replies.read(out, call);
         if (run.session != null) {
-            run.session.replied(out);
+            run.session.onReply(out);
         }
         return reply;
     }
 
     /** Converts the Lua arguments to a request. Returns an error message, or null. */
-    private @Nullable String takeWords(LuaCall call) {
+    private @Nullable String readArgs(LuaCall call) {
         int count = call.count();
         if (count == 0) {
             return "Please specify at least one argument for this redis lib call";
         }
         end = 0;
-        args.reset(words);
+        args.reset(buffer);
         for (int i = 1; i <= count; i++) {
             Object value = call.get(i);
             if (value instanceof LuaString string) {
@@ -223,20 +223,20 @@ final class RedisLibrary {
         return null;
     }
 
-    private void add(LuaCall call, byte[] word) {
-        if (word.length > words.length - end) {
-            int length = roomFor(words.length, (long) end + word.length);
-            call.claim(length);
-            words = Arrays.copyOf(words, length);
-            args.rebase(words, 0);
+    private void add(LuaCall call, byte[] arg) {
+        if (arg.length > buffer.length - end) {
+            int length = newCapacity(buffer.length, (long) end + arg.length);
+            call.trackAllocation(length);
+            buffer = Arrays.copyOf(buffer, length);
+            args.rebase(buffer, 0);
         }
-        System.arraycopy(word, 0, words, end, word.length);
-        args.add(end, word.length);
-        end += word.length;
+        System.arraycopy(arg, 0, buffer, end, arg.length);
+        args.add(end, arg.length);
+        end += arg.length;
     }
 
     /** Returns the new capacity of an array that must hold {@code bytes}. */
-    static int roomFor(int length, long bytes) {
+    static int newCapacity(int length, long bytes) {
         if (bytes > MAX_BYTES) {
             throw LuaError.noMemory();
         }
@@ -250,37 +250,37 @@ final class RedisLibrary {
         return Double.isNaN(number) ? LuaNumbers.text(number).toString() : Numbers.formatDouble(number);
     }
 
-    private void stop(LuaCall call) {
-        DebugSession session = run().session;
+    private void breakpoint(LuaCall call) {
+        DebugSession session = requireRun().session;
         if (session != null) {
             session.breakpoint();
         }
         call.returns(session != null);
     }
 
-    private void show(LuaCall call) {
-        DebugSession session = run().session;
+    private void debug(LuaCall call) {
+        DebugSession session = requireRun().session;
         if (session != null) {
             session.debug(call);
         }
     }
 
-    private void mayCall(LuaCall call) {
-        Caller caller = run().caller;
-        String wrong = takeWords(call);
-        if (wrong != null) {
-            throw error(wrong);
+    private void aclCheckCmd(LuaCall call) {
+        Caller caller = requireRun().caller;
+        String problem = readArgs(call);
+        if (problem != null) {
+            throw error(problem);
         }
         Command command = engine.commands().find(args);
         if (command == null) {
             throw error("Invalid command passed to redis.acl_check_cmd()");
         }
-        call.returns(!caller.isRestricted() || caller.session().user().judge(command, args) == null);
+        call.returns(!caller.isRestricted() || caller.session().user().checkPermissions(command, args) == null);
     }
 
     // ---- Other functions
 
-    private void setVersion(LuaCall call) {
+    private void setResp(LuaCall call) {
         if (call.count() != 1) {
             throw error("redis.setresp() requires one argument.");
         }
@@ -288,7 +288,7 @@ final class RedisLibrary {
         if (version != 2 && version != 3) {
             throw error("RESP version must be 2 or 3.");
         }
-        run().caller.out().version((int) version);
+        requireRun().caller.out().version((int) version);
     }
 
     /** Converts like {@code lua_tonumber}: a non-numeric value is 0. */
@@ -312,18 +312,18 @@ final class RedisLibrary {
         if ((flags & ~REPL_ALL) != 0) {
             throw error("Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
         }
-        run().caller.told((flags & REPL_AOF) != 0, (flags & REPL_REPLICA) != 0);
+        requireRun().caller.setTargets((flags & REPL_AOF) != 0, (flags & REPL_REPLICA) != 0);
     }
 
     private static void log(Engine engine, LuaCall call) {
         if (call.count() < 2) {
             throw error("redis.log() requires two arguments or more.");
         }
-        Double said = numberOrNull(call.get(1));
-        if (said == null) {
+        Double levelArg = numberOrNull(call.get(1));
+        if (levelArg == null) {
             throw error("First argument must be a number (log level).");
         }
-        int level = LuaNumbers.toInt(said);
+        int level = LuaNumbers.toInt(levelArg);
         if (level < 0 || level >= LEVELS.length) {
             throw error("Invalid debug level.");
         }
@@ -344,19 +344,19 @@ final class RedisLibrary {
     private static void errorReply(LuaCall call) {
         LuaString given = text(call);
         if (given == null) {
-            call.returns(RedisError.of("wrong number or type of arguments"));
+            call.returns(ErrorTables.of("wrong number or type of arguments"));
             return;
         }
-        String text = RedisError.trimmed(given);
+        String text = ErrorTables.trimmed(given);
         String error = text.startsWith("-") ? text.substring(1) : text;
         boolean hasCode = text.indexOf(' ') >= 0;
-        call.returns(hasCode ? RedisError.of(LuaString.of(Bytes.latin1(error))) : RedisError.of(error));
+        call.returns(hasCode ? ErrorTables.of(LuaString.of(Bytes.latin1(error))) : ErrorTables.of(error));
     }
 
     private static void statusReply(LuaCall call) {
         LuaString text = text(call);
         if (text == null) {
-            call.returns(RedisError.of("wrong number or type of arguments"));
+            call.returns(ErrorTables.of("wrong number or type of arguments"));
         } else {
             LuaTable table = new LuaTable(0, 1);
             table.set("ok", text);

@@ -16,46 +16,47 @@ final class ScriptCache {
     /** Overhead per script, as Redis reports it. */
     private static final int OVERHEAD_BYTES = 112;
 
-    private static final int RECENT = 256;
+    private static final int RECENT_SLOTS = 256;
 
-    private final Map<String, Script> scripts = new HashMap<>(); // Never iterated.
-    private final @Nullable Script[] recentByName = new Script[RECENT];
-    private final @Nullable Script[] recentBySource = new Script[RECENT];
+    private final Map<String, CompiledScript> scripts = new HashMap<>(); // Never iterated.
+    private final @Nullable CompiledScript[] recentByName = new CompiledScript[RECENT_SLOTS];
+    private final @Nullable CompiledScript[] recentBySource = new CompiledScript[RECENT_SLOTS];
     private long bytes;
 
     /** Finds a script by the case-insensitive SHA-1 in an argument. */
     @Nullable
-    Script named(Args args, int word) {
-        if (args.length(word) != HEX_DIGITS) {
+    CompiledScript findBySha(Args args, int argIndex) {
+        if (args.length(argIndex) != HEX_DIGITS) {
             return null;
         }
         byte[] buffer = args.buffer();
-        int offset = args.offset(word);
-        int at = (buffer[offset] & 0x1f) * 31 + buffer[offset + 1] * 7 + buffer[offset + 2] & RECENT - 1;
-        Script recent = recentByName[at];
-        if (recent != null && args.is(word, recent.name())) {
+        int offset = args.offset(argIndex);
+        int at = (buffer[offset] & 0x1f) * 31 + buffer[offset + 1] * 7 + buffer[offset + 2] & RECENT_SLOTS - 1;
+        CompiledScript recent = recentByName[at];
+        if (recent != null && args.is(argIndex, recent.name())) {
             return recent;
         }
-        Script script = scripts.get(args.text(word).toLowerCase(Locale.ROOT));
+        CompiledScript script = scripts.get(args.text(argIndex).toLowerCase(Locale.ROOT));
         recentByName[at] = script;
         return script;
     }
 
     /** Finds a recently used script by its source. After a miss, the caller must look it up by SHA-1. */
     @Nullable
-    Script recent(Args args, int word) {
-        Script script = recentBySource[place(args.buffer(), args.offset(word), args.length(word))];
-        return script != null && Bytes.equal(script.source(), args.buffer(), args.offset(word), args.length(word))
+    CompiledScript findRecent(Args args, int argIndex) {
+        CompiledScript script = recentBySource[bucket(args.buffer(), args.offset(argIndex), args.length(argIndex))];
+        return script != null
+                        && Bytes.equal(script.source(), args.buffer(), args.offset(argIndex), args.length(argIndex))
                 ? script
                 : null;
     }
 
-    private static int place(byte[] buffer, int offset, int length) {
+    private static int bucket(byte[] buffer, int offset, int length) {
         int hash = length;
         for (int i = 1; i <= 8 && i <= length; i++) {
             hash = hash * 31 + buffer[offset + sample(length, i)]; // A few sampled bytes distinguish most scripts.
         }
-        return (hash ^ hash >>> 8) & RECENT - 1;
+        return (hash ^ hash >>> 8) & RECENT_SLOTS - 1;
     }
 
     /** Returns the offset at {@code i} eighths of a text. */
@@ -64,16 +65,16 @@ final class ScriptCache {
     }
 
     @Nullable
-    Script named(String name) {
+    CompiledScript findBySha(String name) {
         return scripts.get(name);
     }
 
-    /** Makes a script available to {@link #recent}. */
-    void used(Script script) {
-        recentBySource[place(script.source(), 0, script.source().length)] = script;
+    /** Makes a script available to {@link #findRecent}. */
+    void markUsed(CompiledScript script) {
+        recentBySource[bucket(script.source(), 0, script.source().length)] = script;
     }
 
-    void add(Script script) {
+    void add(CompiledScript script) {
         if (scripts.put(script.name(), script) == null) {
             bytes += script.source().length + OVERHEAD_BYTES;
         }

@@ -11,14 +11,14 @@ import static io.clusterjar.command.CommandFlag.SKIP_MONITOR;
 import static io.clusterjar.command.CommandFlag.STALE;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
 /** Metadata of the {@code EVAL} family and {@code SCRIPT}. */
-enum ScriptCommand implements CommandRow {
+enum ScriptCommand implements CommandDefinition {
     EVAL("eval", false),
     EVAL_RO("eval_ro", true),
     EVALSHA("evalsha", false),
@@ -31,7 +31,7 @@ enum ScriptCommand implements CommandRow {
     SCRIPT_KILL("script|kill", 2, NOSCRIPT | ALLOW_BUSY),
     SCRIPT_LOAD("script|load", 3, NOSCRIPT | STALE);
 
-    private static final int RUNS = NOSCRIPT | SKIP_MONITOR | NO_MANDATORY_KEYS | STALE | MOVABLEKEYS;
+    private static final int EVAL_FLAGS = NOSCRIPT | SKIP_MONITOR | NO_MANDATORY_KEYS | STALE | MOVABLEKEYS;
 
     private final CommandSpec spec;
 
@@ -44,15 +44,15 @@ enum ScriptCommand implements CommandRow {
     }
 
     ScriptCommand(String name, boolean readOnly) {
-        this(running(name, readOnly));
+        this(evalSpec(name, readOnly));
     }
 
     /** Returns the specification of a command that runs a script or function. */
-    static CommandSpec running(String name, boolean readOnly) {
+    static CommandSpec evalSpec(String name, boolean readOnly) {
         return CommandSpec.of(
                 name,
                 -3,
-                RUNS | (readOnly ? READONLY : MAY_REPLICATE),
+                EVAL_FLAGS | (readOnly ? READONLY : MAY_REPLICATE),
                 AclCategory.SCRIPTING,
                 KeySpec.counted(
                         2, readOnly ? KeyFlag.RO | KeyFlag.ACCESS : KeyFlag.RW | KeyFlag.ACCESS | KeyFlag.UPDATE));

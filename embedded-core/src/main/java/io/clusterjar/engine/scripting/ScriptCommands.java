@@ -2,53 +2,53 @@ package io.clusterjar.engine.scripting;
 
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.protocol.Args;
 
 /** Dispatches the {@code EVAL} family and {@code SCRIPT}. */
 final class ScriptCommands implements CommandGroup {
-    private final Scripts scripts;
+    private final ScriptingService scripts;
 
-    ScriptCommands(Scripts scripts) {
+    ScriptCommands(ScriptingService scripts) {
         this.scripts = scripts;
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return ScriptCommand.values();
     }
 
-    private static boolean isNamed(CommandRow row) {
-        return row == ScriptCommand.EVALSHA || row == ScriptCommand.EVALSHA_RO;
+    private static boolean isEvalSha(CommandDefinition definition) {
+        return definition == ScriptCommand.EVALSHA || definition == ScriptCommand.EVALSHA_RO;
     }
 
     @Override
-    public int flags(CommandRow row, Args args, int own) {
-        return scripts.flags(args, isNamed(row), own);
+    public int flags(CommandDefinition definition, Args args, int commandFlags) {
+        return scripts.flags(args, isEvalSha(definition), commandFlags);
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call call) {
-        return switch ((ScriptCommand) row) {
-            case EVAL, EVALSHA -> scripts.eval(EngineCall.of(call), isNamed(row), false);
-            case EVAL_RO, EVALSHA_RO -> scripts.eval(EngineCall.of(call), isNamed(row), true);
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((ScriptCommand) definition) {
+            case EVAL, EVALSHA -> scripts.eval(EngineCall.of(call), isEvalSha(definition), false);
+            case EVAL_RO, EVALSHA_RO -> scripts.eval(EngineCall.of(call), isEvalSha(definition), true);
             case SCRIPT, SCRIPT_HELP -> Help.reply(call, "SCRIPT");
             case SCRIPT_LOAD -> call.reply().bulk(scripts.load(call.args(), 2).name());
-            case SCRIPT_EXISTS -> exist(call);
+            case SCRIPT_EXISTS -> exists(call);
             case SCRIPT_FLUSH -> flush(call);
             case SCRIPT_KILL -> kill(call);
-            case SCRIPT_DEBUG -> scripts.debugger().choose(EngineCall.of(call));
+            case SCRIPT_DEBUG -> scripts.debugger().setMode(EngineCall.of(call));
         };
     }
 
-    private CallOutcome exist(Call call) {
+    private CallOutcome exists(Call call) {
         call.reply().array(call.args().count() - 2L);
         for (int i = 2; i < call.args().count(); i++) {
-            call.reply().integer(scripts.cache().named(call.args(), i) != null);
+            call.reply().integer(scripts.cache().findBySha(call.args(), i) != null);
         }
         return call.reply().done();
     }

@@ -1,6 +1,6 @@
 package io.clusterjar.engine.scripting;
 
-import io.clusterjar.lua.ScriptStopped;
+import io.clusterjar.lua.ScriptAbortedException;
 import io.clusterjar.time.Processor;
 
 /**
@@ -32,7 +32,7 @@ final class ScriptPacing {
     private final Processor processor;
     private long estimatedNs;
     private long workNs;
-    private long sliceBeganNs;
+    private long sliceStartNs;
     private long sliceBudgetNs;
     private long lastSliceNs;
 
@@ -48,7 +48,7 @@ final class ScriptPacing {
     void beginSlice() {
         processor.limitClockSpeed(!isStuck());
         sliceBudgetNs = isStuck() ? STUCK_SLICE_NS : processor.isRealTime() ? SLICE_NS : STUCK_NS;
-        sliceBeganNs = nowNs();
+        sliceStartNs = nowNs();
     }
 
     /** Ends a slice after which the script pauses. */
@@ -79,7 +79,7 @@ final class ScriptPacing {
     }
 
     /** Returns true if the script is stuck and has run for {@code thresholdMs} of real time. */
-    boolean hasReallyRunFor(long thresholdMs) {
+    boolean hasRunInRealTimeFor(long thresholdMs) {
         return processor.isRealTime() && isStuck() && workNs / NANOS_PER_MILLI >= thresholdMs;
     }
 
@@ -91,21 +91,21 @@ final class ScriptPacing {
     /**
      * Stops a script that has blocked its event loop for too long.
      *
-     * @param mayPause whether the script can pause once it has left its coroutine or callback
+     * @param canPause whether the script can pause once it has left its coroutine or callback
      */
-    void checkUnpausedLimit(boolean mayPause) {
+    void checkUnpausedLimit(boolean canPause) {
         if (processor.isRealTime()) {
             if (sliceNs() >= UNPAUSED_LIMIT_NS) {
-                throw new ScriptStopped(
+                throw new ScriptAbortedException(
                         "Script stopped: it exceeded the time limit in a context where it can't be paused.");
             }
-        } else if (sliceNs() > (mayPause ? 2 * STUCK_NS : STUCK_NS)) {
-            throw new ScriptStopped("Script stopped: it exceeded the execution limit of virtual time.");
+        } else if (sliceNs() > (canPause ? 2 * STUCK_NS : STUCK_NS)) {
+            throw new ScriptAbortedException("Script stopped: it exceeded the execution limit of virtual time.");
         }
     }
 
     private long sliceNs() {
-        return nowNs() - sliceBeganNs;
+        return nowNs() - sliceStartNs;
     }
 
     private long nowNs() {

@@ -4,17 +4,17 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Caller;
-import io.clusterjar.engine.Check;
 import io.clusterjar.engine.Command;
+import io.clusterjar.engine.CommandCheck;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.Continuation;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.EngineCall;
-import io.clusterjar.engine.Fork;
-import io.clusterjar.engine.Refusal;
-import io.clusterjar.lua.Execution;
-import io.clusterjar.lua.ScriptStopped;
-import io.clusterjar.lua.Watch;
+import io.clusterjar.engine.KeyspaceFork;
+import io.clusterjar.engine.Rejection;
+import io.clusterjar.lua.LuaExecution;
+import io.clusterjar.lua.ScriptAbortedException;
+import io.clusterjar.lua.ScriptSupervisor;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.protocol.RespWriter;
@@ -27,37 +27,37 @@ import org.jspecify.annotations.Nullable;
  * Runs scripts and functions, one at a time. A long script pauses and continues in later iterations, so that other
  * nodes on the event loop keep running. Meanwhile {@link BusyCheck} blocks this node's clients.
  */
-final class ScriptRunner implements Watch, DebugSession.Script {
+final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
     /**
      * A script that was denied memory after receiving this much has probably filled the heap itself, so its end frees
      * memory.
      */
-    private static final long MUCH_BYTES = 16 << 20;
+    private static final long LARGE_SCRIPT_BYTES = 16 << 20;
 
-    /** Time limit of {@link #hurry}. */
-    private static final long HURRY_NS = 2_000_000_000;
+    /** Time limit of {@link #drain}. */
+    private static final long DRAIN_LIMIT_NS = 2_000_000_000;
 
     private static final String KILLED = "Script killed by user with SCRIPT KILL...";
     /** Time after which a debugged script is stopped if {@code busy-reply-threshold} is 0. */
     private static final long DEFAULT_THRESHOLD_MS = 5000;
 
     /** The caller that executes the commands of a client's scripts, attached to its connection. */
-    private record Voice(Caller caller) {}
+    private record ScriptCaller(Caller caller) {}
 
     private final Engine engine;
     private final Continuation continuation;
     private final Processor processor;
-    private final ReplyWriter replies = new ReplyWriter();
-    private @Nullable Run current;
-    private @Nullable ScriptMachine machine;
+    private final LuaToResp replies = new LuaToResp();
+    private @Nullable ScriptRun current;
+    private @Nullable LuaSandbox sandbox;
     private boolean paused;
-    private Timers.@Nullable Timer next;
-    private @Nullable Command plain;
+    private Timers.@Nullable Timer nextSlice;
+    private @Nullable Command getCommand;
 
     /** Creates the node's own runner. */
     ScriptRunner(Engine engine) {
-        this(engine, engine.innerCalls());
-        engine.check(Check.Stage.BUSY, new BusyCheck(this));
+        this(engine, engine.nestedCalls());
+        engine.setCheck(CommandCheck.Stage.BUSY, new BusyCheck(this));
     }
 
     /** Creates a runner for a forked debug session, which does not block other clients. */
@@ -68,7 +68,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     }
 
     @Nullable
-    Run current() {
+    ScriptRun current() {
         return current;
     }
 
@@ -81,92 +81,92 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     /** Runs a script, whose {@code KEYS} and {@code ARGV} are already set, or a function with the given arguments. */
     CallOutcome run(
             EngineCall call,
-            ScriptMachine on,
-            Script script,
+            LuaSandbox vm,
+            CompiledScript script,
             boolean isEval,
             boolean readOnly,
             @Nullable Object... arguments) {
-        Run run = prepare(call, on, script, isEval, readOnly, arguments);
-        if (!proceed(run, on)) {
-            return goOnLater(call, run);
+        ScriptRun run = prepare(call, vm, script, isEval, readOnly, arguments);
+        if (!runSlice(run, vm)) {
+            return suspend(call, run);
         }
         if (run.isErrorCounted()) {
-            call.errorIsCounted();
+            call.markErrorCounted();
         }
-        run.answer(replies, call.reply().out());
+        run.writeReply(replies, call.reply().out());
         return call.reply().done();
     }
 
     /** Runs a script under a debug session. */
-    CallOutcome debug(EngineCall call, ScriptMachine on, Script script, boolean readOnly, DebugSession session) {
-        Run run = prepare(call, on, script, true, readOnly);
+    CallOutcome debug(EngineCall call, LuaSandbox vm, CompiledScript script, boolean readOnly, DebugSession session) {
+        ScriptRun run = prepare(call, vm, script, true, readOnly);
         run.session = session;
-        call.connection().onClosed(() -> leave(run, session));
-        return goOnLater(call, run);
+        call.connection().onClosed(() -> onDebuggerDisconnect(run, session));
+        return suspend(call, run);
     }
 
-    private Run prepare(
+    private ScriptRun prepare(
             EngineCall call,
-            ScriptMachine on,
-            Script script,
+            LuaSandbox vm,
+            CompiledScript script,
             boolean isEval,
             boolean readOnly,
             @Nullable Object... arguments) {
-        check(script, readOnly);
-        Caller caller = voice(call).caller;
-        caller.beginAnew();
+        checkFlags(script, readOnly);
+        Caller caller = scriptCaller(call).caller;
+        caller.reset();
         caller.out().version(2);
-        checkData(script, caller, call);
-        machine = on;
-        on.lua.reset(); // An earlier error may have left frames on the stack.
+        checkStaleness(script, caller, call);
+        sandbox = vm;
+        vm.lua.reset(); // An earlier error may have left frames on the stack.
         ScriptRules rules = new ScriptRules(script, readOnly, caller, engine, call.command(), call.args());
-        Execution execution = on.lua.start(script.function(), arguments);
+        LuaExecution execution = vm.lua.start(script.function(), arguments);
         ScriptPacing pacing = new ScriptPacing(processor);
         pacing.beginSlice(); // Limits the clock speed before the start time is read.
         long nowNs = engine.clock().monotonicNs();
-        Run run = new Run(script, isEval, caller, rules, execution, pacing, call.mayWait(), nowNs);
+        ScriptRun run = new ScriptRun(script, isEval, caller, rules, execution, pacing, call.mayBlock(), nowNs);
         current = run;
         return run;
     }
 
-    private CallOutcome goOnLater(EngineCall call, Run run) {
+    private CallOutcome suspend(EngineCall call, ScriptRun run) {
         continuation.suspend();
         run.request = call.args().detach();
         paused = true;
         if (run.session == null) {
-            engine.innerCalls().blocksEvents(true);
+            engine.nestedCalls().setBlocksEvents(true);
         }
         engine.conditionsChanged();
-        proceedSoon(run);
+        scheduleSlice(run);
         return call.park(0, null);
     }
 
-    private void proceedSoon(Run run) {
-        if (next != null) {
-            next.cancel(); // The previous slice ran ahead of its timer.
+    private void scheduleSlice(ScriptRun run) {
+        if (nextSlice != null) {
+            nextSlice.cancel(); // The previous slice ran ahead of its timer.
         }
         long ageMs = ageMs(run);
         long delayMs = run.killed ? 0 : run.pacing.delayMs(ageMs);
-        if (!run.isSlow && thresholdMs() > 0) {
+        if (!run.isBusy && thresholdMs() > 0) {
             delayMs = Math.min(delayMs, Math.max(0, thresholdMs() - ageMs));
         }
-        next = processor.nextSlice(delayMs, this::proceed);
+        nextSlice = processor.nextSlice(delayMs, this::runSlice);
     }
 
-    private long ageMs(Run run) {
-        return (engine.clock().monotonicNs() - run.beganNs) / 1_000_000;
+    private long ageMs(ScriptRun run) {
+        return (engine.clock().monotonicNs() - run.startNs) / 1_000_000;
     }
 
     private long thresholdMs() {
         return engine.config().number(ConfigKey.BUSY_REPLY_THRESHOLD);
     }
 
-    private boolean exceeds(Run run, long thresholdMs) {
-        return thresholdMs > 0 && (ageMs(run) >= thresholdMs || run.pacing.hasReallyRunFor(thresholdMs));
+    private boolean exceeds(ScriptRun run, long thresholdMs) {
+        return thresholdMs > 0 && (ageMs(run) >= thresholdMs || run.pacing.hasRunInRealTimeFor(thresholdMs));
     }
 
-    private void check(Script script, boolean readOnly) {
-        if (script.has(ScriptFlag.SILENT)) {
+    private void checkFlags(CompiledScript script, boolean readOnly) {
+        if (script.has(ScriptFlag.EVAL_COMPAT_MODE)) {
             return;
         }
         if (script.has(ScriptFlag.NO_CLUSTER) && engine.clusterEnabled()) {
@@ -177,61 +177,65 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     }
 
     /** Rejects a script without a shebang on a stale replica, using the same check as for {@code GET}. */
-    private void checkData(Script script, Caller caller, EngineCall call) {
-        Command any = plain;
-        if (any == null) {
-            any = engine.commands().findOwn("get");
-            plain = any;
+    private void checkStaleness(CompiledScript script, Caller caller, EngineCall call) {
+        Command get = getCommand;
+        if (get == null) {
+            get = engine.commands().findOriginal("get");
+            getCommand = get;
         }
-        if (script.has(ScriptFlag.SILENT) && any != null && engine.innerCalls().isJudged(caller, any)) {
-            Refusal refusal = engine.innerCalls().judge(Check.Stage.STALENESS, caller, any, call.args());
-            if (refusal != null) {
-                throw new CommandError(refusal.text());
+        if (script.has(ScriptFlag.EVAL_COMPAT_MODE)
+                && get != null
+                && engine.nestedCalls().needsChecks(caller, get)) {
+            Rejection rejection = engine.nestedCalls().check(CommandCheck.Stage.STALENESS, caller, get, call.args());
+            if (rejection != null) {
+                throw new CommandError(rejection.text());
             }
         }
     }
 
-    private static Voice voice(EngineCall call) {
+    private static ScriptCaller scriptCaller(EngineCall call) {
         Connection client = call.connection();
-        Voice voice = client.attached(Voice.class);
-        if (voice != null) {
-            return voice;
+        ScriptCaller existing = client.attached(ScriptCaller.class);
+        if (existing != null) {
+            return existing;
         }
         RespWriter out = new RespWriter(call.engine().memory());
-        return client.attach(Voice.class, () -> new Voice(call.caller().within(out)));
+        return client.attach(
+                ScriptCaller.class, () -> new ScriptCaller(call.caller().nested(out)));
     }
 
     /** Runs the script until it ends or pauses. Returns true if it ended. */
-    private boolean proceed(Run run, ScriptMachine on) {
+    private boolean runSlice(ScriptRun run, LuaSandbox vm) {
         boolean ended = true;
         try {
             if (run.killed) {
-                throw new ScriptStopped(KILLED);
+                throw new ScriptAbortedException(KILLED);
             }
-            ended = run.execution().proceed();
+            ended = run.execution().resume();
             run.result = LuaCall.first(run.execution().results());
         } catch (LuaError error) {
-            run.error = on.handled(error.value(), error.place());
-        } catch (ScriptStopped stopped) {
-            LuaError.Place place = on.lua.place();
-            on.lua.reset();
-            run.error = on.handled(RedisError.of(String.valueOf(stopped.getMessage())), place);
-        } catch (OutOfMemoryError full) { // No Lua error could be raised, so release all of the script's memory.
-            on.lua.reset();
-            run.error = on.handled(RedisError.of("not enough memory"), null);
-        } catch (RuntimeException unforeseen) {
-            if (run.isInNode) {
-                throw unforeseen; // The data may be inconsistent, or a test has killed the node.
+            run.error = vm.toErrorTable(error.value(), error.position());
+        } catch (ScriptAbortedException stopped) {
+            LuaError.SourcePosition position = vm.lua.position();
+            vm.lua.reset();
+            run.error = vm.toErrorTable(ErrorTables.of(String.valueOf(stopped.getMessage())), position);
+        } catch (OutOfMemoryError oom) { // No Lua error could be raised, so release all of the script's memory.
+            vm.lua.reset();
+            run.error = vm.toErrorTable(ErrorTables.of("not enough memory"), null);
+        } catch (RuntimeException unexpected) {
+            if (run.isInCommand) {
+                throw unexpected; // The data may be inconsistent, or a test has killed the node.
             }
-            LuaError.Place place = on.lua.place();
-            on.lua.reset();
-            run.error = on.handled(RedisError.of(ScriptMachine.failed(engine, run.script.name(), unforeseen)), place);
+            LuaError.SourcePosition position = vm.lua.position();
+            vm.lua.reset();
+            run.error = vm.toErrorTable(
+                    ErrorTables.of(LuaSandbox.logInternalError(engine, run.script.name(), unexpected)), position);
         } finally {
             if (ended) {
                 current = null;
                 run.pacing.release();
-                if (run.lacksMemory && run.lentBytes >= MUCH_BYTES) {
-                    engine.memory().released();
+                if (run.memoryDenied && run.grantedBytes >= LARGE_SCRIPT_BYTES) {
+                    engine.memory().onReleased();
                 }
             } else {
                 run.pacing.endSlice();
@@ -242,30 +246,33 @@ final class ScriptRunner implements Watch, DebugSession.Script {
 
     // ---- Continuation in later iterations
 
-    private void proceed() {
-        Run run = current;
-        ScriptMachine on = machine;
-        if (run == null || on == null) {
+    private void runSlice() {
+        ScriptRun run = current;
+        LuaSandbox vm = sandbox;
+        if (run == null || vm == null) {
             return;
         }
         DebugSession session = run.session;
         run.pacing.beginSlice();
-        continuation.goOn(run.client(), () -> {
+        continuation.resume(run.client(), () -> {
             refreshTimeIfBusy(run);
-            return proceed(run, on);
+            return runSlice(run, vm);
         });
         if (current == null) {
             paused = false;
             if (session == null) {
-                engine.innerCalls().blocksEvents(false);
+                engine.nestedCalls().setBlocksEvents(false);
             }
             engine.conditionsChanged();
-            engine.innerCalls().retry();
+            engine.nestedCalls().retry();
             if (session != null) {
                 session.end();
             }
-            engine.waiters()
-                    .resume(run.client(), run.isErrorCounted(), reply -> run.answerAfterPause(replies, reply.out()));
+            engine.blockedClients()
+                    .resume(
+                            run.client(),
+                            run.isErrorCounted(),
+                            reply -> run.writeReplyAfterPause(replies, reply.out()));
             return;
         }
         if (session != null && session.isStopped()) {
@@ -273,35 +280,35 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             session.open();
             return;
         }
-        if (session == null && !run.isSlow && exceeds(run, thresholdMs())) {
-            run.isSlow = true;
-            engine.innerCalls().blocksEvents(false);
-            engine.innerCalls().retry();
+        if (session == null && !run.isBusy && exceeds(run, thresholdMs())) {
+            run.isBusy = true;
+            engine.nestedCalls().setBlocksEvents(false);
+            engine.nestedCalls().retry();
         }
-        proceedSoon(run);
+        scheduleSlice(run);
     }
 
-    private void refreshTimeIfBusy(Run run) {
+    private void refreshTimeIfBusy(ScriptRun run) {
         if (run.session == null && exceeds(run, thresholdMs())) {
-            engine.innerCalls().refreshTime();
+            engine.nestedCalls().refreshTime();
         }
     }
 
     // ---- Support for in-process callers, which cannot be blocked
 
     /** Returns true if a paused script is deferring other clients and is not yet busy. */
-    boolean keepsWaiting() {
-        Run run = current;
-        return paused && run != null && !run.isSlow && run.session == null && engine.running() == null;
+    boolean isDeferringClients() {
+        ScriptRun run = current;
+        return paused && run != null && !run.isBusy && run.session == null && engine.running() == null;
     }
 
     /** Runs slices of a paused script until it ends, becomes busy or stuck, or the time limit passes. */
-    void hurry() {
-        Run run = current;
+    void drain() {
+        ScriptRun run = current;
         if (run != null) {
-            long endNs = processor.realNs() + HURRY_NS;
-            while (current == run && keepsWaiting() && !run.pacing.isStuck() && processor.realNs() - endNs < 0) {
-                proceed();
+            long endNs = processor.realNs() + DRAIN_LIMIT_NS;
+            while (current == run && isDeferringClients() && !run.pacing.isStuck() && processor.realNs() - endNs < 0) {
+                runSlice();
             }
         }
     }
@@ -309,22 +316,22 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     // ---- Debugging
 
     @Override
-    public void goOn() {
-        Run run = current;
+    public void resume() {
+        ScriptRun run = current;
         if (run != null) {
-            run.beganNs = engine.clock().monotonicNs();
+            run.startNs = engine.clock().monotonicNs();
             run.pacing.restart();
-            continuation.catchUp();
-            proceedSoon(run);
+            continuation.advanceTime();
+            scheduleSlice(run);
         }
     }
 
     @Override
-    public void within(Runnable task) {
-        Run run = Objects.requireNonNull(current);
+    public void runInContext(Runnable task) {
+        ScriptRun run = Objects.requireNonNull(current);
         run.pacing.beginSlice();
         try {
-            continuation.goOn(run.client(), () -> {
+            continuation.resume(run.client(), () -> {
                 task.run();
                 return false;
             });
@@ -334,24 +341,24 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     }
 
     /** Handles a debugging client's disconnect. A forked script is discarded; a synchronous one runs to its end. */
-    private void leave(Run run, DebugSession session) {
+    private void onDebuggerDisconnect(ScriptRun run, DebugSession session) {
         if (current != run) {
             return;
-        } else if (continuation instanceof Fork) {
+        } else if (continuation instanceof KeyspaceFork) {
             current = null;
             run.pacing.release();
         } else {
-            session.leave();
+            session.detach();
         }
     }
 
     /** Returns true if a debugged script must stop here, in the middle of a line. */
-    private boolean isInterrupted(Run run, DebugSession session) {
-        session.goesOn();
+    private boolean isInterrupted(ScriptRun run, DebugSession session) {
+        session.onResume();
         boolean tooLong = exceeds(run, thresholdMs() > 0 ? thresholdMs() : DEFAULT_THRESHOLD_MS);
-        if (tooLong && session.isLeft()) {
-            throw new ScriptStopped("timeout during Lua debugging with client closing connection");
-        } else if (tooLong || session.steps()) {
+        if (tooLong && session.isDetached()) {
+            throw new ScriptAbortedException("timeout during Lua debugging with client closing connection");
+        } else if (tooLong || session.isStepping()) {
             session.interrupt();
             return true;
         }
@@ -360,7 +367,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
 
     /** Implements {@code SCRIPT KILL} and {@code FUNCTION KILL}. */
     void kill(boolean isEval) {
-        Run run = current;
+        ScriptRun run = current;
         if (run == null || !paused) {
             throw new CommandError("NOTBUSY No scripts in execution right now.");
         } else if (run.rules.hasWritten()) {
@@ -368,10 +375,10 @@ final class ScriptRunner implements Watch, DebugSession.Script {
                     + "You can either wait the script termination or kill the server in a hard way using the SHUTDOWN "
                     + "NOSAVE command.");
         } else if (run.isEval != isEval) {
-            throw new CommandError(BusyCheck.refusal(run).text());
+            throw new CommandError(BusyCheck.rejection(run).text());
         }
         run.killed = true;
-        proceedSoon(run);
+        scheduleSlice(run);
     }
 
     /**
@@ -380,9 +387,9 @@ final class ScriptRunner implements Watch, DebugSession.Script {
      */
     void finish() {
         long endNs = processor.realNs() + ScriptPacing.UNPAUSED_LIMIT_NS;
-        for (Run run = current; paused && run != null && run.session == null; run = current) {
+        for (ScriptRun run = current; paused && run != null && run.session == null; run = current) {
             run.killed |= !run.rules.hasWritten();
-            proceed();
+            runSlice();
             if (!processor.isRealTime() || processor.realNs() - endNs >= 0) {
                 return;
             }
@@ -390,14 +397,14 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     }
 
     /** Aborts the running script, even after writes, because the node is being reset. */
-    void abandon() {
-        Run run = current;
+    void abort() {
+        ScriptRun run = current;
         if (run != null) {
             run.killed = true;
             if (run.session != null) {
                 run.client().kill();
             } else if (paused) {
-                proceedSoon(run);
+                scheduleSlice(run);
             }
         }
     }
@@ -405,12 +412,12 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     // ---- Interpreter hook
 
     @Override
-    public boolean pauses(boolean possible) {
-        Run run = current;
+    public boolean shouldPause(boolean possible) {
+        ScriptRun run = current;
         if (run == null) {
             return false;
         } else if (run.killed) {
-            throw new ScriptStopped(KILLED);
+            throw new ScriptAbortedException(KILLED);
         }
         run.pacing.countSteps();
         refreshTimeIfBusy(run);
@@ -419,21 +426,21 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         if (session != null && canPause && isInterrupted(run, session)) {
             return true;
         }
-        if (run.mayPause() && canPause) {
-            return run.isPieceOver();
+        if (run.canPause() && canPause) {
+            return run.shouldYield();
         }
-        run.pacing.checkUnpausedLimit(run.mayPause());
+        run.pacing.checkUnpausedLimit(run.canPause());
         return false;
     }
 
     @Override
-    public boolean lends(long bytes) {
-        boolean isLent = engine.memory().lends(bytes);
-        Run run = current;
+    public boolean canAllocate(long bytes) {
+        boolean granted = engine.memory().canAllocate(bytes);
+        ScriptRun run = current;
         if (run != null) {
-            run.lentBytes += isLent ? bytes : 0;
-            run.lacksMemory |= !isLent;
+            run.grantedBytes += granted ? bytes : 0;
+            run.memoryDenied |= !granted;
         }
-        return isLent;
+        return granted;
     }
 }

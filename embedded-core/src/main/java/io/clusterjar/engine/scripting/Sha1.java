@@ -19,12 +19,12 @@ final class Sha1 {
 
     static String hex(byte[] bytes, int offset, int length) {
         Sha1 sha1 = new Sha1();
-        int whole = length - length % BLOCK_BYTES;
-        sha1.add(ByteBuffer.wrap(bytes, offset, whole));
-        int left = length - whole;
-        byte[] end = new byte[left + 1 + LENGTH_BYTES <= BLOCK_BYTES ? BLOCK_BYTES : 2 * BLOCK_BYTES];
-        System.arraycopy(bytes, offset + whole, end, 0, left);
-        end[left] = (byte) 0x80;
+        int fullBlockBytes = length - length % BLOCK_BYTES;
+        sha1.add(ByteBuffer.wrap(bytes, offset, fullBlockBytes));
+        int remaining = length - fullBlockBytes;
+        byte[] end = new byte[remaining + 1 + LENGTH_BYTES <= BLOCK_BYTES ? BLOCK_BYTES : 2 * BLOCK_BYTES];
+        System.arraycopy(bytes, offset + fullBlockBytes, end, 0, remaining);
+        end[remaining] = (byte) 0x80;
         ByteBuffer last = ByteBuffer.wrap(end);
         last.putLong(end.length - LENGTH_BYTES, 8L * length);
         sha1.add(last);
@@ -43,25 +43,25 @@ final class Sha1 {
             for (int i = BLOCK_BYTES / Integer.BYTES; i < ROUNDS; i++) {
                 words[i] = Integer.rotateLeft(words[i - 3] ^ words[i - 8] ^ words[i - 14] ^ words[i - 16], 1);
             }
-            mix();
+            compress();
         }
     }
 
-    private void mix() {
+    private void compress() {
         int a = state[0];
         int b = state[1];
         int c = state[2];
         int d = state[3];
         int e = state[4];
         for (int i = 0; i < ROUNDS; i++) {
-            int chosen =
+            int mixed =
                     switch (i / 20) {
                         case 0 -> (b & c | ~b & d) + 0x5A827999;
                         case 1 -> (b ^ c ^ d) + 0x6ED9EBA1;
                         case 2 -> (b & c | b & d | c & d) + 0x8F1BBCDC;
                         default -> (b ^ c ^ d) + 0xCA62C1D6;
                     };
-            int next = Integer.rotateLeft(a, 5) + chosen + e + words[i];
+            int next = Integer.rotateLeft(a, 5) + mixed + e + words[i];
             e = d;
             d = c;
             c = Integer.rotateLeft(b, 30);

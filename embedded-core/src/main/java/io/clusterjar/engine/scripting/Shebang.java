@@ -2,8 +2,8 @@ package io.clusterjar.engine.scripting;
 
 import io.clusterjar.command.CommandError;
 import io.clusterjar.protocol.Args;
-import io.clusterjar.protocol.InlineWords;
-import io.clusterjar.protocol.ProtocolError;
+import io.clusterjar.protocol.InlineArgs;
+import io.clusterjar.protocol.RespProtocolException;
 import java.util.Arrays;
 
 /**
@@ -13,11 +13,11 @@ import java.util.Arrays;
  * @param lengthBytes the length without the line break, so that later lines keep their numbers
  */
 record Shebang(int flags, int lengthBytes) {
-    private static final Shebang NONE = new Shebang(ScriptFlag.SILENT, 0);
+    private static final Shebang NONE = new Shebang(ScriptFlag.EVAL_COMPAT_MODE, 0);
     private static final String FLAGS = "flags=";
 
     /** Parses the shebang. Throws {@link CommandError} for an unknown engine, option or flag. */
-    static Shebang of(byte[] source, int offset, int length) {
+    static Shebang parse(byte[] source, int offset, int length) {
         if (length < 2 || source[offset] != '#' || source[offset + 1] != '!') {
             return NONE;
         }
@@ -32,22 +32,22 @@ record Shebang(int flags, int lengthBytes) {
         if (end == offset + length) {
             throw new CommandError("ERR Invalid script shebang");
         }
-        Args words = new Args();
+        Args tokens = new Args();
         try {
-            InlineWords.split(source, offset, end, words);
-        } catch (ProtocolError e) {
+            InlineArgs.split(source, offset, end, tokens);
+        } catch (RespProtocolException e) {
             throw new CommandError("ERR Invalid engine in script shebang");
         }
-        if (!words.text(0).equals("#!lua")) {
-            throw new CommandError("ERR Unexpected engine in script shebang: " + words.text(0));
+        if (!tokens.text(0).equals("#!lua")) {
+            throw new CommandError("ERR Unexpected engine in script shebang: " + tokens.text(0));
         }
         int flags = 0;
-        for (int i = 1; i < words.count(); i++) {
-            String word = words.text(i);
-            if (!word.startsWith(FLAGS)) {
-                throw new CommandError("ERR Unknown lua shebang option: " + word);
+        for (int i = 1; i < tokens.count(); i++) {
+            String option = tokens.text(i);
+            if (!option.startsWith(FLAGS)) {
+                throw new CommandError("ERR Unknown lua shebang option: " + option);
             }
-            flags |= flags(word.substring(FLAGS.length()));
+            flags |= flags(option.substring(FLAGS.length()));
         }
         return new Shebang(flags, end - offset);
     }
@@ -67,7 +67,7 @@ record Shebang(int flags, int lengthBytes) {
     }
 
     /** Returns the source without the shebang. */
-    byte[] rest(byte[] source) {
+    byte[] strip(byte[] source) {
         return lengthBytes == 0 ? source : Arrays.copyOfRange(source, lengthBytes, source.length);
     }
 }

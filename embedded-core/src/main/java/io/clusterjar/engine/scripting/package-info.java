@@ -1,6 +1,6 @@
 /**
  * Lua scripts and functions: {@code EVAL}, {@code SCRIPT}, {@code FCALL}, {@code FUNCTION} and the debugger.
- * {@link Scripts} is the entry point, {@link ScriptRunner} executes scripts, {@link RedisLibrary} is their
+ * {@link ScriptingService} is the entry point, {@link ScriptRunner} executes scripts, {@link RedisLibrary} is their
  * {@code redis} table and {@link ScriptRules} restricts their commands. Must not depend on the Lua compiler's internals
  * or on command handlers.
  */

@@ -6,13 +6,13 @@ import static io.clusterjar.command.CommandFlag.NOSCRIPT;
 import static io.clusterjar.command.CommandFlag.SENTINEL;
 import static io.clusterjar.command.CommandFlag.STALE;
 
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
-import io.clusterjar.command.Secrets;
+import io.clusterjar.command.Redaction;
 
 /** The definitions of the {@code ACL} subcommands. */
-enum AclCommand implements CommandRow {
+enum AclCommand implements CommandDefinition {
     ACL("acl", -2, SENTINEL, 0),
     ACL_CAT("acl|cat", -2, NOSCRIPT | LOADING | STALE | SENTINEL, 0),
     ACL_DELUSER("acl|deluser", -3, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
@@ -40,7 +40,7 @@ enum AclCommand implements CommandRow {
     }
 
     @Override
-    public Secrets secrets() {
-        return this == ACL_SETUSER ? Secrets.from(2) : Secrets.NONE;
+    public Redaction redaction() {
+        return this == ACL_SETUSER ? Redaction.from(2) : Redaction.NONE;
     }
 }

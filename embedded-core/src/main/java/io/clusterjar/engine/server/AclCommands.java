@@ -3,18 +3,18 @@ package io.clusterjar.engine.server;
 import io.clusterjar.command.AclCategory;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.engine.Command;
 import io.clusterjar.engine.EngineCall;
-import io.clusterjar.engine.acl.BadRule;
+import io.clusterjar.engine.acl.AclRuleException;
+import io.clusterjar.engine.acl.AclSelector;
+import io.clusterjar.engine.acl.AclSyntax;
 import io.clusterjar.engine.acl.Denial;
-import io.clusterjar.engine.acl.Rules;
-import io.clusterjar.engine.acl.Selector;
 import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.acl.Users;
 import io.clusterjar.protocol.Args;
@@ -31,34 +31,35 @@ final class AclCommands implements CommandGroup {
     private static final int SHOWN_NAME_LIMIT = 128;
 
     private final ConfiguredUsers configured;
-    private final DenialLog log;
+    private final AclLog log;
 
-    AclCommands(ConfiguredUsers configured, DenialLog log) {
+    AclCommands(ConfiguredUsers configured, AclLog log) {
         this.configured = configured;
         this.log = log;
     }
 
     @Override
-    public CommandRow[] rows() {
+    public CommandDefinition[] definitions() {
         return AclCommand.values();
     }
 
     @Override
-    public CallOutcome run(CommandRow row, Call made) {
-        EngineCall call = EngineCall.of(made);
-        requireKnown((AclCommand) row, call.args());
+    public CallOutcome run(CommandDefinition definition, Call baseCall) {
+        EngineCall call = EngineCall.of(baseCall);
+        checkArgCount((AclCommand) definition, call.args());
         Reply reply = call.reply();
         Collection<User> users = users(call).all();
-        return switch ((AclCommand) row) {
+        return switch ((AclCommand) definition) {
             case ACL_WHOAMI -> reply.bulk(call.session().user().name());
-            case ACL_USERS -> all(reply, users.stream().map(User::name).toList());
-            case ACL_LIST -> all(reply, users.stream().map(User::toString).toList());
+            case ACL_USERS -> replyArray(reply, users.stream().map(User::name).toList());
+            case ACL_LIST ->
+                replyArray(reply, users.stream().map(User::toString).toList());
             case ACL_CAT -> categories(call);
-            case ACL_GETUSER -> show(reply, users(call).find(call.args().text(2)));
-            case ACL_SETUSER -> change(call);
-            case ACL_DELUSER -> remove(call);
-            case ACL_DRYRUN -> tryOut(call);
-            case ACL_GENPASS -> madeUpPassword(call);
+            case ACL_GETUSER -> write(reply, users(call).find(call.args().text(2)));
+            case ACL_SETUSER -> setUser(call);
+            case ACL_DELUSER -> deleteUsers(call);
+            case ACL_DRYRUN -> dryRun(call);
+            case ACL_GENPASS -> generatePassword(call);
             case ACL_LOG -> log.run(call);
             case ACL_LOAD -> {
                 configured.reload();
@@ -73,9 +74,11 @@ final class AclCommands implements CommandGroup {
     }
 
     /** Rejects extra arguments of subcommands that take at most one. */
-    private static void requireKnown(AclCommand row, Args args) {
-        boolean one = row == AclCommand.ACL_CAT || row == AclCommand.ACL_GENPASS || row == AclCommand.ACL_LOG;
-        if (one && args.count() > 3) {
+    private static void checkArgCount(AclCommand definition, Args args) {
+        boolean takesOneArg = definition == AclCommand.ACL_CAT
+                || definition == AclCommand.ACL_GENPASS
+                || definition == AclCommand.ACL_LOG;
+        if (takesOneArg && args.count() > 3) {
             throw CommandError.wrongSubcommand(args);
         }
     }
@@ -84,7 +87,7 @@ final class AclCommands implements CommandGroup {
         return call.engine().access().users();
     }
 
-    private static CallOutcome all(Reply reply, List<String> texts) {
+    private static CallOutcome replyArray(Reply reply, List<String> texts) {
         reply.array(texts.size());
         texts.forEach(reply::bulk);
         return reply.done();
@@ -92,7 +95,7 @@ final class AclCommands implements CommandGroup {
 
     // ---- users
 
-    private static CallOutcome show(Reply reply, @Nullable User user) {
+    private static CallOutcome write(Reply reply, @Nullable User user) {
         if (user == null) {
             return reply.nullBulk();
         }
@@ -101,18 +104,18 @@ final class AclCommands implements CommandGroup {
         reply.set(user.flags().size());
         user.flags().forEach(reply::bulk);
         reply.bulk("passwords");
-        all(reply, user.passwords());
-        show(reply, user.selectors().get(0));
+        replyArray(reply, user.passwords());
+        write(reply, user.selectors().get(0));
         reply.bulk("selectors");
         reply.array(user.selectors().size() - 1);
-        for (Selector selector : user.selectors().subList(1, user.selectors().size())) {
+        for (AclSelector selector : user.selectors().subList(1, user.selectors().size())) {
             reply.map(3);
-            show(reply, selector);
+            write(reply, selector);
         }
         return reply.done();
     }
 
-    private static void show(Reply reply, Selector selector) {
+    private static void write(Reply reply, AclSelector selector) {
         reply.bulk("commands");
         reply.bulk(selector.commandRules());
         reply.bulk("keys");
@@ -121,64 +124,64 @@ final class AclCommands implements CommandGroup {
         reply.bulk(selector.channelRules());
     }
 
-    private static CallOutcome change(EngineCall call) {
+    private static CallOutcome setUser(EngineCall call) {
         String name = call.args().text(2);
-        if (Rules.hasBlanks(name)) {
+        if (AclSyntax.hasWhitespace(name)) {
             throw new CommandError("ERR Usernames can't contain spaces or null characters");
         }
         List<String> rules = new ArrayList<>();
-        for (int word = 3; word < call.args().count(); word++) {
-            rules.add(call.args().text(word));
+        for (int index = 3; index < call.args().count(); index++) {
+            rules.add(call.args().text(index));
         }
-        boolean hearsAll;
+        boolean keepsChannels;
         try {
-            hearsAll = users(call).change(name, rules);
-        } catch (BadRule e) {
+            keepsChannels = users(call).setUser(name, rules);
+        } catch (AclRuleException e) {
             throw new CommandError("ERR " + e.text());
         }
         User user = users(call).find(name);
-        if (!hearsAll && user != null) {
-            ConfiguredUsers.expelSubscribers(call.engine(), user);
+        if (!keepsChannels && user != null) {
+            ConfiguredUsers.disconnectSubscribers(call.engine(), user);
         }
         return call.reply().ok();
     }
 
-    private static CallOutcome remove(EngineCall call) {
+    private static CallOutcome deleteUsers(EngineCall call) {
         Args args = call.args();
-        for (int word = 2; word < args.count(); word++) {
-            if (args.text(word).equals(Users.DEFAULT)) {
+        for (int index = 2; index < args.count(); index++) {
+            if (args.text(index).equals(Users.DEFAULT)) {
                 throw new CommandError("ERR The 'default' user cannot be removed");
             }
         }
         int removed = 0;
-        for (int word = 2; word < args.count(); word++) {
-            User user = users(call).remove(args.text(word));
+        for (int index = 2; index < args.count(); index++) {
+            User user = users(call).remove(args.text(index));
             if (user != null) {
-                ConfiguredUsers.expel(call.engine(), user);
+                ConfiguredUsers.disconnect(call.engine(), user);
                 removed++;
             }
         }
         return call.reply().integer(removed);
     }
 
-    private static CallOutcome tryOut(EngineCall call) {
-        Args words = call.args();
-        User user = users(call).find(words.text(2));
+    private static CallOutcome dryRun(EngineCall call) {
+        Args args = call.args();
+        User user = users(call).find(args.text(2));
         if (user == null) {
-            throw new CommandError("ERR User '" + words.text(2) + "' not found");
+            throw new CommandError("ERR User '" + args.text(2) + "' not found");
         }
-        Args line = new Args();
-        line.reset(words.buffer());
-        for (int word = 3; word < words.count(); word++) {
-            line.add(words.offset(word), words.length(word));
+        Args request = new Args();
+        request.reset(args.buffer());
+        for (int index = 3; index < args.count(); index++) {
+            request.add(args.offset(index), args.length(index));
         }
-        Command command = call.engine().commands().find(line);
+        Command command = call.engine().commands().find(request);
         if (command == null) {
-            throw new CommandError("ERR Command '" + line.text(0) + "' not found");
-        } else if (!command.spec().takes(line.count())) {
+            throw new CommandError("ERR Command '" + request.text(0) + "' not found");
+        } else if (!command.spec().acceptsArgCount(request.count())) {
             throw new CommandError("ERR wrong number of arguments for '" + command.name() + "' command");
         }
-        Denial denial = user.judge(command, line);
+        Denial denial = user.checkPermissions(command, request);
         return denial == null ? call.reply().ok() : call.reply().bulk(denial.fullText());
     }
 
@@ -186,17 +189,17 @@ final class AclCommands implements CommandGroup {
 
     private static CallOutcome categories(EngineCall call) {
         if (call.args().count() == 2) {
-            return all(call.reply(), AclCategory.NAMES);
+            return replyArray(call.reply(), AclCategory.NAMES);
         }
-        String wanted = call.args().text(2);
-        int category = AclCategory.named(wanted);
+        String requested = call.args().text(2);
+        int category = AclCategory.byName(requested);
         if (category == 0) {
-            throw new CommandError(
-                    "ERR Unknown category '" + wanted.substring(0, Math.min(SHOWN_NAME_LIMIT, wanted.length())) + "'");
+            throw new CommandError("ERR Unknown category '"
+                    + requested.substring(0, Math.min(SHOWN_NAME_LIMIT, requested.length())) + "'");
         }
         List<String> names = new ArrayList<>();
         call.engine().commands().all().forEach(command -> collect(names, command, category));
-        return all(call.reply(), names);
+        return replyArray(call.reply(), names);
     }
 
     private static void collect(List<String> names, Command command, int category) {
@@ -206,20 +209,20 @@ final class AclCommands implements CommandGroup {
         command.children().forEach(child -> collect(names, child, category));
     }
 
-    private static CallOutcome madeUpPassword(EngineCall call) {
+    private static CallOutcome generatePassword(EngineCall call) {
         int bits = DEFAULT_BITS;
         if (call.args().count() > 2) {
-            long wanted = Words.integer(call.args(), 2);
-            if (wanted <= 0 || wanted > BITS_LIMIT) {
+            long requested = NumericArgs.parseLong(call.args(), 2);
+            if (requested <= 0 || requested > BITS_LIMIT) {
                 throw new CommandError("ERR ACL GENPASS argument must be the number of bits for the output password, a "
                         + "positive number up to " + BITS_LIMIT);
             }
-            bits = (int) wanted;
+            bits = (int) requested;
         }
-        RandomSource chance = call.random().secret();
+        RandomSource random = call.random().secret();
         StringBuilder password = new StringBuilder();
         for (int i = 0; i < (bits + 3) / 4; i++) {
-            password.append(Character.forDigit(chance.nextInt(16), 16));
+            password.append(Character.forDigit(random.nextInt(16), 16));
         }
         return call.reply().bulk(password.toString());
     }

@@ -2,12 +2,12 @@ package io.clusterjar.engine.server;
 
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Engine;
-import io.clusterjar.engine.Feed;
+import io.clusterjar.engine.PropagationSink;
 import io.clusterjar.protocol.Args;
 import java.util.function.LongConsumer;
 
 /** Implements {@code DEBUG AOF-FLUSH-SLEEP}: the node sleeps in each event-loop iteration that writes to the AOF. */
-final class AofFlushSleep implements Feed {
+final class AofFlushSleep implements PropagationSink {
     private static final long MICROS_PER_MILLI = 1000;
 
     private final Engine engine;
@@ -26,13 +26,13 @@ final class AofFlushSleep implements Feed {
         durationUs = micros;
         if (micros > 0 && !registered) {
             registered = true;
-            engine.addFeed(this);
+            engine.addSink(this);
         }
     }
 
     @Override
     public int kind() {
-        return LOG;
+        return AOF;
     }
 
     @Override
@@ -41,12 +41,12 @@ final class AofFlushSleep implements Feed {
     }
 
     @Override
-    public void feed(int database, Args words) {
+    public void feed(int database, Args args) {
         written = true;
     }
 
     @Override
-    public void endOfTurn() {
+    public void endIteration() {
         if (written && !isIdle()) {
             sleepMs.accept((durationUs - 1) / MICROS_PER_MILLI + 1);
         }

@@ -5,12 +5,12 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Reply;
-import io.clusterjar.config.ConfigFile;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigRewriter;
 import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
+import io.clusterjar.engine.DatasetLoader;
 import io.clusterjar.engine.EngineCall;
-import io.clusterjar.engine.Load;
 import io.clusterjar.engine.acl.User;
 import io.clusterjar.persistence.Disk;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ final class ConfigCommands {
 
     static CallOutcome get(Call call) {
         List<String> namesAndValues = new ArrayList<>();
-        call.config().get(words(call, 2), (name, value) -> {
+        call.config().get(textArgs(call, 2), (name, value) -> {
             namesAndValues.add(name);
             namesAndValues.add(value);
         });
@@ -38,12 +38,12 @@ final class ConfigCommands {
         if (call.args().count() % 2 != 0) {
             throw CommandError.syntax();
         }
-        List<String> namesAndValues = words(call, 2);
-        if (EngineCall.of(call).engine().isLoading() && ServerConfig.stayWhileLoading(namesAndValues)) {
-            throw new CommandError(Load.REFUSAL);
+        List<String> namesAndValues = textArgs(call, 2);
+        if (EngineCall.of(call).engine().isLoading() && ServerConfig.isDeniedWhileLoading(namesAndValues)) {
+            throw new CommandError(DatasetLoader.LOADING_ERROR);
         }
-        boolean mayGuarded = EngineCall.of(call).isAllowedBy(ConfigKey.ENABLE_PROTECTED_CONFIGS);
-        String error = call.config().setAll(namesAndValues, mayGuarded);
+        boolean allowProtected = EngineCall.of(call).isAllowedBy(ConfigKey.ENABLE_PROTECTED_CONFIGS);
+        String error = call.config().setAll(namesAndValues, allowProtected);
         if (error != null) {
             throw new CommandError(error);
         }
@@ -79,8 +79,8 @@ final class ConfigCommands {
             ConfigSource file = ConfigSource.decode(path, Objects.requireNonNullElse(host.readFile(path), Bytes.EMPTY));
             List<String> users = users(call);
             String rewritten = all
-                    ? ConfigFile.rewriteAll(call.config(), file.text(), users)
-                    : ConfigFile.rewrite(call.config(), file.text(), users);
+                    ? ConfigRewriter.rewriteAll(call.config(), file.text(), users)
+                    : ConfigRewriter.rewrite(call.config(), file.text(), users);
             host.writeFile(path, file.encode(rewritten));
         } catch (UncheckedIOException e) {
             throw new CommandError(failure + Disk.reason(e));
@@ -99,11 +99,11 @@ final class ConfigCommands {
                 : List.of();
     }
 
-    private static List<String> words(Call call, int from) {
-        List<String> words = new ArrayList<>();
+    private static List<String> textArgs(Call call, int from) {
+        List<String> values = new ArrayList<>();
         for (int i = from; i < call.args().count(); i++) {
-            words.add(call.args().text(i));
+            values.add(call.args().text(i));
         }
-        return words;
+        return values;
     }
 }

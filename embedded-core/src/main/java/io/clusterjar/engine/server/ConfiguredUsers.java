@@ -6,8 +6,8 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ConfigSource;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.Engine;
-import io.clusterjar.engine.acl.BadRule;
-import io.clusterjar.engine.acl.Rules;
+import io.clusterjar.engine.acl.AclRuleException;
+import io.clusterjar.engine.acl.AclSyntax;
 import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.pubsub.Subscriptions;
@@ -48,7 +48,7 @@ public final class ConfiguredUsers {
      * @throws IllegalArgumentException if a rule is invalid, a required file is missing, or both sources are configured
      */
     public void load() {
-        engine.access().users().replaceBy(configured());
+        engine.access().users().replaceWith(configured());
     }
 
     private Users configured() {
@@ -67,43 +67,43 @@ public final class ConfiguredUsers {
         try {
             content = file.isEmpty() ? null : host.get().readFile(file);
         } catch (UncheckedIOException e) {
-            throw refused(file, unread(file, Disk.reason(e)));
+            throw loadFailure(file, openError(file, Disk.reason(e)));
         }
         if (content != null) {
             StringBuilder errors = new StringBuilder();
             users = read(file, content, errors);
             if (errors.length() > 0) {
-                throw refused(file, errors + UNCHANGED);
+                throw loadFailure(file, errors + UNCHANGED);
             }
         } else if (!file.isEmpty() && host.get().isProcess()) {
-            throw refused(file, unread(file, MISSING));
+            throw loadFailure(file, openError(file, MISSING));
         }
         return users;
     }
 
-    private IllegalArgumentException refused(String file, String why) {
+    private IllegalArgumentException loadFailure(String file, String reason) {
         return new IllegalArgumentException(
                 (host.get().isProcess() ? "Aborting Redis startup because of ACL errors: " : "aclfile=" + file + ": ")
-                        + why);
+                        + reason);
     }
 
-    private static String unread(String file, String reason) {
+    private static String openError(String file, String reason) {
         return "Error loading ACLs, opening file '" + file + "': " + reason;
     }
 
     /** Applies one {@code user} directive, which replaces all earlier rules of that user. */
     private static void define(Users users, String line) {
-        List<String> words = Rules.split(line);
-        if (words == null || words.isEmpty() || Rules.hasBlanks(words.get(0))) {
+        List<String> tokens = AclSyntax.split(line);
+        if (tokens == null || tokens.isEmpty() || AclSyntax.hasWhitespace(tokens.get(0))) {
             throw new IllegalArgumentException(
                     "user=" + line + " must start with a user name and have balanced quotes");
         }
-        List<String> rules = new ArrayList<>(words);
+        List<String> rules = new ArrayList<>(tokens);
         rules.set(0, "reset");
         try {
-            users.change(words.get(0), rules);
-        } catch (BadRule e) {
-            throw new IllegalArgumentException("user=" + words.get(0) + ": " + e.text(), e);
+            users.setUser(tokens.get(0), rules);
+        } catch (AclRuleException e) {
+            throw new IllegalArgumentException("user=" + tokens.get(0) + ": " + e.text(), e);
         }
     }
 
@@ -121,72 +121,74 @@ public final class ConfiguredUsers {
         try {
             content = host.get().readFile(file);
         } catch (UncheckedIOException e) {
-            throw new CommandError("ERR " + unread(file, Disk.reason(e)));
+            throw new CommandError("ERR " + openError(file, Disk.reason(e)));
         }
         if (content == null) {
-            throw new CommandError("ERR " + unread(file, MISSING));
+            throw new CommandError("ERR " + openError(file, MISSING));
         }
         StringBuilder errors = new StringBuilder();
         Users loaded = read(file, content, errors);
         if (errors.length() > 0) {
             throw new CommandError("ERR " + errors + UNCHANGED);
         }
-        replaceBy(loaded);
+        replaceWith(loaded);
     }
 
     /**
      * Disconnects the clients of all users except the default user, as Redis 7.2 does. Later versions keep more of
      * them.
      */
-    private void replaceBy(Users loaded) {
-        List<User> gone = new ArrayList<>(engine.access().users().all());
-        gone.remove(engine.access().users().first());
-        engine.access().users().replaceBy(loaded);
-        gone.forEach(user -> expel(engine, user));
-        expelSubscribers(engine, engine.access().users().first());
+    private void replaceWith(Users loaded) {
+        List<User> removed = new ArrayList<>(engine.access().users().all());
+        removed.remove(engine.access().users().defaultUser());
+        engine.access().users().replaceWith(loaded);
+        removed.forEach(user -> disconnect(engine, user));
+        disconnectSubscribers(engine, engine.access().users().defaultUser());
     }
 
     /**
      * Restores the users of the node's start. An ACL file saved to a real directory is kept and read. Clients of the
      * remaining users stay connected.
      */
-    public void beginAnew() {
+    public void reset() {
         if (!file().isEmpty()) {
-            host.get().forgetFile(file());
+            host.get().deletePrivateFile(file());
         }
         Users users = engine.access().users();
         List<User> before = List.copyOf(users.all());
-        users.becomeLike(configured());
+        users.updateFrom(configured());
         for (User user : before) {
             if (users.find(user.name()) == user) {
-                expelSubscribers(engine, user);
+                disconnectSubscribers(engine, user);
             } else {
-                expel(engine, user);
+                disconnect(engine, user);
             }
         }
     }
 
     /** Closes the connections of a deleted user. */
-    static void expel(Engine engine, User user) {
+    static void disconnect(Engine engine, User user) {
         for (Connection client : List.copyOf(engine.connections())) {
             if (client.session().user() == user) {
-                expel(engine, client);
+                disconnect(engine, client);
             }
         }
     }
 
     /** Closes the user's connections that have a subscription which is no longer allowed. */
-    static void expelSubscribers(Engine engine, User user) {
+    static void disconnectSubscribers(Engine engine, User user) {
         for (Connection client : List.copyOf(engine.connections())) {
             Subscriptions subscriptions = Subscriptions.of(client);
-            if (client.session().user() == user && subscriptions != null && !subscriptions.all(user::mayHear)) {
-                expel(engine, client);
+            if (client.session().user() == user
+                    && subscriptions != null
+                    && !subscriptions.allMatch(user::allowsChannel)) {
+                disconnect(engine, client);
             }
         }
     }
 
     /** Deauthenticates and closes a client. The client whose command is running still gets its reply. */
-    static void expel(Engine engine, Connection client) {
+    static void disconnect(Engine engine, Connection client) {
         client.deauthenticate();
         if (client == engine.running()) {
             client.closeAfterReply();
@@ -226,49 +228,49 @@ public final class ConfiguredUsers {
         int number = 0;
         for (String line : lines) {
             number++;
-            String place = file + ":" + number;
-            List<String> words = List.of(line.strip().split(" "));
+            String location = file + ":" + number;
+            List<String> tokens = List.of(line.strip().split(" "));
             if (line.isBlank()) {
                 continue;
-            } else if (!words.get(0).equals("user") || words.size() < 2) {
-                errors.append(place).append(" should start with user keyword followed by the username. ");
-            } else if (Rules.hasBlanks(words.get(1))) {
-                errors.append('\'').append(place).append(": username '").append(words.get(1));
+            } else if (!tokens.get(0).equals("user") || tokens.size() < 2) {
+                errors.append(location).append(" should start with user keyword followed by the username. ");
+            } else if (AclSyntax.hasWhitespace(tokens.get(1))) {
+                errors.append('\'').append(location).append(": username '").append(tokens.get(1));
                 errors.append("' contains invalid characters. ");
-            } else if (names.contains(words.get(1))) {
-                errors.append("WARNING: Duplicate user '").append(words.get(1));
+            } else if (names.contains(tokens.get(1))) {
+                errors.append("WARNING: Duplicate user '").append(tokens.get(1));
                 errors.append("' found on line ").append(number).append(". ");
             } else {
-                names.add(words.get(1));
-                define(users, words, place, errors);
+                names.add(tokens.get(1));
+                define(users, tokens, location, errors);
             }
         }
         return users;
     }
 
-    private static void define(Users users, List<String> words, String place, StringBuilder errors) {
+    private static void define(Users users, List<String> tokens, String location, StringBuilder errors) {
         List<String> rules;
         try {
-            rules = Rules.join(words.subList(2, words.size()));
-        } catch (BadRule e) {
-            errors.append(place).append(": Unmatched parenthesis in selector definition.");
+            rules = AclSyntax.mergeSelectors(tokens.subList(2, tokens.size()));
+        } catch (AclRuleException e) {
+            errors.append(location).append(": Unmatched parenthesis in selector definition.");
             return;
         }
-        users.change(words.get(1), List.of("reset"));
-        boolean told = false;
+        users.setUser(tokens.get(1), List.of("reset"));
+        boolean reported = false;
         for (String rule : rules) {
             try {
-                users.apply(words.get(1), rule);
-            } catch (BadRule e) {
-                if (e.isAboutName()) {
-                    errors.append(place)
+                users.apply(tokens.get(1), rule);
+            } catch (AclRuleException e) {
+                if (e.isUnknownName()) {
+                    errors.append(location)
                             .append(": Error in applying operation '")
                             .append(rule)
                             .append("': ");
                     errors.append(e.text()).append(". ");
-                } else if (!told) {
-                    errors.append(place).append(": ").append(e.text()).append(". ");
-                    told = true;
+                } else if (!reported) {
+                    errors.append(location).append(": ").append(e.text()).append(". ");
+                    reported = true;
                 }
             }
         }

@@ -4,15 +4,15 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Help;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.ClientEviction;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.engine.LoadDelay;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.RespWriter;
-import io.clusterjar.store.Digest;
+import io.clusterjar.store.DatasetDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
@@ -51,13 +51,13 @@ final class DebugCommands {
             }
             case "set-active-expire" -> {
                 if (count == 3) {
-                    call.engine().expiry().active(leadingInteger(args.text(2)) != 0);
+                    call.engine().expiry().setActive(leadingInteger(args.text(2)) != 0);
                     return reply.ok();
                 }
             }
             case "set-disable-deny-scripts" -> {
                 if (count == 3) {
-                    call.engine().innerCalls().allowNoScriptCommands(leadingInteger(args.text(2)) != 0);
+                    call.engine().nestedCalls().allowNoScriptCommands(leadingInteger(args.text(2)) != 0);
                     return reply.ok();
                 }
             }
@@ -73,7 +73,7 @@ final class DebugCommands {
                 return reply.ok();
             }
             case "loadaof" -> {
-                host.loadLog();
+                host.loadAof();
                 sleepForLoadDelay(call, host);
                 return reply.ok();
             }
@@ -99,7 +99,7 @@ final class DebugCommands {
             }
             case "digest" -> {
                 if (count == 2) {
-                    return reply.status(new Digest().of(call.engine().databases()));
+                    return reply.status(new DatasetDigest().of(call.engine().databases()));
                 }
             }
             case "digest-value" -> {
@@ -140,7 +140,7 @@ final class DebugCommands {
             }
             case "drop-cluster-packet-filter" -> {
                 if (count == 3) {
-                    host.dropPackets((int) Words.integer(args, 2));
+                    host.dropPackets((int) NumericArgs.parseLong(args, 2));
                     return reply.ok();
                 }
             }
@@ -156,7 +156,7 @@ final class DebugCommands {
                 }
             }
             default -> {
-                CallOutcome outcome = count >= 3 ? DebugValues.look(call) : null;
+                CallOutcome outcome = count >= 3 ? DebugValues.inspect(call) : null;
                 return outcome != null ? outcome : withoutEffect(call);
             }
         }
@@ -181,7 +181,7 @@ final class DebugCommands {
             }
             case "quicklist-packed-threshold" -> {
                 if (count == 3) {
-                    long bytes = ServerConfig.bytes(args.text(2));
+                    long bytes = ServerConfig.parseMemory(args.text(2));
                     if (bytes < 0 || bytes > MAX_PACKED_BYTES) {
                         throw new CommandError(
                                 "ERR argument must be a memory value bigger than 1 and smaller than 4gb");
@@ -195,7 +195,7 @@ final class DebugCommands {
                 }
                 if (count == 4 && args.is(2, "peak-reset-time")) {
                     if (!args.is(3, "never") && !args.is(3, "reset")) {
-                        Words.integer(args, 3);
+                        NumericArgs.parseLong(args, 3);
                     }
                     return call.reply().ok();
                 }

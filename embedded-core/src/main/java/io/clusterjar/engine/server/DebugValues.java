@@ -3,14 +3,14 @@ package io.clusterjar.engine.server;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.persistence.DumpPayload;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.Database;
-import io.clusterjar.store.Digest;
+import io.clusterjar.store.DatasetDigest;
 import io.clusterjar.store.HashValue;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.SetValue;
@@ -38,16 +38,16 @@ final class DebugValues {
     private DebugValues() {}
 
     /** Runs a subcommand that shows the structure of a value or database. Returns null for any other subcommand. */
-    static @Nullable CallOutcome look(EngineCall call) {
+    static @Nullable CallOutcome inspect(EngineCall call) {
         Args args = call.args();
         boolean full = args.count() == 4 && args.is(3, "full");
         boolean plain = args.count() == 3;
         return switch (args.text(1).toLowerCase(Locale.ROOT)) {
-            case "sdslen" -> plain ? lengths(call) : null;
-            case "listpack" -> plain ? printed(call, "listpack", "Listpack") : null;
-            case "quicklist" -> plain || args.count() == 4 ? printed(call, "quicklist", "Quicklist") : null;
-            case "htstats" -> plain || full ? tables(call, full) : null;
-            case "htstats-key" -> plain || full ? table(call, full) : null;
+            case "sdslen" -> plain ? sdsLen(call) : null;
+            case "listpack" -> plain ? structureReply(call, "listpack", "Listpack") : null;
+            case "quicklist" -> plain || args.count() == 4 ? structureReply(call, "quicklist", "Quicklist") : null;
+            case "htstats" -> plain || full ? htStats(call, full) : null;
+            case "htstats-key" -> plain || full ? htStatsKey(call, full) : null;
             default -> null;
         };
     }
@@ -61,7 +61,7 @@ final class DebugValues {
     private static KeyEntry entry(EngineCall call) {
         KeyEntry before = call.peekEntry(2);
         int access = before == null ? 0 : before.access();
-        KeyEntry entry = require(call.readEntryUntold(2));
+        KeyEntry entry = require(call.readEntryNoNotify(2));
         entry.access(access);
         return entry;
     }
@@ -74,7 +74,7 @@ final class DebugValues {
     }
 
     /** Implements {@code SDSLEN}, assuming exact allocations rounded up to 8 bytes. */
-    private static CallOutcome lengths(EngineCall call) {
+    private static CallOutcome sdsLen(EngineCall call) {
         KeyEntry entry = stored(call);
         if (!(entry.value() instanceof StringValue value) || value.encoding().equals("int")) {
             throw new CommandError("ERR Not an sds encoded string.");
@@ -87,40 +87,40 @@ final class DebugValues {
     }
 
     /** Returns the size of an SDS string with header and terminator, rounded up to 8 bytes. */
-    private static long allocated(int length, int leastHeader) {
-        int header = length < 1 << 5 ? leastHeader : length < 1 << 8 ? 3 : length < 1 << 16 ? 5 : 9;
+    private static long allocated(int length, int minHeader) {
+        int header = length < 1 << 5 ? minHeader : length < 1 << 8 ? 3 : length < 1 << 16 ? 5 : 9;
         return (length + header + 1L + 7) / 8 * 8;
     }
 
     /** Returns Redis' reply. Redis also prints the structure to stdout, which a node does not. */
-    private static CallOutcome printed(EngineCall call, String encoding, String name) {
+    private static CallOutcome structureReply(EngineCall call, String encoding, String name) {
         if (!entry(call).value().encoding().equals(encoding)) {
             throw new CommandError("ERR Not a " + encoding + " encoded object.");
         }
         return call.reply().status(name + " structure printed on stdout");
     }
 
-    private static CallOutcome tables(EngineCall call, boolean full) {
-        long index = Words.integer(call.args(), 2);
+    private static CallOutcome htStats(EngineCall call, boolean full) {
+        long index = NumericArgs.parseLong(call.args(), 2);
         if (index < 0 || index >= call.engine().databases().count()) {
             throw new CommandError("ERR Out of range database");
         }
         Database db = call.engine().database((int) index);
         StringBuilder text = new StringBuilder("[Dictionary HT]\n");
-        describe(text, db.size() == 0 ? List.of() : List.of(db.chains()), full);
+        describe(text, db.size() == 0 ? List.of() : List.of(db.chainLengths()), full);
         text.append("[Expires HT]\n");
         // Volatile keys are stored in an array, which is reported as a table without collisions.
         describe(text, db.expiresCount() == 0 ? List.of() : List.of(new int[] {0, db.expiresCount()}), full);
         return call.reply().verbatim(text.toString());
     }
 
-    private static CallOutcome table(EngineCall call, boolean full) {
+    private static CallOutcome htStatsKey(EngineCall call, boolean full) {
         Value value = entry(call).value();
         int[] chains = value instanceof SetValue set
-                ? set.chains()
+                ? set.chainLengths()
                 : value instanceof HashValue hash
-                        ? hash.chains()
-                        : value instanceof SortedSetValue sorted ? sorted.chains() : null;
+                        ? hash.chainLengths()
+                        : value instanceof SortedSetValue sorted ? sorted.chainLengths() : null;
         if (chains == null) {
             throw new CommandError("ERR The value stored at the specified key is not represented using an hash table");
         }
@@ -137,7 +137,7 @@ final class DebugValues {
         }
         for (int i = 0; i < tables.size(); i++) {
             int[] chains = tables.get(i);
-            int places = IntStream.of(chains).sum();
+            int buckets = IntStream.of(chains).sum();
             int elements = IntStream.range(0, chains.length)
                     .map(length -> length * chains[length])
                     .sum();
@@ -146,18 +146,18 @@ final class DebugValues {
                     .append(" stats (")
                     .append(i == 0 ? "main hash table" : "rehashing target");
             text.append("):\n table size: ")
-                    .append(places)
+                    .append(buckets)
                     .append("\n number of elements: ")
                     .append(elements)
                     .append('\n');
             if (full) {
-                chains(text, chains, places, elements);
+                chains(text, chains, buckets, elements);
             }
         }
     }
 
-    private static void chains(StringBuilder text, int[] chains, int places, int elements) {
-        int filled = places - chains[0];
+    private static void chains(StringBuilder text, int[] chains, int buckets, int elements) {
+        int filled = buckets - chains[0];
         String mean = InfoText.decimal((double) elements / Math.max(1, filled));
         text.append(" different slots: ")
                 .append(filled)
@@ -176,7 +176,7 @@ final class DebugValues {
                         .append(": ");
                 text.append(chains[length])
                         .append(" (")
-                        .append(InfoText.decimal(100.0 * chains[length] / places))
+                        .append(InfoText.decimal(100.0 * chains[length] / buckets))
                         .append("%)\n");
             }
         }
@@ -185,15 +185,15 @@ final class DebugValues {
     /** Creates the keys that do not exist yet, without propagation. */
     static CallOutcome populate(EngineCall call) {
         Args args = call.args();
-        long count = Words.integer(args, 2, 0, Long.MAX_VALUE, NOT_POSITIVE);
+        long count = NumericArgs.parseLong(args, 2, 0, Long.MAX_VALUE, NOT_POSITIVE);
         String prefix = args.count() > 3 ? args.text(3) : "key";
-        int size = args.count() > 4 ? (int) Words.integer(args, 4, 0, Integer.MAX_VALUE - 16, NOT_POSITIVE) : 0;
+        int size = args.count() > 4 ? (int) NumericArgs.parseLong(args, 4, 0, Integer.MAX_VALUE - 16, NOT_POSITIVE) : 0;
         for (long i = 0; i < count; i++) {
             byte[] key = Bytes.latin1(prefix + ":" + i);
             if (call.db().find(key) == null) {
                 byte[] text = Bytes.latin1("value:" + i);
                 call.put(call.db(), key, StringValue.text(size == 0 ? text : Arrays.copyOf(text, size)), false);
-                call.touched(call.db(), key);
+                call.signalModified(call.db(), key);
             }
         }
         return call.reply().ok();
@@ -212,12 +212,12 @@ final class DebugValues {
     }
 
     static CallOutcome digests(EngineCall call) {
-        Digest digest = new Digest();
+        DatasetDigest digest = new DatasetDigest();
         Reply reply = call.reply();
         reply.array(call.args().count() - 2);
         for (int i = 2; i < call.args().count(); i++) {
             KeyEntry entry = call.db().find(call.args().copy(i));
-            reply.status(entry == null ? Digest.nothing() : digest.of(entry));
+            reply.status(entry == null ? DatasetDigest.empty() : digest.of(entry));
         }
         return reply.done();
     }

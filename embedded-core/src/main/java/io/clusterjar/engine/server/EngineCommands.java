@@ -20,7 +20,7 @@ public final class EngineCommands {
     private final MemoryInfo memory;
     private final String runId;
     private final ConfiguredUsers users;
-    private final DenialLog denials;
+    private final AclLog aclLog;
     private final Engine engine;
     private final AofFlushSleep aofFlushSleep;
     private ServerHost host = new ServerHost() {};
@@ -30,38 +30,38 @@ public final class EngineCommands {
         this.engine = engine;
         aofFlushSleep = new AofFlushSleep(engine, durationMs -> host.sleep(durationMs));
         tracking = new Tracking(engine);
-        engine.add(new ConnectionCommands(pubSub, tracking));
-        engine.add(new ClientCommands(tracking));
-        engine.add(new PubSubCommands(pubSub));
-        engine.add(new ServerCommands(this));
-        engine.add(new CommandCommands());
+        engine.addCommands(new ConnectionCommands(pubSub, tracking));
+        engine.addCommands(new ClientCommands(tracking));
+        engine.addCommands(new PubSubCommands(pubSub));
+        engine.addCommands(new ServerCommands(this));
+        engine.addCommands(new CommandCommands());
         users = new ConfiguredUsers(engine, () -> host);
-        denials = new DenialLog(engine);
-        engine.add(new AclCommands(users, denials));
+        aclLog = new AclLog(engine);
+        engine.addCommands(new AclCommands(users, aclLog));
         engine.setPublisher(pubSub);
         slowLog = new SlowLog(engine);
         latency = new LatencyMonitor(engine);
-        engine.addCallListener(new CallWatch(engine, slowLog, latency, denials));
+        engine.addCallListener(new DiagnosticsListener(engine, slowLog, latency, aclLog));
         memory = new MemoryInfo(engine);
         EngineInfo engineInfo = new EngineInfo(engine, pubSub, tracking, memory, () -> host.processId());
         engineInfo.register(info);
         runId = engineInfo.runId();
     }
 
-    public void host(ServerHost host) {
+    public void setHost(ServerHost host) {
         this.host = host;
     }
 
     /** Resets the users, statistics, logs and {@code DEBUG} settings to their state at start-up. */
-    public void beginAnew() {
+    public void reset() {
         engine.stats().reset();
         engine.commands().resetStats();
-        slowLog.beginAnew();
-        latency.forgetAll();
-        denials.clear();
+        slowLog.reset();
+        latency.resetAll();
+        aclLog.clear();
         aofFlushSleep.set(0);
-        engine.innerCalls().allowNoScriptCommands(false);
-        users.beginAnew();
+        engine.nestedCalls().allowNoScriptCommands(false);
+        users.reset();
     }
 
     public PubSub pubSub() {

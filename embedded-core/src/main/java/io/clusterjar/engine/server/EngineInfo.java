@@ -6,8 +6,8 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Caller;
 import io.clusterjar.engine.Command;
+import io.clusterjar.engine.CommandHistogram;
 import io.clusterjar.engine.Connection;
-import io.clusterjar.engine.Durations;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.Stats;
 import io.clusterjar.engine.connection.Tracking;
@@ -125,11 +125,11 @@ final class EngineInfo {
                 .add("maxclients", engine.config().number(ConfigKey.MAXCLIENTS))
                 .add("client_recent_max_input_buffer", largestInput)
                 .add("client_recent_max_output_buffer", largestOutput)
-                .add("blocked_clients", engine.waiters().blockedClients())
-                .add("tracking_clients", tracking.clients())
-                .add("clients_in_timeout_table", engine.waiters().withDeadline())
-                .add("total_blocking_keys", engine.waiters().blockingKeys())
-                .add("total_blocking_keys_on_nokey", engine.waiters().keysWaitedForWhenGone());
+                .add("blocked_clients", engine.blockedClients().count())
+                .add("tracking_clients", tracking.clientCount())
+                .add("clients_in_timeout_table", engine.blockedClients().countWithDeadline())
+                .add("total_blocking_keys", engine.blockedClients().blockingKeys())
+                .add("total_blocking_keys_on_nokey", engine.blockedClients().blockingKeysOnNoKey());
     }
 
     private void persistence(InfoText out) {
@@ -216,11 +216,11 @@ final class EngineInfo {
                 .add("io_threaded_writes_processed", 0)
                 .add("reply_buffer_shrinks", 0)
                 .add("reply_buffer_expands", 0)
-                .add("eventloop_cycles", stats.turns)
-                .add("eventloop_duration_sum", stats.turnNanos / 1000)
-                .add("eventloop_duration_cmd_sum", Math.min(stats.turnNanos / 1000, commandMicros()))
-                .add("instantaneous_eventloop_cycles_per_sec", stats.turnsPerSecond())
-                .add("instantaneous_eventloop_duration_usec", stats.microsPerTurn())
+                .add("eventloop_cycles", stats.iterations)
+                .add("eventloop_duration_sum", stats.iterationNanos / 1000)
+                .add("eventloop_duration_cmd_sum", Math.min(stats.iterationNanos / 1000, commandMicros()))
+                .add("instantaneous_eventloop_cycles_per_sec", stats.iterationsPerSecond())
+                .add("instantaneous_eventloop_duration_usec", stats.microsPerIteration())
                 .add("acl_access_denied_auth", stats.deniedAuth)
                 .add("acl_access_denied_cmd", stats.deniedCommands)
                 .add("acl_access_denied_key", stats.deniedKeys)
@@ -230,7 +230,7 @@ final class EngineInfo {
     private long commandMicros() {
         long micros = 0;
         for (Command command : engine.commands().commands()) {
-            micros += command.microsWithin();
+            micros += command.totalMicros();
         }
         return micros;
     }
@@ -291,14 +291,14 @@ final class EngineInfo {
     }
 
     private static void latencyStats(InfoText out, Command command, double[] percentiles) {
-        Durations durations = command.durations();
-        if (durations != null) {
+        CommandHistogram histogram = command.histogram();
+        if (histogram != null) {
             String[] parts = new String[percentiles.length];
             for (int i = 0; i < parts.length; i++) {
                 String percent =
                         BigDecimal.valueOf(percentiles[i]).stripTrailingZeros().toPlainString();
                 parts[i] = "p" + percent + "="
-                        + String.format(Locale.ROOT, "%.3f", durations.percentileMicros(percentiles[i]));
+                        + String.format(Locale.ROOT, "%.3f", histogram.percentileMicros(percentiles[i]));
             }
             out.add("latency_percentiles_usec_" + command.name(), String.join(",", parts));
         }

@@ -49,31 +49,31 @@ public final class InfoSections {
 
     /** Appends to a section. */
     public void add(Name name, InfoSection section) {
-        parts.computeIfAbsent(name, none -> new ArrayList<>()).add(section);
+        parts.computeIfAbsent(name, absent -> new ArrayList<>()).add(section);
     }
 
     /**
      * Renders the named sections for a client, or the default sections if none is named. Names are case-insensitive.
      */
-    public String text(List<String> wanted, Connection asker) {
+    public String render(List<String> requested, Connection client) {
         Set<Name> chosen = EnumSet.noneOf(Name.class);
-        if (wanted.isEmpty()) {
+        if (requested.isEmpty()) {
             choose(chosen, false);
         }
-        for (String word : wanted) {
-            switch (word.toLowerCase(Locale.ROOT)) {
+        for (String arg : requested) {
+            switch (arg.toLowerCase(Locale.ROOT)) {
                 case "default" -> choose(chosen, false);
                 case "all", "everything" -> choose(chosen, true);
                 default -> {
                     for (Name name : Name.values()) {
-                        if (name.title.equalsIgnoreCase(word)) {
+                        if (name.title.equalsIgnoreCase(arg)) {
                             chosen.add(name);
                         }
                     }
                 }
             }
         }
-        InfoText text = new InfoText(asker);
+        InfoText text = new InfoText(client);
         for (Name name : chosen) {
             text.title(name.title);
             for (InfoSection part : parts.getOrDefault(name, List.of())) {

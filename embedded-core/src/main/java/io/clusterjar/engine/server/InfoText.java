@@ -7,15 +7,15 @@ public final class InfoText {
     private static final String[] UNITS = {"B", "K", "M", "G", "T"};
 
     private final StringBuilder text = new StringBuilder(1024);
-    private final Connection asker;
+    private final Connection client;
 
-    public InfoText(Connection asker) {
-        this.asker = asker;
+    public InfoText(Connection client) {
+        this.client = client;
     }
 
     /** Returns the requesting client, for which addresses must be translated. */
-    public Connection asker() {
-        return asker;
+    public Connection client() {
+        return client;
     }
 
     void title(String title) {

@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Reply;
 import io.clusterjar.engine.Command;
-import io.clusterjar.engine.Durations;
+import io.clusterjar.engine.CommandHistogram;
 import io.clusterjar.engine.EngineCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,13 +43,13 @@ final class LatencyCommands {
 
     static CallOutcome reset(Call call, LatencyMonitor monitor) {
         if (call.args().count() == 2) {
-            return call.reply().integer(monitor.forgetAll());
+            return call.reply().integer(monitor.resetAll());
         }
-        int forgotten = 0;
+        int removed = 0;
         for (int i = 2; i < call.args().count(); i++) {
-            forgotten += monitor.forget(call.args().text(i)) ? 1 : 0;
+            removed += monitor.reset(call.args().text(i)) ? 1 : 0;
         }
-        return call.reply().integer(forgotten);
+        return call.reply().integer(removed);
     }
 
     static CallOutcome graph(Call call, LatencyMonitor monitor) {
@@ -78,29 +78,29 @@ final class LatencyCommands {
         reply.map(commands.size());
         for (Command command : commands) {
             reply.bulk(command.name());
-            distribution(reply, Objects.requireNonNull(command.durations()));
+            distribution(reply, Objects.requireNonNull(command.histogram()));
         }
         return reply.done();
     }
 
     private static void addCalled(List<Command> commands, Command command) {
-        if (command.durations() != null) {
+        if (command.histogram() != null) {
             commands.add(command);
         }
         command.children().forEach(child -> addCalled(commands, child));
     }
 
     /** Writes the cumulative histogram, omitting bounds that add no calls. */
-    private static void distribution(Reply reply, Durations durations) {
+    private static void distribution(Reply reply, CommandHistogram histogram) {
         List<Long> pairs = new ArrayList<>();
         long before = 0;
-        for (int i = 0; i < Durations.BOUNDS; i++) {
-            long within = durations.within(i);
-            if (within > before) {
-                pairs.add(Durations.boundMicros(i));
-                pairs.add(within);
+        for (int i = 0; i < CommandHistogram.BOUNDS; i++) {
+            long cumulative = histogram.cumulativeCount(i);
+            if (cumulative > before) {
+                pairs.add(CommandHistogram.boundMicros(i));
+                pairs.add(cumulative);
             }
-            before = within;
+            before = cumulative;
         }
         reply.map(2);
         reply.bulk("calls");

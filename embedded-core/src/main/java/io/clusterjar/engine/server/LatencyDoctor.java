@@ -61,7 +61,7 @@ final class LatencyDoctor {
                     .append('\n');
         }
         text.append("\nI have a few advices for you:\n\n");
-        advices(monitor, config).forEach(text::append);
+        advice(monitor, config).forEach(text::append);
         return text.toString();
     }
 
@@ -80,24 +80,24 @@ final class LatencyDoctor {
     }
 
     /** Returns each applicable piece of advice once, in Redis' order. */
-    private static Set<String> advices(LatencyMonitor monitor, ServerConfig config) {
-        Set<String> advices = new LinkedHashSet<>();
+    private static Set<String> advice(LatencyMonitor monitor, ServerConfig config) {
+        Set<String> advice = new LinkedHashSet<>();
         long slowerThanMicros = config.number(ConfigKey.SLOWLOG_LOG_SLOWER_THAN);
         long thresholdMs = monitor.thresholdMs();
         if (monitor.event("command") != null) {
             if (slowerThanMicros < 0) {
-                advices.add(ENABLE_SLOW_LOG.formatted(thresholdMs * 1000));
+                advice.add(ENABLE_SLOW_LOG.formatted(thresholdMs * 1000));
             } else if (slowerThanMicros / 1000 > thresholdMs) {
-                advices.add(TUNE_SLOW_LOG.formatted(thresholdMs * 1000));
+                advice.add(TUNE_SLOW_LOG.formatted(thresholdMs * 1000));
             }
-            advices.add(READ_SLOW_LOG);
+            advice.add(READ_SLOW_LOG);
         }
         if (monitor.event("fast-command") != null) {
-            advices.add(SCHEDULER);
+            advice.add(SCHEDULER);
         }
         if (monitor.event("command") != null || monitor.event("expire-cycle") != null) {
-            advices.add(LARGE_OBJECTS);
+            advice.add(LARGE_OBJECTS);
         }
-        return advices;
+        return advice;
     }
 }

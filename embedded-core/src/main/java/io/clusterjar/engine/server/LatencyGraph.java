@@ -43,10 +43,10 @@ final class LatencyGraph {
     private static void draw(
             StringBuilder text, List<LatencyMonitor.Sample> samples, long low, long high, long nowSeconds) {
         int steps = HEIGHTS.length() * ROWS;
-        for (int row = ROWS - 1; row >= 0; row--) {
+        for (int definition = ROWS - 1; definition >= 0; definition--) {
             for (LatencyMonitor.Sample sample : samples) {
                 long height = Math.min(steps - 1, (sample.latencyMs() - low) * steps / Math.max(1, high - low));
-                long above = height - (long) row * HEIGHTS.length();
+                long above = height - (long) definition * HEIGHTS.length();
                 text.append(above < 0 ? ' ' : above < HEIGHTS.length() ? HEIGHTS.charAt((int) above) : FULL);
             }
             text.append('\n');

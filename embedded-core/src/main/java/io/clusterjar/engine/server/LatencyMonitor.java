@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The latest samples of each event that reached {@code latency-monitor-threshold}, at most one per second. */
 final class LatencyMonitor {
-    private static final int SAMPLES = 160;
+    private static final int MAX_SAMPLES = 160;
 
     /** The maximum latency within one second. */
     record Sample(long timeSeconds, long latencyMs) {}
@@ -35,7 +35,7 @@ final class LatencyMonitor {
                 }
                 return;
             }
-            if (samples.size() == SAMPLES) {
+            if (samples.size() == MAX_SAMPLES) {
                 samples.remove(0);
             }
             samples.add(new Sample(timeSeconds, latencyMs));
@@ -72,7 +72,7 @@ final class LatencyMonitor {
         return engine.config().number(ConfigKey.LATENCY_MONITOR_THRESHOLD);
     }
 
-    void note(String event, long spentNs) {
+    void addSampleIfNeeded(String event, long spentNs) {
         long latencyMs = spentNs / 1_000_000;
         if (thresholdMs() > 0 && latencyMs >= thresholdMs()) {
             events.computeIfAbsent(event, Event::new).add(engine.nowMs() / 1000, latencyMs);
@@ -89,12 +89,12 @@ final class LatencyMonitor {
         return events.get(name);
     }
 
-    boolean forget(String name) {
+    boolean reset(String name) {
         return events.remove(name) != null;
     }
 
     /** Removes all events and returns their number. */
-    int forgetAll() {
+    int resetAll() {
         int count = events.size();
         events.clear();
         return count;

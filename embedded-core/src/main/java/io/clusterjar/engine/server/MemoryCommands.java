@@ -3,8 +3,8 @@ package io.clusterjar.engine.server;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.protocol.Args;
@@ -19,7 +19,7 @@ final class MemoryCommands {
     private static final long DEFAULT_SAMPLES = 5;
 
     /** Below this size, {@code MEMORY DOCTOR} reports an empty instance. */
-    private static final long DOCTOR_LEAST_BYTES = 5 * 1024 * 1024;
+    private static final long DOCTOR_MIN_BYTES = 5 * 1024 * 1024;
 
     private static final String NEARLY_EMPTY =
             "Hi Sam, this instance is empty or is using very little memory, my issues detector can't be used in "
@@ -47,7 +47,7 @@ final class MemoryCommands {
             if (!args.is(i, "samples") || i + 1 == args.count()) {
                 throw CommandError.syntax();
             }
-            samples = Words.integer(args, i + 1);
+            samples = NumericArgs.parseLong(args, i + 1);
             if (samples < 0) {
                 throw CommandError.syntax();
             }
@@ -61,8 +61,8 @@ final class MemoryCommands {
     }
 
     static CallOutcome doctor(Call call, MemoryInfo memory) {
-        long used = memory.use().total();
-        if (used < DOCTOR_LEAST_BYTES) {
+        long used = memory.measure().total();
+        if (used < DOCTOR_MIN_BYTES) {
             return call.reply().verbatim(NEARLY_EMPTY);
         }
         return call.reply().verbatim(2 * memory.peakBytes() > 3 * used ? PEAK : HEALTHY);
@@ -75,22 +75,22 @@ final class MemoryCommands {
 
     static CallOutcome stats(EngineCall call, MemoryInfo memory) {
         Engine engine = call.engine();
-        MemoryInfo.Use use = memory.use();
+        MemoryInfo.Breakdown usage = memory.measure();
         List<Database> databases = IntStream.range(0, engine.databases().count())
                 .mapToObj(engine::database)
                 .filter(db -> db.size() > 0)
                 .toList();
         long keys = databases.stream().mapToLong(Database::size).sum();
-        long used = use.total();
-        long net = used - use.startup();
+        long used = usage.total();
+        long net = used - usage.startup();
         Reply reply = call.reply();
         reply.map(27 + databases.size());
         number(reply, "peak.allocated", memory.peakBytes());
         number(reply, "total.allocated", used);
-        number(reply, "startup.allocated", use.startup());
-        number(reply, "replication.backlog", use.backlog());
-        number(reply, "clients.slaves", use.replicas());
-        number(reply, "clients.normal", use.normalClients());
+        number(reply, "startup.allocated", usage.startup());
+        number(reply, "replication.backlog", usage.backlog());
+        number(reply, "clients.slaves", usage.replicas());
+        number(reply, "clients.normal", usage.normalClients());
         number(reply, "cluster.links", 0);
         number(reply, "aof.buffer", 0);
         number(reply, "lua.caches", engine.stats().scriptBytes);
@@ -102,11 +102,11 @@ final class MemoryCommands {
             number(reply, "overhead.hashtable.expires", db.redisExpiryTableBytes());
             number(reply, "overhead.hashtable.slot-to-keys", db.redisSlotLinkBytes());
         }
-        number(reply, "overhead.total", use.overhead());
+        number(reply, "overhead.total", usage.overhead());
         number(reply, "keys.count", keys);
         number(reply, "keys.bytes-per-key", keys == 0 ? 0 : net / keys);
-        number(reply, "dataset.bytes", use.data());
-        ratio(reply, "dataset.percentage", net <= 0 ? 0 : 100.0 * use.data() / net);
+        number(reply, "dataset.bytes", usage.data());
+        ratio(reply, "dataset.percentage", net <= 0 ? 0 : 100.0 * usage.data() / net);
         ratio(reply, "peak.percentage", 100.0 * used / memory.peakBytes());
         for (String name : new String[] {"allocated", "active", "resident"}) {
             number(reply, "allocator." + name, used);

@@ -14,7 +14,7 @@ final class MemoryInfo {
      * @param replicas pending output of replicas, which does not count against {@code maxmemory}
      * @param data key names and values, without the hash tables of the databases
      */
-    record Use(long total, long startup, long normalClients, long backlog, long replicas, long data) {
+    record Breakdown(long total, long startup, long normalClients, long backlog, long replicas, long data) {
         long overhead() {
             return total - data;
         }
@@ -28,15 +28,15 @@ final class MemoryInfo {
     }
 
     /** Measures the current use and updates the peak. */
-    Use use() {
+    Breakdown measure() {
         UsedMemory used = engine.usedMemory();
         long clients = used.measureClients();
         long replicas = used.replicaOutputBytes();
         long data = used.keyspaceBytes() - used.tableBytes();
-        Use use = new Use(
+        Breakdown usage = new Breakdown(
                 used.countedBytes() + replicas, used.startupBytes(), clients, used.backlogBytes(), replicas, data);
-        peakBytes = Math.max(peakBytes, use.total());
-        return use;
+        peakBytes = Math.max(peakBytes, usage.total());
+        return usage;
     }
 
     long peakBytes() {
@@ -44,18 +44,18 @@ final class MemoryInfo {
     }
 
     void write(InfoText out) {
-        Use use = use();
-        long used = use.total();
-        long data = use.data();
+        Breakdown usage = measure();
+        long used = usage.total();
+        long data = usage.data();
         long functions = engine.usedMemory().functionBytes();
         out.bytes("used_memory", used)
                 .bytes("used_memory_rss", used)
                 .bytes("used_memory_peak", peakBytes)
                 .add("used_memory_peak_perc", InfoText.decimal(100.0 * used / peakBytes) + "%")
-                .add("used_memory_overhead", use.overhead())
-                .add("used_memory_startup", use.startup())
+                .add("used_memory_overhead", usage.overhead())
+                .add("used_memory_startup", usage.startup())
                 .add("used_memory_dataset", data)
-                .add("used_memory_dataset_perc", percent(data, used - use.startup()))
+                .add("used_memory_dataset_perc", percent(data, used - usage.startup()))
                 .add("allocator_allocated", used)
                 .add("allocator_active", used)
                 .add("allocator_resident", used)
@@ -81,11 +81,11 @@ final class MemoryInfo {
                 .add("rss_overhead_bytes", 0)
                 .add("mem_fragmentation_ratio", 1.0)
                 .add("mem_fragmentation_bytes", 0)
-                .add("mem_not_counted_for_evict", use.replicas())
-                .add("mem_replication_backlog", use.backlog())
-                .add("mem_total_replication_buffers", use.backlog() + use.replicas())
-                .add("mem_clients_slaves", use.replicas())
-                .add("mem_clients_normal", use.normalClients())
+                .add("mem_not_counted_for_evict", usage.replicas())
+                .add("mem_replication_backlog", usage.backlog())
+                .add("mem_total_replication_buffers", usage.backlog() + usage.replicas())
+                .add("mem_clients_slaves", usage.replicas())
+                .add("mem_clients_normal", usage.normalClients())
                 .add("mem_cluster_links", 0)
                 .add("mem_aof_buffer", 0)
                 .add("mem_allocator", "jvm")
@@ -94,7 +94,7 @@ final class MemoryInfo {
                 .add("lazyfreed_objects", engine.stats().lazilyFreed);
     }
 
-    private static String percent(long part, long whole) {
-        return InfoText.decimal(whole <= 0 ? 0 : 100.0 * part / whole) + "%";
+    private static String percent(long part, long total) {
+        return InfoText.decimal(total <= 0 ? 0 : 100.0 * part / total) + "%";
     }
 }

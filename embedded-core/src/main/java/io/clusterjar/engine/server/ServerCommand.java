@@ -13,17 +13,17 @@ import static io.clusterjar.command.CommandFlag.STALE;
 import static io.clusterjar.command.CommandFlag.STREAMS;
 
 import io.clusterjar.command.AclCategory;
-import io.clusterjar.command.CommandRow;
+import io.clusterjar.command.CommandDefinition;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
-import io.clusterjar.command.Secrets;
+import io.clusterjar.command.Redaction;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.protocol.Args;
 import java.util.BitSet;
 
 /** The definitions of the administrative commands. */
-enum ServerCommand implements CommandRow {
+enum ServerCommand implements CommandDefinition {
     INFO("info", -1, LOADING | STALE | SENTINEL, AclCategory.DANGEROUS),
     TIME("time", 1, LOADING | STALE | FAST, 0),
     MONITOR("monitor", 1, ADMIN | NOSCRIPT | LOADING | STALE | STREAMS, 0),
@@ -74,13 +74,13 @@ enum ServerCommand implements CommandRow {
     }
 
     @Override
-    public Secrets secrets() {
-        return this == CONFIG_SET ? ServerCommand::markValues : Secrets.NONE;
+    public Redaction redaction() {
+        return this == CONFIG_SET ? ServerCommand::markValues : Redaction.NONE;
     }
 
-    private static void markValues(Args args, BitSet words) {
-        for (int word = 3; word < args.count(); word += 2) {
-            words.set(word, ServerConfig.isSensitive(args.text(word - 1)));
+    private static void markValues(Args args, BitSet secrets) {
+        for (int index = 3; index < args.count(); index += 2) {
+            secrets.set(index, ServerConfig.isSensitive(args.text(index - 1)));
         }
     }
 }

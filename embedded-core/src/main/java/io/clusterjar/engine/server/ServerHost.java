@@ -42,7 +42,7 @@ public interface ServerHost {
     }
 
     /** Replaces the data with the AOF, for {@code DEBUG LOADAOF}. Without an AOF, the data set becomes empty. */
-    default void loadLog() {
+    default void loadAof() {
         throw new CommandError("ERR this node has no storage");
     }
 
@@ -87,5 +87,5 @@ public interface ServerHost {
     }
 
     /** Deletes a file that is private to this deployment. Other files are kept. */
-    default void forgetFile(String name) {}
+    default void deletePrivateFile(String name) {}
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.engine.server;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.command.Secrets;
+import io.clusterjar.command.Redaction;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Command;
 import io.clusterjar.engine.Connection;
@@ -15,10 +15,10 @@ import java.util.List;
 
 /** The commands that reached {@code slowlog-log-slower-than}, newest first. */
 final class SlowLog {
-    private static final int WORDS_LIMIT = 32;
-    private static final int WORD_BYTES_LIMIT = 128;
+    private static final int MAX_ARGS = 32;
+    private static final int MAX_ARG_BYTES = 128;
 
-    record Entry(long id, long timeSeconds, long micros, List<byte[]> words, String client, String name) {}
+    record Entry(long id, long timeSeconds, long micros, List<byte[]> args, String client, String name) {}
 
     private final Engine engine;
     private final Deque<Entry> entries = new ArrayDeque<>();
@@ -34,31 +34,31 @@ final class SlowLog {
                 nextId++,
                 engine.nowMs() / 1000,
                 spentNs / 1000,
-                words(command, args),
-                client.from(),
+                truncatedArgs(command, args),
+                client.remoteAddress(),
                 client.session().name()));
         trim();
     }
 
-    private static List<byte[]> words(Command command, Args args) {
-        List<byte[]> words = new ArrayList<>();
-        BitSet secrets = command.secretWords(args);
-        int shown = args.count() > WORDS_LIMIT ? WORDS_LIMIT - 1 : args.count();
+    private static List<byte[]> truncatedArgs(Command command, Args args) {
+        List<byte[]> result = new ArrayList<>();
+        BitSet secrets = command.secretArgs(args);
+        int shown = args.count() > MAX_ARGS ? MAX_ARGS - 1 : args.count();
         for (int i = 0; i < shown; i++) {
-            int more = args.length(i) - WORD_BYTES_LIMIT;
+            int more = args.length(i) - MAX_ARG_BYTES;
             if (secrets.get(i)) {
-                words.add(Bytes.latin1(Secrets.REDACTED));
+                result.add(Bytes.latin1(Redaction.REDACTED));
             } else if (more <= 0) {
-                words.add(args.copy(i));
+                result.add(args.copy(i));
             } else {
-                String text = Bytes.text(args.buffer(), args.offset(i), WORD_BYTES_LIMIT);
-                words.add(Bytes.latin1(text + "... (" + more + " more bytes)"));
+                String text = Bytes.text(args.buffer(), args.offset(i), MAX_ARG_BYTES);
+                result.add(Bytes.latin1(text + "... (" + more + " more bytes)"));
             }
         }
         if (shown < args.count()) {
-            words.add(Bytes.latin1("... (" + (args.count() - shown) + " more arguments)"));
+            result.add(Bytes.latin1("... (" + (args.count() - shown) + " more arguments)"));
         }
-        return words;
+        return result;
     }
 
     private void trim() {
@@ -88,7 +88,7 @@ final class SlowLog {
     }
 
     /** Clears the log and restarts the entry IDs. */
-    void beginAnew() {
+    void reset() {
         clear();
         nextId = 0;
     }

@@ -3,8 +3,8 @@ package io.clusterjar.engine.server;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
+import io.clusterjar.command.NumericArgs;
 import io.clusterjar.command.Reply;
-import io.clusterjar.command.Words;
 import java.util.List;
 
 /** The handlers of the {@code SLOWLOG} subcommands. */
@@ -19,7 +19,8 @@ final class SlowLogCommands {
         }
         long count = call.args().count() == 2
                 ? DEFAULT_COUNT
-                : Words.integer(call.args(), 2, -1, Long.MAX_VALUE, "ERR count should be greater than or equal to -1");
+                : NumericArgs.parseLong(
+                        call.args(), 2, -1, Long.MAX_VALUE, "ERR count should be greater than or equal to -1");
         List<SlowLog.Entry> entries = log.newest(count < 0 ? Long.MAX_VALUE : count);
         Reply reply = call.reply();
         reply.array(entries.size());
@@ -28,8 +29,8 @@ final class SlowLogCommands {
             reply.integer(entry.id());
             reply.integer(entry.timeSeconds());
             reply.integer(entry.micros());
-            reply.array(entry.words().size());
-            entry.words().forEach(reply::bulk);
+            reply.array(entry.args().size());
+            entry.args().forEach(reply::bulk);
             reply.bulk(entry.client());
             reply.bulk(entry.name());
         }

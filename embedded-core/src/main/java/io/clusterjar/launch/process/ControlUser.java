@@ -39,11 +39,11 @@ final class ControlUser {
         boolean exists = aclFile == null
                 ? config.users().stream().anyMatch(user -> defines("user " + user, "default"))
                 : Bytes.text(aclFile).lines().anyMatch(line -> defines(line, NAME));
-        return exists ? List.of(NAME, password) : ServerTalk.defaultCredentials(config);
+        return exists ? List.of(NAME, password) : ServerController.defaultCredentials(config);
     }
 
     private static boolean defines(String line, String user) {
-        String[] words = line.strip().split("\\s+", 3);
-        return words.length > 1 && words[0].equals("user") && words[1].equals(user);
+        String[] args = line.strip().split("\\s+", 3);
+        return args.length > 1 && args[0].equals("user") && args[1].equals(user);
     }
 }

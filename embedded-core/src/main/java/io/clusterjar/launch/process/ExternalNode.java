@@ -1,18 +1,18 @@
 package io.clusterjar.launch.process;
 
 import io.clusterjar.base.LazyLogger;
-import io.clusterjar.base.Warnings;
-import io.clusterjar.client.LocalStream;
+import io.clusterjar.base.SafeLog;
+import io.clusterjar.client.InProcessStream;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.Transport;
-import io.clusterjar.node.NodeLife;
 import io.clusterjar.node.NodePorts;
+import io.clusterjar.node.ProcessControl;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.time.Timers;
 import java.io.IOException;
@@ -26,90 +26,90 @@ import org.jspecify.annotations.Nullable;
  * An external server that outlives the deployment. Clients connect to it directly, so faults do not apply. It is
  * modified only if that is permitted, and its parameters and users are restored at the end.
  */
-final class ExternalNode extends AskedNode {
+final class ExternalNode extends RemoteNode {
     /** Interval at which waits are re-evaluated and the server is checked. */
-    private static final long LOOK_EVERY_MS = 20;
+    private static final long POLL_INTERVAL_MS = 20;
 
-    private final RunningServers servers;
+    private final ExternalServers servers;
     private final NodePorts ports;
-    private final NodeLife life;
+    private final ProcessControl control;
     private final Address address;
-    private final ServerTalk talk;
+    private final ServerController controller;
 
     /** The server's settings before the deployment started. */
-    private ServerTalk.Settings found = ServerTalk.Settings.NONE;
+    private ServerController.Settings originalSettings = ServerController.Settings.NONE;
 
     private boolean changed;
-    private Timers.@Nullable Timer next;
+    private Timers.@Nullable Timer pollTimer;
 
-    ExternalNode(RunningServers servers, NodePorts ports, Address address, NodeLife life) {
+    ExternalNode(ExternalServers servers, NodePorts ports, Address address, ProcessControl control) {
         this.servers = servers;
         this.ports = ports;
         this.address = address;
-        this.life = life;
-        talk = servers.talk(address, true);
+        this.control = control;
+        controller = servers.newController(address, true);
     }
 
     // ---- lifecycle
 
     @Override
-    public void beginAnew(ServerConfig first) {
-        servers.checkData(talk, address);
+    public void reset(ServerConfig initialConfig) {
+        servers.checkData(controller, address);
     }
 
-    /** Also called after each {@link #beginAnew}. */
+    /** Also called after each {@link #reset}. */
     @Override
     public void start() {
         try {
-            talk.open();
+            controller.open();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot connect to " + address + ": " + e.getMessage(), e);
         }
-        if (servers.mayChange()) {
+        if (servers.canModify()) {
             if (changed) {
-                talk.restoreParameters(found);
-                talk.restoreUsers(found);
+                controller.restoreParameters(originalSettings);
+                controller.restoreUsers(originalSettings);
             } else {
-                found = talk.settings();
+                originalSettings = controller.settings();
                 changed = true;
             }
-            talk.flush();
-            servers.tellWanted(talk, address);
+            controller.flush();
+            servers.applySettings(controller, address);
         }
-        if (next == null) {
-            next = ports.timers().after(LOOK_EVERY_MS, this::watch);
+        if (pollTimer == null) {
+            pollTimer = ports.timers().after(POLL_INTERVAL_MS, this::poll);
         }
     }
 
-    private void watch() {
-        next = null;
-        talk.report();
-        if (talk.isGone()) {
-            life.crash();
+    private void poll() {
+        pollTimer = null;
+        controller.report();
+        if (controller.isUnreachable()) {
+            control.crash();
             return;
         }
-        next = ports.timers().after(LOOK_EVERY_MS, this::watch);
+        pollTimer = ports.timers().after(POLL_INTERVAL_MS, this::poll);
     }
 
     /** Called when the deployment closes or the server has become unreachable. */
     @Override
-    public void died() {
-        if (next != null) {
-            next.cancel();
-            next = null;
+    public void onTerminated() {
+        if (pollTimer != null) {
+            pollTimer.cancel();
+            pollTimer = null;
         }
-        if (changed && !talk.isGone()) {
-            giveBack();
+        if (changed && !controller.isUnreachable()) {
+            restoreSettings();
         }
-        talk.end();
+        controller.close();
     }
 
-    private void giveBack() {
+    private void restoreSettings() {
         try {
-            talk.restoreParameters(found);
-            talk.restoreUsers(found);
+            controller.restoreParameters(originalSettings);
+            controller.restoreUsers(originalSettings);
         } catch (UncheckedIOException e) {
-            Warnings.log(
+            SafeLog.log(
                     LazyLogger.of(ExternalNode.class),
                     Level.WARNING,
                     address + ": cannot restore the original parameters and users. Restore them manually",
@@ -128,18 +128,18 @@ final class ExternalNode extends AskedNode {
     }
 
     @Override
-    public boolean listensAt(Address place) {
-        return servers.isSame(address, place);
+    public boolean listensAt(Address other) {
+        return servers.isSameServer(address, other);
     }
 
     @Override
-    public LocalStream connectLocally() {
-        return new LocalStream(address, this::takeClient);
+    public InProcessStream connectLocally() {
+        return new InProcessStream(address, this::acceptClient);
     }
 
-    private StreamHandler takeClient(Stream guest) {
-        Door door = new Door(address, StreamPlane.CLIENT, Transport.OWN_MACHINE);
-        return Relay.open(guest, handler -> ports.net().connect(door, handler), () -> {});
+    private StreamHandler acceptClient(Stream inbound) {
+        Listener listener = new Listener(address, StreamPlane.CLIENT, Transport.LOCAL_TCP);
+        return Relay.open(inbound, handler -> ports.net().connect(listener, handler), () -> {});
     }
 
     // ---- queries
@@ -149,13 +149,13 @@ final class ExternalNode extends AskedNode {
     public void replicateFrom(Address master) {}
 
     @Override
-    Report report() {
-        return talk.report();
+    ServerReport report() {
+        return controller.report();
     }
 
     @Override
-    public byte[] execute(Args words) {
-        return talk.execute(words);
+    public byte[] execute(Args args) {
+        return controller.execute(args);
     }
 
     @Override

@@ -1,18 +1,18 @@
 package io.clusterjar.launch.process;
 
-import io.clusterjar.client.LocalStream;
+import io.clusterjar.client.InProcessStream;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.Transport;
-import io.clusterjar.node.NodeLife;
 import io.clusterjar.node.NodePorts;
+import io.clusterjar.node.ProcessControl;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.time.Timers;
 import java.nio.charset.StandardCharsets;
@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>State queries bypass all faults.
  */
-final class ProcessNode extends AskedNode {
+final class ProcessNode extends RemoteNode {
     /** Interval at which waits are re-evaluated, because the server's own timers produce no events. */
-    private static final long LOOK_EVERY_MS = 20;
+    private static final long POLL_INTERVAL_MS = 20;
 
-    private final Processes processes;
+    private final ProcessServers processes;
     private final NodePorts ports;
-    private final NodeLife life;
-    private final HiddenServer server;
+    private final ProcessControl control;
+    private final ManagedProcess server;
     private final String source;
     private final String nodesFileName;
     private final String aclFileName;
@@ -45,15 +45,15 @@ final class ProcessNode extends AskedNode {
     /** The initial state in a new cluster; null for a standalone node or one that keeps its files. */
     private @Nullable Plan plan;
 
-    private @Nullable Address followed;
+    private @Nullable Address masterAddress;
     /** True if the next start must discard all state. */
-    private boolean anew;
+    private boolean resetPending;
     /** True if that reset needs no restart. */
-    private boolean keepsGoing;
+    private boolean reuseProcess;
     /** True until the replication stream to the replicas has started. */
-    private boolean nudges;
+    private boolean awaitsReplicationStream;
 
-    private Timers.@Nullable Timer next;
+    private Timers.@Nullable Timer pollTimer;
 
     /**
      * The initial state of a node in a new cluster.
@@ -62,38 +62,46 @@ final class ProcessNode extends AskedNode {
      */
     record Plan(byte[] nodesFile, boolean master, boolean hasReplicas) {}
 
-    ProcessNode(Processes processes, int number, NodePorts ports, ServerConfig config, Address address, NodeLife life) {
+    ProcessNode(
+            ProcessServers processes,
+            int number,
+            NodePorts ports,
+            ServerConfig config,
+            Address address,
+            ProcessControl control) {
         this.processes = processes;
         this.ports = ports;
-        this.life = life;
-        server = new HiddenServer(processes, config, ports.disk());
+        this.control = control;
+        server = new ManagedProcess(processes, config, ports.disk());
         source = SourceAddresses.of(number);
         nodesFileName = config.text(ConfigKey.CLUSTER_CONFIG_FILE);
         aclFileName = config.text(ConfigKey.ACLFILE);
         Net net = ports.net();
-        this.address = net.listen(Door.ofClients(address), this::takeClient).address();
+        this.address =
+                net.listen(Listener.ofClients(address), this::acceptClient).address();
         bus = config.flag(ConfigKey.CLUSTER_ENABLED)
                 ? net.listen(
-                                Door.ofBus(this.address.withPort(this.address.port() + Address.BUS_PORT_OFFSET), false),
-                                this::takePeer)
+                                Listener.ofBus(
+                                        this.address.withPort(this.address.port() + Address.BUS_PORT_OFFSET), false),
+                                this::acceptPeer)
                         .address()
                 : null;
-        net.speakFrom(source);
+        net.registerSourceAddress(source);
     }
 
     // ---- connections
 
-    private StreamHandler takeClient(Stream guest) {
-        return pass(guest, server.clientPort());
+    private StreamHandler acceptClient(Stream inbound) {
+        return relay(inbound, server.clientPort());
     }
 
-    private StreamHandler takePeer(Stream guest) {
-        return pass(guest, server.busPort());
+    private StreamHandler acceptPeer(Stream inbound) {
+        return relay(inbound, server.busPort());
     }
 
-    private StreamHandler pass(Stream guest, int port) {
-        Door door = new Door(address.withPort(port), StreamPlane.CLIENT, Transport.OWN_MACHINE);
-        return Relay.open(guest, handler -> ports.net().connect(door, handler), processes::passed);
+    private StreamHandler relay(Stream inbound, int port) {
+        Listener listener = new Listener(address.withPort(port), StreamPlane.CLIENT, Transport.LOCAL_TCP);
+        return Relay.open(inbound, handler -> ports.net().connect(listener, handler), processes::onTraffic);
     }
 
     @Override
@@ -109,40 +117,40 @@ final class ProcessNode extends AskedNode {
     }
 
     @Override
-    public LocalStream connectLocally() {
-        return new LocalStream(address, this::takeClient);
+    public InProcessStream connectLocally() {
+        return new InProcessStream(address, this::acceptClient);
     }
 
     // ---- lifecycle
 
     /** Makes the node a member of a new cluster at the next {@link #start()}. */
-    void adopt(Plan newPlan, boolean asItIs) {
-        anew = true;
-        keepsGoing = asItIs;
-        if (!asItIs) {
+    void assignPlan(Plan newPlan, boolean reuse) {
+        resetPending = true;
+        reuseProcess = reuse;
+        if (!reuse) {
             plan = newPlan;
         }
     }
 
     /** Returns true if the server is running and matches its plan, so that a reset only has to delete its data. */
-    boolean isAsPlanned() {
-        Plan wanted = plan;
-        if (wanted == null || !server.isRunning()) {
+    boolean matchesPlan() {
+        Plan expected = plan;
+        if (expected == null || !server.isRunning()) {
             return false;
         }
-        Report now = server.report();
-        return now.facts().master() == wanted.master
+        ServerReport now = server.report();
+        return now.status().master() == expected.master
                 && !now.openSlots()
-                && now.facts().clusterOk()
-                && (wanted.master || now.facts().linkUp())
-                && now.facts().suspected().isEmpty()
-                && now.facts().failed().isEmpty()
-                && ownSlots(wanted).equals(String.join(" ", now.facts().slots()))
-                && server.hasFirstUsers();
+                && now.status().clusterOk()
+                && (expected.master || now.status().linkUp())
+                && now.status().suspected().isEmpty()
+                && now.status().failed().isEmpty()
+                && plannedSlots(expected).equals(String.join(" ", now.status().slots()))
+                && server.hasInitialUsers();
     }
 
-    private static String ownSlots(Plan wanted) {
-        String line = new String(wanted.nodesFile, StandardCharsets.ISO_8859_1)
+    private static String plannedSlots(Plan expected) {
+        String line = new String(expected.nodesFile, StandardCharsets.ISO_8859_1)
                 .lines()
                 .findFirst()
                 .orElse("");
@@ -152,43 +160,43 @@ final class ProcessNode extends AskedNode {
     }
 
     @Override
-    public void beginAnew(ServerConfig first) {
-        followed = null;
-        anew = true;
-        keepsGoing = server.isRunning() && server.hasFirstUsers();
-        if (keepsGoing && bus == null) {
-            server.ask("REPLICAOF", "NO", "ONE");
+    public void reset(ServerConfig initialConfig) {
+        masterAddress = null;
+        resetPending = true;
+        reuseProcess = server.isRunning() && server.hasInitialUsers();
+        if (reuseProcess && bus == null) {
+            server.call("REPLICAOF", "NO", "ONE");
         }
     }
 
     @Override
     public void start() {
-        boolean begins = anew;
-        anew = false;
-        if (begins && keepsGoing && server.isRunning()) {
-            server.clean();
+        boolean reset = resetPending;
+        resetPending = false;
+        if (reset && reuseProcess && server.isRunning()) {
+            server.reset();
             return;
         }
         server.kill();
-        Plan first = begins ? plan : null;
-        if (begins) {
+        Plan initialPlan = reset ? plan : null;
+        if (reset) {
             server.wipe();
         }
-        if (first != null && first.nodesFile.length > 0) {
-            ports.disk().replace(nodesFileName, first.nodesFile);
+        if (initialPlan != null && initialPlan.nodesFile.length > 0) {
+            ports.disk().replace(nodesFileName, initialPlan.nodesFile);
         }
         copySharedAclFile();
         server.start(this::parameters);
-        nudges = first != null && first.hasReplicas;
-        if (next == null) {
-            next = ports.timers().after(LOOK_EVERY_MS, this::watch);
+        awaitsReplicationStream = initialPlan != null && initialPlan.hasReplicas;
+        if (pollTimer == null) {
+            pollTimer = ports.timers().after(POLL_INTERVAL_MS, this::poll);
         }
     }
 
     /** The server runs in its own directory, and ACL SAVE must not overwrite the user's file. */
     private void copySharedAclFile() {
         if (!aclFileName.isEmpty() && ports.disk().read(aclFileName) == null) {
-            byte[] shared = life.readFile(aclFileName);
+            byte[] shared = control.readFile(aclFileName);
             if (shared != null) {
                 ports.disk().replace(aclFileName, processes.controlUser().addTo(shared));
             }
@@ -207,79 +215,79 @@ final class ProcessNode extends AskedNode {
                     "cluster-announce-ip " + address.host(),
                     "cluster-announce-port " + address.port(),
                     "cluster-announce-bus-port " + announced.port()));
-        } else if (followed != null) {
-            lines.add("replicaof " + followed.host() + " " + followed.port());
+        } else if (masterAddress != null) {
+            lines.add("replicaof " + masterAddress.host() + " " + masterAddress.port());
         }
         return lines;
     }
 
     /** Checks that the process is alive and triggers the re-evaluation of waits. */
-    private void watch() {
-        next = null;
+    private void poll() {
+        pollTimer = null;
         if (!server.isRunning()) {
             if (server.exitCode() == 0) {
-                life.exit();
+                control.exit();
             } else {
-                life.crash();
+                control.crash();
             }
             return;
         }
-        processes.passed();
-        if (nudges) {
-            nudge();
+        processes.onTraffic();
+        if (awaitsReplicationStream) {
+            startReplicationStream();
         }
-        next = ports.timers().after(LOOK_EVERY_MS, this::watch);
+        pollTimer = ports.timers().after(POLL_INTERVAL_MS, this::poll);
     }
 
     /**
      * Starts the replication stream. Redis hides a replica from clients while its offset is 0, which lasts until the
      * first PING after ten seconds. FLUSHALL on an empty master advances the offset and changes nothing else.
      */
-    private void nudge() {
-        Report now = server.report();
-        if (now.facts().offset() > 0) {
-            nudges = false;
-        } else if (now.replicasOnline() && now.facts().keys() == 0) {
-            server.ask("FLUSHALL");
+    private void startReplicationStream() {
+        ServerReport now = server.report();
+        if (now.status().offset() > 0) {
+            awaitsReplicationStream = false;
+        } else if (now.replicasOnline() && now.status().keys() == 0) {
+            server.call("FLUSHALL");
         }
     }
 
     @Override
     public void close() {
-        rest();
+        stopPolling();
         server.stop();
     }
 
     @Override
-    public void standsStill(boolean stops) {
-        server.standsStill(stops);
+    public void setPaused(boolean suspend) {
+        server.setSuspended(suspend);
     }
 
     @Override
-    public void died() {
-        rest();
+    public void onTerminated() {
+        stopPolling();
         server.kill();
     }
 
-    private void rest() {
-        if (next != null) {
-            next.cancel();
-            next = null;
+    private void stopPolling() {
+        if (pollTimer != null) {
+            pollTimer.cancel();
+            pollTimer = null;
         }
     }
 
     // ---- queries
 
     @Override
-    public boolean listensAt(Address place) {
-        return place.equals(address);
+    public boolean listensAt(Address other) {
+        return other.equals(address);
     }
 
     @Override
     public void replicateFrom(Address master) {
-        followed = master;
+        masterAddress = master;
         if (server.isRunning()) {
-            server.ask("REPLICAOF", master.host(), Integer.toString(master.port()));
+            server.call("REPLICAOF", master.host(), Integer.toString(master.port()));
         }
     }
 
@@ -289,14 +297,14 @@ final class ProcessNode extends AskedNode {
     }
 
     @Override
-    Report report() {
+    ServerReport report() {
         return server.report();
     }
 
     @Override
-    public byte[] execute(Args words) {
-        byte[] reply = server.execute(words);
-        processes.passed();
+    public byte[] execute(Args args) {
+        byte[] reply = server.execute(args);
+        processes.onTraffic();
         return reply;
     }
 

@@ -10,12 +10,12 @@ final class Relay implements StreamHandler {
     /** Reading pauses while more than this is queued for the other side. */
     private static final long MAX_QUEUED_BYTES = 1024 * 1024;
 
-    private final Runnable traffic;
-    private @Nullable Stream here;
+    private final Runnable onTraffic;
+    private @Nullable Stream localStream;
     private @Nullable Relay other;
 
-    private Relay(Runnable traffic) {
-        this.traffic = traffic;
+    private Relay(Runnable onTraffic) {
+        this.onTraffic = onTraffic;
     }
 
     /** Opens the outbound connection. */
@@ -27,44 +27,44 @@ final class Relay implements StreamHandler {
     /**
      * Relays between {@code inbound} and the stream that {@code opener} connects.
      *
-     * @param traffic called whenever data or a close is relayed
+     * @param onTraffic called whenever data or a close is relayed
      * @return the handler for {@code inbound}
      */
-    static StreamHandler open(Stream guest, Opener opener, Runnable traffic) {
-        Relay front = new Relay(traffic);
-        Relay back = new Relay(traffic);
-        front.here = guest;
+    static StreamHandler open(Stream inbound, Opener opener, Runnable onTraffic) {
+        Relay front = new Relay(onTraffic);
+        Relay back = new Relay(onTraffic);
+        front.localStream = inbound;
         front.other = back;
         back.other = front;
-        back.here = opener.connect(back);
+        back.localStream = opener.connect(back);
         return front;
     }
 
     private static Stream of(@Nullable Relay relay) {
-        if (relay == null || relay.here == null) {
+        if (relay == null || relay.localStream == null) {
             throw new IllegalStateException("Received data before both ends of the relay were connected");
         }
-        return relay.here;
+        return relay.localStream;
     }
 
     @Override
     public void onData(Stream stream, byte[] bytes, int offset, int length) {
-        traffic.run();
+        onTraffic.run();
         Stream to = of(other);
         to.write(bytes, offset, length);
         if (to.queuedBytes() > MAX_QUEUED_BYTES) {
-            stream.receive(false);
+            stream.setReadEnabled(false);
         }
     }
 
     @Override
     public void onDrained(Stream stream) {
-        of(other).receive(true);
+        of(other).setReadEnabled(true);
     }
 
     @Override
     public void onClose(Stream stream, CloseCause cause) {
-        traffic.run();
+        onTraffic.run();
         if (cause == CloseCause.END_OF_STREAM) {
             of(other).close();
         } else {

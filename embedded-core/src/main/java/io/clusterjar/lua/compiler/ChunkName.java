@@ -19,7 +19,7 @@ final class ChunkName {
     }
 
     /** Returns the form used in syntax errors, which can be longer. */
-    static String whileCompiling(LuaString name) {
+    static String forSyntaxError(LuaString name) {
         return of(name, MAX_BYTES_WHILE_COMPILING);
     }
 
@@ -33,16 +33,18 @@ final class ChunkName {
             return Bytes.text(bytes, 1, Math.min(end - 1, maxBytes - 1));
         }
         if (end > 0 && bytes[0] == '@') {
-            int room = maxBytes - " '...' ".length() - 1;
+            int maxLength = maxBytes - " '...' ".length() - 1;
             int length = end - 1;
-            return length <= room ? Bytes.text(bytes, 1, length) : "..." + Bytes.text(bytes, end - room, room);
+            return length <= maxLength
+                    ? Bytes.text(bytes, 1, length)
+                    : "..." + Bytes.text(bytes, end - maxLength, maxLength);
         }
         int line = 0;
         while (line < end && bytes[line] != '\n' && bytes[line] != '\r') {
             line++;
         }
-        int room = maxBytes - " [string \"...\"] ".length() - 1;
-        String start = Bytes.text(bytes, 0, Math.min(line, room));
-        return "[string \"" + start + (line < end || line > room ? "...\"]" : "\"]");
+        int maxLength = maxBytes - " [string \"...\"] ".length() - 1;
+        String start = Bytes.text(bytes, 0, Math.min(line, maxLength));
+        return "[string \"" + start + (line < end || line > maxLength ? "...\"]" : "\"]");
     }
 }

@@ -21,13 +21,13 @@ class CodeWriter {
     private int[] code = new int[16];
     private int[] lines = new int[16];
     private int pc;
-    private final Map<Object, Integer> constantAt = new HashMap<>();
+    private final Map<Object, Integer> constantIndexes = new HashMap<>();
     private final List<@Nullable Object> constants = new ArrayList<>();
 
     /** The pc of the last jump target. */
     private int lastTarget = -1;
     /** Pending jumps to the next instruction. */
-    private int jumpsHere = NO_JUMP;
+    private int pendingJumps = NO_JUMP;
 
     private int firstFree;
     private int registers = 2;
@@ -35,7 +35,6 @@ class CodeWriter {
     CodeWriter(Lexer lexer) {
         this.lexer = lexer;
     }
-
 
     int pc() {
         return pc;
@@ -61,8 +60,8 @@ class CodeWriter {
     // ---- instructions
 
     int emit(int instruction, int line) {
-        patch(jumpsHere, pc, NO_REGISTER, pc);
-        jumpsHere = NO_JUMP;
+        patch(pendingJumps, pc, NO_REGISTER, pc);
+        pendingJumps = NO_JUMP;
         if (pc == code.length) {
             code = Arrays.copyOf(code, 2 * pc);
             lines = Arrays.copyOf(lines, 2 * pc);
@@ -92,15 +91,15 @@ class CodeWriter {
         return code[at];
     }
 
-    void change(int at, int instruction) {
+    void setInstruction(int at, int instruction) {
         code[at] = instruction;
     }
 
-    void lineOfLast(int line) {
+    void fixLine(int line) {
         lines[pc - 1] = line;
     }
 
-    void nil(int from, int count) {
+    void emitNil(int from, int count) {
         if (pc > lastTarget) { // no jump targets this instruction
             if (pc == 0) {
                 if (from >= activeLocals()) {
@@ -122,13 +121,13 @@ class CodeWriter {
         emit(Opcode.LOADNIL, from, from + count - 1, 0);
     }
 
-    void returns(int first, int count) {
+    void emitReturn(int first, int count) {
         emit(Opcode.RETURN, first, count + 1, 0);
     }
 
     void setList(int base, int stored, int toStore) {
         int batch = (stored - 1) / Opcode.FIELDS_PER_FLUSH + 1;
-        int b = toStore == Parser.OPEN ? 0 : toStore;
+        int b = toStore == LuaParser.MULTI_RETURN ? 0 : toStore;
         if (batch <= Opcode.MAX_C) {
             emit(Opcode.SETLIST, base, b, batch);
         } else {
@@ -141,9 +140,9 @@ class CodeWriter {
     // ---- jumps
 
     int jump() {
-        int waiting = jumpsHere; // pending jumps share this jump's target
-        jumpsHere = NO_JUMP;
-        return join(emitJump(Opcode.JMP, 0), waiting);
+        int pending = pendingJumps; // pending jumps share this jump's target
+        pendingJumps = NO_JUMP;
+        return concatJumps(emitJump(Opcode.JMP, 0), pending);
     }
 
     private int jumpIf(int opcode, int a, int b, int c) {
@@ -151,7 +150,7 @@ class CodeWriter {
         return jump();
     }
 
-    private void aim(int jump, int target) {
+    private void fixJump(int jump, int target) {
         int distance = target - (jump + 1);
         if (!Opcode.fitsSbx(distance)) {
             throw lexer.error("control structure too long");
@@ -165,28 +164,28 @@ class CodeWriter {
         return pc;
     }
 
-    private int following(int jump) {
+    private int nextJump(int jump) {
         int distance = Opcode.sbx(code[jump]);
         return distance == NO_JUMP ? NO_JUMP : jump + 1 + distance; // a jump to itself ends the list
     }
 
     /** Returns the pc of the test that controls a jump, or of the jump if it is unconditional. */
-    private int control(int jump) {
+    private int jumpControl(int jump) {
         return jump >= 1 && Opcode.isTest(Opcode.of(code[jump - 1])) ? jump - 1 : jump;
     }
 
     /** Returns true if any jump in the list does not produce a value. */
     private boolean needsValue(int list) {
-        for (int jump = list; jump != NO_JUMP; jump = following(jump)) {
-            if (Opcode.of(code[control(jump)]) != Opcode.TESTSET) {
+        for (int jump = list; jump != NO_JUMP; jump = nextJump(jump)) {
+            if (Opcode.of(code[jumpControl(jump)]) != Opcode.TESTSET) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean sendTested(int jump, int register) {
-        int at = control(jump);
+    private boolean patchTestRegister(int jump, int register) {
+        int at = jumpControl(jump);
         int test = code[at];
         if (Opcode.of(test) != Opcode.TESTSET) {
             return false;
@@ -197,9 +196,9 @@ class CodeWriter {
         return true;
     }
 
-    private void dropValues(int list) {
-        for (int jump = list; jump != NO_JUMP; jump = following(jump)) {
-            sendTested(jump, NO_REGISTER);
+    private void removeValues(int list) {
+        for (int jump = list; jump != NO_JUMP; jump = nextJump(jump)) {
+            patchTestRegister(jump, NO_REGISTER);
         }
     }
 
@@ -210,8 +209,8 @@ class CodeWriter {
     private void patch(int list, int withValue, int register, int without) {
         int jump = list;
         while (jump != NO_JUMP) {
-            int next = following(jump);
-            aim(jump, sendTested(jump, register) ? withValue : without);
+            int next = nextJump(jump);
+            fixJump(jump, patchTestRegister(jump, register) ? withValue : without);
             jump = next;
         }
     }
@@ -226,20 +225,20 @@ class CodeWriter {
 
     void patchHere(int list) {
         label();
-        jumpsHere = join(jumpsHere, list);
+        pendingJumps = concatJumps(pendingJumps, list);
     }
 
-    int join(int list, int more) {
+    int concatJumps(int list, int more) {
         if (more == NO_JUMP) {
             return list;
         } else if (list == NO_JUMP) {
             return more;
         }
         int last = list;
-        for (int next = following(last); next != NO_JUMP; next = following(last)) {
+        for (int next = nextJump(last); next != NO_JUMP; next = nextJump(last)) {
             last = next;
         }
-        aim(last, more);
+        fixJump(last, more);
         return list;
     }
 
@@ -258,12 +257,12 @@ class CodeWriter {
     }
 
     void checkRegisters(int count) {
-        int wanted = firstFree + count;
-        if (wanted > registers) {
-            if (wanted >= MAX_REGISTERS) {
+        int required = firstFree + count;
+        if (required > registers) {
+            if (required >= MAX_REGISTERS) {
                 throw lexer.error("function or expression too complex");
             }
-            registers = wanted;
+            registers = required;
         }
     }
 
@@ -288,7 +287,7 @@ class CodeWriter {
     // ---- constants
 
     private int constant(Object key, @Nullable Object value) {
-        return constantAt.computeIfAbsent(key, none -> {
+        return constantIndexes.computeIfAbsent(key, none -> {
             if (constants.size() == Opcode.MAX_BX) {
                 throw lexer.error("constant table overflow", Lexer.NO_TOKEN);
             }
@@ -319,33 +318,33 @@ class CodeWriter {
 
     void setOneResult(Expression e) {
         if (e.kind == Expression.Kind.CALL) {
-            e.become(Expression.Kind.FIXED, Opcode.a(code[e.info]));
+            e.changeKind(Expression.Kind.FIXED, Opcode.a(code[e.info]));
         } else if (e.kind == Expression.Kind.VARARG) {
             code[e.info] = Opcode.withB(code[e.info], 2);
-            e.become(Expression.Kind.RELOCATABLE, e.info);
+            e.changeKind(Expression.Kind.RELOCATABLE, e.info);
         }
     }
 
     /** Emits the load of a variable, turning the expression into a value ({@code luaK_dischargevars}). */
-    void readVariable(Expression e) {
+    void dischargeVars(Expression e) {
         switch (e.kind) {
-            case LOCAL -> e.become(Expression.Kind.FIXED, e.info);
-            case UPVALUE -> e.become(Expression.Kind.RELOCATABLE, emit(Opcode.GETUPVAL, 0, e.info, 0));
-            case GLOBAL -> e.become(Expression.Kind.RELOCATABLE, emitWide(Opcode.GETGLOBAL, 0, e.info));
+            case LOCAL -> e.changeKind(Expression.Kind.FIXED, e.info);
+            case UPVALUE -> e.changeKind(Expression.Kind.RELOCATABLE, emit(Opcode.GETUPVAL, 0, e.info, 0));
+            case GLOBAL -> e.changeKind(Expression.Kind.RELOCATABLE, emitWide(Opcode.GETGLOBAL, 0, e.info));
             case INDEXED -> {
                 free(e.key);
                 free(e.info);
-                e.become(Expression.Kind.RELOCATABLE, emit(Opcode.GETTABLE, 0, e.info, e.key));
+                e.changeKind(Expression.Kind.RELOCATABLE, emit(Opcode.GETTABLE, 0, e.info, e.key));
             }
             case CALL, VARARG -> setOneResult(e);
             default -> {} // already a value
         }
     }
 
-    private void valueInto(Expression e, int register) {
-        readVariable(e);
+    private void dischargeToRegister(Expression e, int register) {
+        dischargeVars(e);
         switch (e.kind) {
-            case NIL -> nil(register, 1);
+            case NIL -> emitNil(register, 1);
             case TRUE -> emit(Opcode.LOADBOOL, register, 1, 0);
             case FALSE -> emit(Opcode.LOADBOOL, register, 0, 0);
             case CONSTANT -> emitWide(Opcode.LOADK, register, e.info);
@@ -360,13 +359,13 @@ class CodeWriter {
                 return; // no value to store
             }
         }
-        e.become(Expression.Kind.FIXED, register);
+        e.changeKind(Expression.Kind.FIXED, register);
     }
 
-    private void valueIntoAny(Expression e) {
+    private void dischargeToAnyRegister(Expression e) {
         if (e.kind != Expression.Kind.FIXED) {
             reserve(1);
-            valueInto(e, firstFree - 1);
+            dischargeToRegister(e, firstFree - 1);
         }
     }
 
@@ -375,54 +374,54 @@ class CodeWriter {
         return emit(Opcode.LOADBOOL, register, value, skip);
     }
 
-    private void into(Expression e, int register) {
-        valueInto(e, register);
+    private void toRegister(Expression e, int register) {
+        dischargeToRegister(e, register);
         if (e.kind == Expression.Kind.JUMP) {
-            e.whenTrue = join(e.whenTrue, e.info);
+            e.trueJumps = concatJumps(e.trueJumps, e.info);
         }
         if (e.hasJumps()) {
             int toFalse = NO_JUMP;
             int toTrue = NO_JUMP;
-            if (needsValue(e.whenTrue) || needsValue(e.whenFalse)) {
+            if (needsValue(e.trueJumps) || needsValue(e.falseJumps)) {
                 int past = e.kind == Expression.Kind.JUMP ? NO_JUMP : jump();
                 toFalse = loadBoolean(register, 0, 1);
                 toTrue = loadBoolean(register, 1, 0);
                 patchHere(past);
             }
             int end = label();
-            patch(e.whenFalse, end, register, toFalse);
-            patch(e.whenTrue, end, register, toTrue);
+            patch(e.falseJumps, end, register, toFalse);
+            patch(e.trueJumps, end, register, toTrue);
         }
         e.set(Expression.Kind.FIXED, register);
     }
 
-    void intoNext(Expression e) {
-        readVariable(e);
+    void toNextRegister(Expression e) {
+        dischargeVars(e);
         free(e);
         reserve(1);
-        into(e, firstFree - 1);
+        toRegister(e, firstFree - 1);
     }
 
-    int intoAny(Expression e) {
-        readVariable(e);
+    int toAnyRegister(Expression e) {
+        dischargeVars(e);
         if (e.kind == Expression.Kind.FIXED) {
             if (!e.hasJumps()) {
                 return e.info;
             }
             if (e.info >= activeLocals()) {
-                into(e, e.info);
+                toRegister(e, e.info);
                 return e.info;
             }
         }
-        intoNext(e);
+        toNextRegister(e);
         return e.info;
     }
 
     void asValue(Expression e) {
         if (e.hasJumps()) {
-            intoAny(e);
+            toAnyRegister(e);
         } else {
-            readVariable(e);
+            dischargeVars(e);
         }
     }
 
@@ -439,25 +438,25 @@ class CodeWriter {
                         default -> -1;
                     };
             if (at >= 0) {
-                e.become(Expression.Kind.CONSTANT, at);
+                e.changeKind(Expression.Kind.CONSTANT, at);
                 return at | Opcode.CONSTANT;
             }
         }
         if (e.kind == Expression.Kind.CONSTANT && e.info <= Opcode.MAX_OPERAND_CONSTANT) {
             return e.info | Opcode.CONSTANT;
         }
-        return intoAny(e);
+        return toAnyRegister(e);
     }
 
     void store(Expression variable, Expression value) {
         switch (variable.kind) {
             case LOCAL -> {
                 free(value);
-                into(value, variable.info);
+                toRegister(value, variable.info);
                 return;
             }
-            case UPVALUE -> emit(Opcode.SETUPVAL, intoAny(value), variable.info, 0);
-            case GLOBAL -> emitWide(Opcode.SETGLOBAL, intoAny(value), variable.info);
+            case UPVALUE -> emit(Opcode.SETUPVAL, toAnyRegister(value), variable.info, 0);
+            case GLOBAL -> emitWide(Opcode.SETGLOBAL, toAnyRegister(value), variable.info);
             case INDEXED -> {
                 int from = operand(value);
                 emit(Opcode.SETTABLE, variable.info, variable.key, from);
@@ -468,14 +467,14 @@ class CodeWriter {
     }
 
     void self(Expression object, Expression method) {
-        intoAny(object);
+        toAnyRegister(object);
         free(object);
         int function = firstFree;
         reserve(2);
         int name = operand(method);
         emit(Opcode.SELF, function, object.info, name);
         free(method);
-        object.become(Expression.Kind.FIXED, function);
+        object.changeKind(Expression.Kind.FIXED, function);
     }
 
     void index(Expression table, Expression key) {
@@ -486,7 +485,7 @@ class CodeWriter {
     // ---- conditions
 
     private void invert(Expression e) {
-        int at = control(e.info);
+        int at = jumpControl(e.info);
         code[at] = Opcode.withA(code[at], Opcode.a(code[at]) == 0 ? 1 : 0);
     }
 
@@ -496,14 +495,14 @@ class CodeWriter {
             pc--;
             return jumpIf(Opcode.TEST, Opcode.b(not), 0, condition ? 0 : 1);
         }
-        valueIntoAny(e);
+        dischargeToAnyRegister(e);
         free(e);
         return jumpIf(Opcode.TESTSET, NO_REGISTER, e.info, condition ? 1 : 0);
     }
 
     /** Emits code that falls through if the expression is true ({@code luaK_goiftrue}). */
-    void goOnWhenTrue(Expression e) {
-        readVariable(e);
+    void goIfTrue(Expression e) {
+        dischargeVars(e);
         int jump =
                 switch (e.kind) {
                     case CONSTANT, NUMBER, TRUE -> NO_JUMP;
@@ -513,55 +512,55 @@ class CodeWriter {
                     }
                     default -> jumpWhen(e, false);
                 };
-        e.whenFalse = join(e.whenFalse, jump);
-        patchHere(e.whenTrue);
-        e.whenTrue = NO_JUMP;
+        e.falseJumps = concatJumps(e.falseJumps, jump);
+        patchHere(e.trueJumps);
+        e.trueJumps = NO_JUMP;
     }
 
-    private void goOnWhenFalse(Expression e) {
-        readVariable(e);
+    private void goIfFalse(Expression e) {
+        dischargeVars(e);
         int jump =
                 switch (e.kind) {
                     case NIL, FALSE -> NO_JUMP;
                     case JUMP -> e.info;
                     default -> jumpWhen(e, true);
                 };
-        e.whenTrue = join(e.whenTrue, jump);
-        patchHere(e.whenFalse);
-        e.whenFalse = NO_JUMP;
+        e.trueJumps = concatJumps(e.trueJumps, jump);
+        patchHere(e.falseJumps);
+        e.falseJumps = NO_JUMP;
     }
 
     // ---- operators
 
     void not(Expression e) {
-        readVariable(e);
+        dischargeVars(e);
         switch (e.kind) {
-            case NIL, FALSE -> e.become(Expression.Kind.TRUE, 0);
-            case CONSTANT, NUMBER, TRUE -> e.become(Expression.Kind.FALSE, 0);
+            case NIL, FALSE -> e.changeKind(Expression.Kind.TRUE, 0);
+            case CONSTANT, NUMBER, TRUE -> e.changeKind(Expression.Kind.FALSE, 0);
             case JUMP -> invert(e);
             case RELOCATABLE, FIXED -> {
-                valueIntoAny(e);
+                dischargeToAnyRegister(e);
                 free(e);
-                e.become(Expression.Kind.RELOCATABLE, emit(Opcode.NOT, 0, e.info, 0));
+                e.changeKind(Expression.Kind.RELOCATABLE, emit(Opcode.NOT, 0, e.info, 0));
             }
             default -> throw new AssertionError(e.kind);
         }
-        int jumps = e.whenFalse;
-        e.whenFalse = e.whenTrue;
-        e.whenTrue = jumps;
-        dropValues(e.whenFalse);
-        dropValues(e.whenTrue);
+        int jumps = e.falseJumps;
+        e.falseJumps = e.trueJumps;
+        e.trueJumps = jumps;
+        removeValues(e.falseJumps);
+        removeValues(e.trueJumps);
     }
 
     void minus(Expression e) {
-        if (!e.isPlainNumber()) {
-            intoAny(e);
+        if (!e.isNumeral()) {
+            toAnyRegister(e);
         }
         arithmetic(Opcode.UNM, e, new Expression(Expression.Kind.NUMBER, 0));
     }
 
     void length(Expression e) {
-        intoAny(e);
+        toAnyRegister(e);
         arithmetic(Opcode.LEN, e, new Expression(Expression.Kind.NUMBER, 0));
     }
 
@@ -579,7 +578,7 @@ class CodeWriter {
     }
 
     private void arithmetic(int opcode, Expression a, Expression b) {
-        if (a.isPlainNumber() && b.isPlainNumber()) {
+        if (a.isNumeral() && b.isNumeral()) {
             double result = fold(opcode, a.number, b.number);
             if (!Double.isNaN(result)) {
                 a.number = result;
@@ -595,7 +594,7 @@ class CodeWriter {
             free(b);
             free(a);
         }
-        a.become(Expression.Kind.RELOCATABLE, emit(opcode, 0, first, second));
+        a.changeKind(Expression.Kind.RELOCATABLE, emit(opcode, 0, first, second));
     }
 
     private void comparison(int opcode, boolean condition, Expression a, Expression b) {
@@ -605,17 +604,17 @@ class CodeWriter {
         free(a);
         boolean swap = !condition && opcode != Opcode.EQ; // a > b is b < a
         int jump = jumpIf(opcode, condition || swap ? 1 : 0, swap ? second : first, swap ? first : second);
-        a.become(Expression.Kind.JUMP, jump);
+        a.changeKind(Expression.Kind.JUMP, jump);
     }
 
     /** Prepares the first operand before the second is parsed. */
     void infix(Operator operator, Expression first) {
         switch (operator) {
-            case AND -> goOnWhenTrue(first);
-            case OR -> goOnWhenFalse(first);
-            case CONCAT -> intoNext(first); // the operands must be in consecutive registers
+            case AND -> goIfTrue(first);
+            case OR -> goIfFalse(first);
+            case CONCAT -> toNextRegister(first); // the operands must be in consecutive registers
             default -> {
-                if (!operator.isArithmetic() || !first.isPlainNumber()) {
+                if (!operator.isArithmetic() || !first.isNumeral()) {
                     operand(first);
                 }
             }
@@ -626,13 +625,13 @@ class CodeWriter {
     void postfix(Operator operator, Expression first, Expression second) {
         switch (operator) {
             case AND -> {
-                readVariable(second);
-                second.whenFalse = join(second.whenFalse, first.whenFalse);
+                dischargeVars(second);
+                second.falseJumps = concatJumps(second.falseJumps, first.falseJumps);
                 first.copy(second);
             }
             case OR -> {
-                readVariable(second);
-                second.whenTrue = join(second.whenTrue, first.whenTrue);
+                dischargeVars(second);
+                second.trueJumps = concatJumps(second.trueJumps, first.trueJumps);
                 first.copy(second);
             }
             case CONCAT -> concatenation(first, second);
@@ -647,9 +646,9 @@ class CodeWriter {
         if (second.kind == Expression.Kind.RELOCATABLE && Opcode.of(code[second.info]) == Opcode.CONCAT) {
             free(first);
             code[second.info] = Opcode.withB(code[second.info], first.info);
-            first.become(Expression.Kind.RELOCATABLE, second.info);
+            first.changeKind(Expression.Kind.RELOCATABLE, second.info);
         } else {
-            intoNext(second);
+            toNextRegister(second);
             arithmetic(Opcode.CONCAT, first, second);
         }
     }

@@ -41,8 +41,8 @@ final class Expression {
     int info;
     int key;
     double number;
-    int whenTrue = NO_JUMP;
-    int whenFalse = NO_JUMP;
+    int trueJumps = NO_JUMP;
+    int falseJumps = NO_JUMP;
 
     Expression() {}
 
@@ -53,12 +53,12 @@ final class Expression {
     void set(Kind newKind, int newInfo) {
         kind = newKind;
         info = newInfo;
-        whenTrue = NO_JUMP;
-        whenFalse = NO_JUMP;
+        trueJumps = NO_JUMP;
+        falseJumps = NO_JUMP;
     }
 
     /** Changes the kind but keeps the jump lists. */
-    void become(Kind newKind, int newInfo) {
+    void changeKind(Kind newKind, int newInfo) {
         kind = newKind;
         info = newInfo;
     }
@@ -68,20 +68,20 @@ final class Expression {
         info = other.info;
         key = other.key;
         number = other.number;
-        whenTrue = other.whenTrue;
-        whenFalse = other.whenFalse;
+        trueJumps = other.trueJumps;
+        falseJumps = other.falseJumps;
     }
 
     boolean hasJumps() {
-        return whenTrue != whenFalse;
+        return trueJumps != falseJumps;
     }
 
-    boolean isPlainNumber() {
+    boolean isNumeral() {
         return kind == Kind.NUMBER && !hasJumps();
     }
 
     /** Returns true if the expression can yield any number of values. */
-    boolean isOpen() {
+    boolean isMultiValue() {
         return kind == Kind.CALL || kind == Kind.VARARG;
     }
 }

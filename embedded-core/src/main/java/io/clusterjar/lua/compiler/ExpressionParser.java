@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses expressions, including function bodies and table constructors, and provides the token helpers for
- * {@link Parser}.
+ * {@link LuaParser}.
  */
 abstract class ExpressionParser {
     /** A variable number of values ({@code LUA_MULTRET}). */
-    static final int OPEN = -1;
+    static final int MULTI_RETURN = -1;
     /** Limit on syntactic nesting plus nested C calls ({@code LUAI_MAXCCALLS}). */
     static final int MAX_DEPTH = 200;
 
@@ -31,13 +31,13 @@ abstract class ExpressionParser {
 
     // ---- token helpers
 
-    final void deeper() {
+    final void enterLevel() {
         if (++depth > MAX_DEPTH) {
             throw lexer.error("chunk has too many syntax levels", Lexer.NO_TOKEN);
         }
     }
 
-    final void shallower() {
+    final void leaveLevel() {
         depth--;
     }
 
@@ -92,17 +92,17 @@ abstract class ExpressionParser {
         int count = 1;
         expression(last);
         while (skip(',')) {
-            scope.intoNext(last);
+            scope.toNextRegister(last);
             expression(last);
             count++;
         }
         return count;
     }
 
-    final void expressionIntoNext() {
+    final void expressionToNextRegister() {
         Expression e = new Expression();
         expression(e);
-        scope.intoNext(e);
+        scope.toNextRegister(e);
     }
 
     /**
@@ -111,7 +111,7 @@ abstract class ExpressionParser {
      */
     final void adjust(int wanted, int count, Expression last) {
         int missing = wanted - count;
-        if (last.isOpen()) {
+        if (last.isMultiValue()) {
             missing = Math.max(0, missing + 1); // it supplies its own value and the missing ones
             scope.setResults(last, missing);
             if (missing > 1) {
@@ -120,12 +120,12 @@ abstract class ExpressionParser {
             return;
         }
         if (last.kind != Kind.VOID) {
-            scope.intoNext(last);
+            scope.toNextRegister(last);
         }
         if (missing > 0) {
             int register = scope.firstFree();
             scope.reserve(missing);
-            scope.nil(register, missing);
+            scope.emitNil(register, missing);
         }
     }
 
@@ -139,7 +139,7 @@ abstract class ExpressionParser {
      * Parses operators with a priority above {@code limit}. Returns the first operator that is not consumed, or null.
      */
     private @Nullable Operator binary(Expression into, int limit) {
-        deeper();
+        enterLevel();
         switch (lexer.token()) {
             case Lexer.NOT -> {
                 operand(into);
@@ -164,7 +164,7 @@ abstract class ExpressionParser {
             scope.postfix(operator, into, second);
             operator = next;
         }
-        shallower();
+        leaveLevel();
         return operator;
     }
 
@@ -214,7 +214,7 @@ abstract class ExpressionParser {
                 lexer.next();
                 expression(into);
                 expectMatch(')', '(', line);
-                scope.readVariable(into);
+                scope.dischargeVars(into);
             }
             case Lexer.NAME -> scope.resolve(name(), into);
             default -> throw lexer.error("unexpected symbol");
@@ -228,7 +228,7 @@ abstract class ExpressionParser {
             switch (lexer.token()) {
                 case '.' -> field(into);
                 case '[' -> {
-                    scope.intoAny(into);
+                    scope.toAnyRegister(into);
                     Expression key = new Expression();
                     bracketed(key);
                     scope.index(into, key);
@@ -241,7 +241,7 @@ abstract class ExpressionParser {
                     call(into);
                 }
                 case '(', Lexer.STRING, '{' -> {
-                    scope.intoNext(into);
+                    scope.toNextRegister(into);
                     call(into);
                 }
                 default -> {
@@ -252,7 +252,7 @@ abstract class ExpressionParser {
     }
 
     final void field(Expression into) {
-        scope.intoAny(into);
+        scope.toAnyRegister(into);
         lexer.next();
         Expression key = new Expression();
         constant(key, name());
@@ -277,7 +277,7 @@ abstract class ExpressionParser {
                 lexer.next();
                 if (lexer.token() != ')') {
                     expressions(arguments);
-                    scope.setResults(arguments, OPEN);
+                    scope.setResults(arguments, MULTI_RETURN);
                 }
                 expectMatch(')', '(', line);
             }
@@ -289,15 +289,15 @@ abstract class ExpressionParser {
             default -> throw lexer.error("function arguments expected");
         }
         int base = function.info;
-        int count = OPEN;
-        if (!arguments.isOpen()) {
+        int count = MULTI_RETURN;
+        if (!arguments.isMultiValue()) {
             if (arguments.kind != Kind.VOID) {
-                scope.intoNext(arguments);
+                scope.toNextRegister(arguments);
             }
             count = scope.firstFree() - (base + 1);
         }
         function.set(Kind.CALL, scope.emit(Opcode.CALL, base, count + 1, 2));
-        scope.lineOfLast(line);
+        scope.fixLine(line);
         scope.firstFree(base + 1); // the call replaces the function and its arguments with one result
     }
 
@@ -350,8 +350,8 @@ abstract class ExpressionParser {
         /** The last list item, not yet stored. */
         final Expression last = new Expression();
 
-        int listed;
-        int named;
+        int arrayCount;
+        int hashCount;
         int toStore;
 
         Fields(Expression table) {
@@ -364,26 +364,26 @@ abstract class ExpressionParser {
         int at = scope.emit(Opcode.NEWTABLE, 0, 0, 0);
         Fields fields = new Fields(into);
         into.set(Kind.RELOCATABLE, at);
-        scope.intoNext(into);
+        scope.toNextRegister(into);
         expect('{');
         do {
             if (lexer.token() == '}') {
                 break;
             }
-            storeFull(fields);
+            closeListField(fields);
             if (lexer.token() == '[' || lexer.token() == Lexer.NAME && lexer.lookAhead() == '=') {
                 namedField(fields);
             } else {
                 expression(fields.last);
-                fields.listed++;
+                fields.arrayCount++;
                 fields.toStore++;
             }
         } while (skip(',') || skip(';'));
         expectMatch('}', '{', line);
-        storeLast(fields);
+        lastListField(fields);
         int instruction = scope.code(at);
-        instruction = Opcode.withB(instruction, Opcode.floatingByte(fields.listed));
-        scope.change(at, Opcode.withC(instruction, Opcode.floatingByte(fields.named)));
+        instruction = Opcode.withB(instruction, Opcode.floatingByte(fields.arrayCount));
+        scope.setInstruction(at, Opcode.withC(instruction, Opcode.floatingByte(fields.hashCount)));
     }
 
     private void namedField(Fields fields) {
@@ -394,7 +394,7 @@ abstract class ExpressionParser {
         } else {
             bracketed(key);
         }
-        fields.named++;
+        fields.hashCount++;
         expect('=');
         int at = scope.operand(key);
         Expression value = new Expression();
@@ -404,31 +404,31 @@ abstract class ExpressionParser {
         scope.firstFree(register);
     }
 
-    private void storeFull(Fields fields) {
+    private void closeListField(Fields fields) {
         if (fields.last.kind == Kind.VOID) {
             return;
         }
-        scope.intoNext(fields.last);
+        scope.toNextRegister(fields.last);
         fields.last.set(Kind.VOID, 0);
         if (fields.toStore == Opcode.FIELDS_PER_FLUSH) {
-            scope.setList(fields.table.info, fields.listed, fields.toStore);
+            scope.setList(fields.table.info, fields.arrayCount, fields.toStore);
             fields.toStore = 0;
         }
     }
 
-    private void storeLast(Fields fields) {
+    private void lastListField(Fields fields) {
         if (fields.toStore == 0) {
             return;
         }
-        if (fields.last.isOpen()) {
-            scope.setResults(fields.last, OPEN);
-            scope.setList(fields.table.info, fields.listed, OPEN);
-            fields.listed--; // its number of values is unknown
+        if (fields.last.isMultiValue()) {
+            scope.setResults(fields.last, MULTI_RETURN);
+            scope.setList(fields.table.info, fields.arrayCount, MULTI_RETURN);
+            fields.arrayCount--; // its number of values is unknown
         } else {
             if (fields.last.kind != Kind.VOID) {
-                scope.intoNext(fields.last);
+                scope.toNextRegister(fields.last);
             }
-            scope.setList(fields.table.info, fields.listed, fields.toStore);
+            scope.setList(fields.table.info, fields.arrayCount, fields.toStore);
         }
     }
 }

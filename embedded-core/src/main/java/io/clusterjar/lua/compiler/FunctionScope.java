@@ -63,7 +63,7 @@ final class FunctionScope extends CodeWriter {
 
     Prototype finish(int lastLine) {
         endLocals(0);
-        returns(0, 0);
+        emitReturn(0, 0);
         List<Prototype.Local> locals = new ArrayList<>();
         for (Variable variable : variables) {
             locals.add(new Prototype.Local(variable.name, variable.from, variable.to));
@@ -90,8 +90,8 @@ final class FunctionScope extends CodeWriter {
 
     void checkLimit(int value, int limit, String what) {
         if (value > limit) {
-            String who = line == 0 ? "main function" : "function at line " + line;
-            throw lexer.error(who + " has more than " + limit + " " + what, Lexer.NO_TOKEN);
+            String function = line == 0 ? "main function" : "function at line " + line;
+            throw lexer.error(function + " has more than " + limit + " " + what, Lexer.NO_TOKEN);
         }
     }
 
@@ -120,7 +120,7 @@ final class FunctionScope extends CodeWriter {
     }
 
     /** Starts the debug range of the newest local at the current pc. */
-    void newestKnownFromHere() {
+    void restartNewestLocal() {
         active.get(activeCount - 1).from = pc();
     }
 
@@ -163,12 +163,12 @@ final class FunctionScope extends CodeWriter {
     }
 
     private void capture(int register) {
-        Block of = block;
-        while (of != null && of.locals > register) {
-            of = of.outer;
+        Block owner = block;
+        while (owner != null && owner.locals > register) {
+            owner = owner.outer;
         }
-        if (of != null) {
-            of.captured = true;
+        if (owner != null) {
+            owner.captured = true;
         }
     }
 
@@ -184,7 +184,6 @@ final class FunctionScope extends CodeWriter {
         captures.add(new Capture(local, in.info, name));
         return captures.size() - 1;
     }
-
 
     void closure(Prototype function, FunctionScope compiled, Expression into) {
         functions.add(function);
@@ -227,6 +226,6 @@ final class FunctionScope extends CodeWriter {
         if (captured) {
             emit(Opcode.CLOSE, loop.locals, 0, 0);
         }
-        loop.breaks = join(loop.breaks, jump());
+        loop.breaks = concatJumps(loop.breaks, jump());
     }
 }

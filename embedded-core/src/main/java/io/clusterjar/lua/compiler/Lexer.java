@@ -135,9 +135,8 @@ final class Lexer {
         chunk = ChunkName.of(name);
         this.pieces = pieces;
         source = pieces.get();
-        step();
+        advance();
     }
-
 
     /** Returns the chunk name used in run-time errors. */
     String chunk() {
@@ -192,12 +191,12 @@ final class Lexer {
     }
 
     LuaError error(String message, int near) {
-        String where = ChunkName.whileCompiling(name) + ":" + line + ": " + message;
-        String text = near == NO_TOKEN ? where : where + " near '" + seen(near) + "'";
-        return LuaError.settled(LuaString.of(Bytes.latin1(text)));
+        String where = ChunkName.forSyntaxError(name) + ":" + line + ": " + message;
+        String text = near == NO_TOKEN ? where : where + " near '" + tokenText(near) + "'";
+        return LuaError.handled(LuaString.of(Bytes.latin1(text)));
     }
 
-    private String seen(int near) {
+    private String tokenText(int near) {
         return near == NAME || near == STRING || near == NUMBER ? buffer.text() : text(near);
     }
 
@@ -211,8 +210,7 @@ final class Lexer {
                 : new String(new byte[] {(byte) token}, StandardCharsets.ISO_8859_1);
     }
 
-
-    private void step() {
+    private void advance() {
         current = position < source.length ? source[position++] & 0xff : nextPiece();
     }
 
@@ -226,9 +224,9 @@ final class Lexer {
         buffer.write(character);
     }
 
-    private void saveAndStep() {
+    private void saveAndAdvance() {
         buffer.write(current);
-        step();
+        advance();
     }
 
     private boolean isNewLine() {
@@ -237,9 +235,9 @@ final class Lexer {
 
     private void newLine() {
         int old = current;
-        step();
+        advance();
         if (isNewLine() && current != old) {
-            step(); // \n\r or \r\n
+            advance(); // \n\r or \r\n
         }
         line++;
     }
@@ -248,7 +246,7 @@ final class Lexer {
         return c >= '0' && c <= '9';
     }
 
-    private static boolean isWord(int c) {
+    private static boolean isNameChar(int c) {
         return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c == '_' || isDigit(c);
     }
 
@@ -256,19 +254,18 @@ final class Lexer {
         if (current != one && current != other) {
             return false;
         }
-        saveAndStep();
+        saveAndAdvance();
         return true;
     }
-
 
     private int scan() {
         buffer.reset();
         while (true) {
             switch (current) {
                 case '\n', '\r' -> newLine();
-                case ' ', '\t', '\f', 0x0b -> step();
+                case ' ', '\t', '\f', 0x0b -> advance();
                 case '-' -> {
-                    step();
+                    advance();
                     if (current != '-') {
                         return '-';
                     }
@@ -307,53 +304,53 @@ final class Lexer {
                     return EOS;
                 }
                 default -> {
-                    return word();
+                    return scanName();
                 }
             }
         }
     }
 
     private int orEqual(int alone, int withEqual) {
-        step();
+        advance();
         if (current != '=') {
             return alone;
         }
-        step();
+        advance();
         return withEqual;
     }
 
     private int dots() {
-        saveAndStep();
+        saveAndAdvance();
         if (saveIf('.', '.')) {
             return saveIf('.', '.') ? DOTS : CONCAT;
         }
         return isDigit(current) ? numeral() : '.';
     }
 
-    private int word() {
+    private int scanName() {
         if (isDigit(current)) {
             return numeral();
-        } else if (!isWord(current)) {
+        } else if (!isNameChar(current)) {
             int character = current;
-            step();
+            advance();
             return character;
         }
         do {
-            saveAndStep();
-        } while (isWord(current));
+            saveAndAdvance();
+        } while (isNameChar(current));
         string = buffer.part(0, 0);
         return RESERVED.getOrDefault(string, NAME);
     }
 
     private int numeral() {
         do {
-            saveAndStep();
+            saveAndAdvance();
         } while (isDigit(current) || current == '.');
         if (saveIf('E', 'e')) {
             saveIf('+', '-');
         }
-        while (isWord(current)) {
-            saveAndStep();
+        while (isNameChar(current)) {
+            saveAndAdvance();
         }
         Double value = LuaNumbers.parse(buffer.part(0, 0));
         if (value == null) {
@@ -364,7 +361,7 @@ final class Lexer {
     }
 
     private void skipComment() {
-        step();
+        advance();
         if (current == '[') {
             int level = longBracket();
             buffer.reset(); // longBracket may have written to it
@@ -375,7 +372,7 @@ final class Lexer {
             }
         }
         while (!isNewLine() && current != END_OF_SOURCE) {
-            step();
+            advance();
         }
     }
 
@@ -386,16 +383,16 @@ final class Lexer {
     private int longBracket() {
         int count = 0;
         int bracket = current;
-        saveAndStep();
+        saveAndAdvance();
         while (current == '=') {
-            saveAndStep();
+            saveAndAdvance();
             count++;
         }
         return current == bracket ? count : -count - 1;
     }
 
     private LuaString longString(int level, boolean comment) {
-        saveAndStep(); // the second bracket
+        saveAndAdvance(); // the second bracket
         if (isNewLine()) {
             newLine();
         }
@@ -404,7 +401,7 @@ final class Lexer {
                 case END_OF_SOURCE -> throw error(comment ? "unfinished long comment" : "unfinished long string", EOS);
                 case '[' -> {
                     if (longBracket() == level) {
-                        saveAndStep();
+                        saveAndAdvance();
                         if (level == 0) {
                             throw error("nesting of [[...]] is deprecated", '[');
                         }
@@ -412,7 +409,7 @@ final class Lexer {
                 }
                 case ']' -> {
                     if (longBracket() == level) {
-                        saveAndStep();
+                        saveAndAdvance();
                         return comment ? LuaString.EMPTY : buffer.part(2 + level, 2 + level);
                     }
                 }
@@ -425,9 +422,9 @@ final class Lexer {
                 }
                 default -> {
                     if (comment) {
-                        step();
+                        advance();
                     } else {
-                        saveAndStep();
+                        saveAndAdvance();
                     }
                 }
             }
@@ -435,21 +432,21 @@ final class Lexer {
     }
 
     private LuaString shortString(int delimiter) {
-        saveAndStep();
+        saveAndAdvance();
         while (current != delimiter) {
             switch (current) {
                 case END_OF_SOURCE -> throw error("unfinished string", EOS);
                 case '\n', '\r' -> throw error("unfinished string", STRING);
                 case '\\' -> escape();
-                default -> saveAndStep();
+                default -> saveAndAdvance();
             }
         }
-        saveAndStep();
+        saveAndAdvance();
         return buffer.part(1, 1);
     }
 
     private void escape() {
-        step();
+        advance();
         switch (current) {
             case 'a' -> escaped(7);
             case 'b' -> escaped('\b');
@@ -465,13 +462,13 @@ final class Lexer {
             case END_OF_SOURCE -> {} // the caller reports the error
             default -> {
                 if (!isDigit(current)) {
-                    saveAndStep();
+                    saveAndAdvance();
                     return;
                 }
                 int value = 0;
                 for (int i = 0; i < 3 && isDigit(current); i++) {
                     value = 10 * value + current - '0';
-                    step();
+                    advance();
                 }
                 if (value > 255) {
                     throw error("escape sequence too large", STRING);
@@ -483,6 +480,6 @@ final class Lexer {
 
     private void escaped(int character) {
         save(character);
-        step();
+        advance();
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
@@ -17,7 +17,7 @@ public final class BitLibrary {
 
     public static LuaTable open() {
         LuaTable table = new LuaTable(0, 12);
-        LateFunction.add(
+        LazyFunction.add(
                 table, BitLibrary::function, "tobit bnot band bor bxor lshift rshift arshift rol ror bswap tohex");
         return table;
     }
@@ -73,9 +73,9 @@ public final class BitLibrary {
 
     private static void toHex(LuaCall call) {
         int bits = bits(call, 1);
-        int wanted = call.count() < 2 ? HEX_DIGITS : bits(call, 2);
-        int count = wanted < -HEX_DIGITS ? HEX_DIGITS : Math.min(Math.abs(wanted), HEX_DIGITS);
-        String digits = wanted < 0 ? "0123456789ABCDEF" : "0123456789abcdef";
+        int width = call.count() < 2 ? HEX_DIGITS : bits(call, 2);
+        int count = width < -HEX_DIGITS ? HEX_DIGITS : Math.min(Math.abs(width), HEX_DIGITS);
+        String digits = width < 0 ? "0123456789ABCDEF" : "0123456789abcdef";
         byte[] text = new byte[count];
         for (int i = count - 1; i >= 0; i--) {
             text[i] = (byte) digits.charAt(bits & 15);

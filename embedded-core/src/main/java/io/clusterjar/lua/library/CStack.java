@@ -12,7 +12,7 @@ final class CStack {
 
     private CStack() {}
 
-    static boolean hasRoom(int used, int more) {
+    static boolean fits(int used, int more) {
         return used + more <= LIMIT;
     }
 

@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaPointer;
 import io.clusterjar.lua.value.LuaString;
@@ -16,7 +16,7 @@ public final class JsonLibrary {
     public static LuaTable open() {
         JsonLibrary library = new JsonLibrary();
         LuaTable table = new LuaTable();
-        LateFunction.add(
+        LazyFunction.add(
                 table,
                 library::function,
                 "encode decode encode_sparse_array encode_max_depth decode_max_depth encode_number_precision "
@@ -44,16 +44,16 @@ public final class JsonLibrary {
     }
 
     private void encode(LuaCall call) {
-        oneArgument(call);
+        checkOneArgument(call);
         call.returns(new JsonWriter(call, settings).encode(call.get(1)));
     }
 
     private void decode(LuaCall call) {
-        oneArgument(call);
+        checkOneArgument(call);
         call.returns(new JsonReader(call, settings, call.string(1).bytes()).decode());
     }
 
-    private static void oneArgument(LuaCall call) {
+    private static void checkOneArgument(LuaCall call) {
         if (call.count() != 1) {
             throw call.argumentError(1, "expected 1 argument");
         }

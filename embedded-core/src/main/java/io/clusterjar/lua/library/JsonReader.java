@@ -1,6 +1,6 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.lua.library.JsonTokens.Kind;
+import io.clusterjar.lua.library.JsonTokenizer.Kind;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaTable;
@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class JsonReader {
     private final LuaCall call;
     private final int maxDepth;
-    private final JsonTokens tokens;
+    private final JsonTokenizer tokens;
     /** The innermost open table, or null at the top level. */
-    private @Nullable Filling inner;
+    private @Nullable OpenTable inner;
 
     private @Nullable Object result;
 
@@ -24,7 +24,7 @@ final class JsonReader {
         if (text.length >= 2 && (text[0] == 0 || text[1] == 0)) {
             throw call.error("JSON parser does not support UTF-16 or UTF-32");
         }
-        tokens = new JsonTokens(call, text, settings.decodeInvalid);
+        tokens = new JsonTokenizer(call, text, settings.decodeInvalid);
     }
 
     Object decode() {
@@ -52,47 +52,47 @@ final class JsonReader {
 
     /** Stores a complete value and closes any tables that end after it. */
     private Kind put(Object value) {
-        Object whole = value;
+        Object complete = value;
         while (inner != null) {
-            inner.put(whole);
+            inner.put(complete);
             Kind kind = tokens.next();
             if (kind == Kind.COMMA) {
                 return readKey(inner, tokens.next());
             } else if (kind != inner.end()) {
                 throw unexpected(inner.isObject ? "comma or object end" : "comma or array end");
             }
-            whole = close(inner);
+            complete = close(inner);
         }
-        result = whole;
+        result = complete;
         return Kind.END;
     }
 
     /** In an object, reads the key and the colon. Returns the first token of the value. */
-    private Kind readKey(Filling filling, Kind first) {
-        if (!filling.isObject) {
+    private Kind readKey(OpenTable openTable, Kind first) {
+        if (!openTable.isObject) {
             return first;
         } else if (first != Kind.STRING) {
             throw unexpected("object key string");
         }
-        filling.key = tokens.value();
+        openTable.key = tokens.value();
         if (tokens.next() != Kind.COLON) {
             throw unexpected("colon");
         }
         return tokens.next();
     }
 
-    private Filling open(boolean isObject) {
-        Filling filling = new Filling(isObject, inner);
-        if (filling.depth > maxDepth || !CStack.hasRoom(filling.stacked, isObject ? 3 : 2)) {
-            throw call.error(
-                    "Found too many nested data structures (" + filling.depth + ") at character " + tokens.position());
+    private OpenTable open(boolean isObject) {
+        OpenTable openTable = new OpenTable(isObject, inner);
+        if (openTable.depth > maxDepth || !CStack.fits(openTable.stackSlots, isObject ? 3 : 2)) {
+            throw call.error("Found too many nested data structures (" + openTable.depth + ") at character "
+                    + tokens.position());
         }
-        return filling;
+        return openTable;
     }
 
-    private LuaTable close(Filling filling) {
-        inner = filling.outer;
-        return filling.table;
+    private LuaTable close(OpenTable openTable) {
+        inner = openTable.outer;
+        return openTable.table;
     }
 
     private LuaError unexpected(String expected) {
@@ -101,22 +101,22 @@ final class JsonReader {
     }
 
     /** A table that is being decoded. */
-    private static final class Filling {
+    private static final class OpenTable {
         final LuaTable table = new LuaTable();
-        final @Nullable Filling outer;
+        final @Nullable OpenTable outer;
         final boolean isObject;
         final int depth;
         /** The C stack slots that cjson would use at this point. */
-        final int stacked;
+        final int stackSlots;
 
         private int index;
         private @Nullable Object key;
 
-        Filling(boolean isObject, @Nullable Filling outer) {
+        OpenTable(boolean isObject, @Nullable OpenTable outer) {
             this.isObject = isObject;
             this.outer = outer;
             depth = outer == null ? 1 : outer.depth + 1;
-            stacked = outer == null ? 1 : outer.stacked + (outer.isObject ? 2 : 1);
+            stackSlots = outer == null ? 1 : outer.stackSlots + (outer.isObject ? 2 : 1);
         }
 
         Kind end() {

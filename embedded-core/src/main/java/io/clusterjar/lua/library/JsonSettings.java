@@ -35,40 +35,40 @@ final class JsonSettings {
     private boolean keepBuffer = true;
 
     void encodeSparseArray(LuaCall call) {
-        arguments(call, 3);
-        sparseAsObject = truth(call, sparseAsObject);
+        checkArgumentCount(call, 3);
+        sparseAsObject = booleanOption(call, sparseAsObject);
         sparseRatio = integer(call, 2, sparseRatio, 0, Integer.MAX_VALUE);
         sparseSafe = integer(call, 3, sparseSafe, 0, Integer.MAX_VALUE);
         call.returns(sparseAsObject, (double) sparseRatio, (double) sparseSafe);
     }
 
     void encodeMaxDepth(LuaCall call) {
-        arguments(call, 1);
+        checkArgumentCount(call, 1);
         encodeMaxDepth = integer(call, 1, encodeMaxDepth, 1, Integer.MAX_VALUE);
         call.returns(encodeMaxDepth);
     }
 
     void decodeMaxDepth(LuaCall call) {
-        arguments(call, 1);
+        checkArgumentCount(call, 1);
         decodeMaxDepth = integer(call, 1, decodeMaxDepth, 1, Integer.MAX_VALUE);
         call.returns(decodeMaxDepth);
     }
 
     void encodeNumberPrecision(LuaCall call) {
-        arguments(call, 1);
+        checkArgumentCount(call, 1);
         precision = integer(call, 1, precision, 1, MAX_PRECISION);
         call.returns(precision);
     }
 
     /** Stores the setting, which has no effect: buffers are never reused. */
     void encodeKeepBuffer(LuaCall call) {
-        arguments(call, 1);
-        keepBuffer = truth(call, keepBuffer);
+        checkArgumentCount(call, 1);
+        keepBuffer = booleanOption(call, keepBuffer);
         call.returns((Object) keepBuffer);
     }
 
     void encodeInvalidNumbers(LuaCall call) {
-        arguments(call, 1);
+        checkArgumentCount(call, 1);
         encodeInvalid = option(call, encodeInvalid, InvalidNumbers.NULL);
         call.returns(
                 encodeInvalid == InvalidNumbers.NULL
@@ -77,39 +77,39 @@ final class JsonSettings {
     }
 
     void decodeInvalidNumbers(LuaCall call) {
-        arguments(call, 1);
-        decodeInvalid = truth(call, decodeInvalid);
+        checkArgumentCount(call, 1);
+        decodeInvalid = booleanOption(call, decodeInvalid);
         call.returns((Object) decodeInvalid);
     }
 
-    private static void arguments(LuaCall call, int most) {
-        if (call.count() > most) {
-            throw call.argumentError(most + 1, "found too many arguments");
+    private static void checkArgumentCount(LuaCall call, int max) {
+        if (call.count() > max) {
+            throw call.argumentError(max + 1, "found too many arguments");
         }
     }
 
-    private static int integer(LuaCall call, int index, int otherwise, int least, int most) {
+    private static int integer(LuaCall call, int index, int current, int min, int max) {
         if (!call.has(index)) {
-            return otherwise;
+            return current;
         }
         int value = (int) call.integer(index);
-        if (value < least || value > most) { // Redis always reports argument 1
-            throw call.argumentError(1, "expected integer between " + least + " and " + most);
+        if (value < min || value > max) { // Redis always reports argument 1
+            throw call.argumentError(1, "expected integer between " + min + " and " + max);
         }
         return value;
     }
 
-    private static boolean truth(LuaCall call, boolean otherwise) {
-        InvalidNumbers option = option(call, otherwise ? InvalidNumbers.ON : InvalidNumbers.OFF, InvalidNumbers.ON);
+    private static boolean booleanOption(LuaCall call, boolean current) {
+        InvalidNumbers option = option(call, current ? InvalidNumbers.ON : InvalidNumbers.OFF, InvalidNumbers.ON);
         return option == InvalidNumbers.ON;
     }
 
     /** Parses the first argument as a boolean or as the name of an option up to {@code last}. */
-    private static InvalidNumbers option(LuaCall call, InvalidNumbers otherwise, InvalidNumbers last) {
+    private static InvalidNumbers option(LuaCall call, InvalidNumbers current, InvalidNumbers last) {
         if (!call.has(1)) {
-            return otherwise;
-        } else if (call.get(1) instanceof Boolean truth) {
-            return truth ? InvalidNumbers.ON : InvalidNumbers.OFF;
+            return current;
+        } else if (call.get(1) instanceof Boolean flag) {
+            return flag ? InvalidNumbers.ON : InvalidNumbers.OFF;
         }
         String name = call.string(1).toString();
         int end = name.indexOf('\0'); // truncate like a C string

@@ -9,7 +9,7 @@ import io.clusterjar.lua.value.LuaPointer;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.lua.value.LuaType;
-import io.clusterjar.lua.value.NumberText;
+import io.clusterjar.lua.value.PrintfNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +27,14 @@ final class JsonWriter {
 
     private final LuaCall call;
     private final JsonSettings settings;
-    private final TextBuilder out;
+    private final LuaStringBuilder out;
     /** The innermost open table, or null at the top level. */
-    private @Nullable Open inner;
+    private @Nullable OpenTable inner;
 
     JsonWriter(LuaCall call, JsonSettings settings) {
         this.call = call;
         this.settings = settings;
-        out = new TextBuilder(call, 0);
+        out = new LuaStringBuilder(call, 0);
     }
 
     private static byte[] @Nullable [] escapes() {
@@ -63,7 +63,7 @@ final class JsonWriter {
                 inner = inner.outer;
             }
             if (inner == null) {
-                return out.text();
+                return out.build();
             }
             value = nextOf(inner);
         }
@@ -72,30 +72,30 @@ final class JsonWriter {
     // ---- tables
 
     /** A table that is being encoded, with its iteration state. */
-    private static final class Open {
+    private static final class OpenTable {
         final LuaTable table;
-        final @Nullable Open outer;
+        final @Nullable OpenTable outer;
         final int depth;
         /** The C stack slots that cjson would use at this point. */
-        final int stacked;
+        final int stackSlots;
 
         final int length;
         /** The number of entries written. */
         int index;
         /** The slot of an object's next entry, or -1 after the last. */
-        private int place;
+        private int slot;
 
-        Open(LuaTable table, @Nullable Open outer, int length) {
+        OpenTable(LuaTable table, @Nullable OpenTable outer, int length) {
             this.table = table;
             this.outer = outer;
             this.length = length;
             depth = outer == null ? 1 : outer.depth + 1;
-            stacked = outer == null ? 1 : outer.stacked + (outer.isArray() ? 1 : 2);
-            place = length > 0 ? -1 : placeFrom(0);
+            stackSlots = outer == null ? 1 : outer.stackSlots + (outer.isArray() ? 1 : 2);
+            slot = length > 0 ? -1 : slotFrom(0);
         }
 
-        private int placeFrom(int first) {
-            for (int at = first; at < table.places(); at++) {
+        private int slotFrom(int first) {
+            for (int at = first; at < table.slots(); at++) {
                 if (table.valueAt(at) != null) {
                     return at;
                 }
@@ -105,8 +105,8 @@ final class JsonWriter {
 
         /** Advances to an object's next entry and returns its slot. */
         int next() {
-            int next = place;
-            place = placeFrom(next + 1);
+            int next = slot;
+            slot = slotFrom(next + 1);
             index++;
             return next;
         }
@@ -116,17 +116,17 @@ final class JsonWriter {
         }
 
         boolean isAtEnd() {
-            return isArray() ? index == length : place < 0;
+            return isArray() ? index == length : slot < 0;
         }
     }
 
     private void open(LuaTable table) {
         int depth = inner == null ? 1 : inner.depth + 1;
-        int stacked = inner == null ? 1 : inner.stacked + (inner.isArray() ? 1 : 2);
-        if (depth > settings.encodeMaxDepth || !CStack.hasRoom(stacked, 3)) {
+        int stackSlots = inner == null ? 1 : inner.stackSlots + (inner.isArray() ? 1 : 2);
+        if (depth > settings.encodeMaxDepth || !CStack.fits(stackSlots, 3)) {
             throw call.error("Cannot serialise, excessive nesting (" + depth + ")");
         }
-        inner = new Open(table, inner, Math.max(0, arrayLength(table)));
+        inner = new OpenTable(table, inner, Math.max(0, arrayLength(table)));
         out.add(inner.isArray() ? '[' : '{');
     }
 
@@ -134,21 +134,21 @@ final class JsonWriter {
     private int arrayLength(LuaTable table) {
         int max = 0;
         int count = 0;
-        int arrayPlaces = table.arrayPlaces();
-        for (int place = 0; place < table.places(); place++) {
-            if (table.valueAt(place) == null) {
+        int arraySlots = table.arraySlots();
+        for (int slot = 0; slot < table.slots(); slot++) {
+            if (table.valueAt(slot) == null) {
                 continue;
-            } else if (place < arrayPlaces) {
-                max = place + 1;
-            } else if (table.keyAt(place) instanceof Double number && number >= 1 && Math.floor(number) == number) {
+            } else if (slot < arraySlots) {
+                max = slot + 1;
+            } else if (table.keyAt(slot) instanceof Double number && number >= 1 && Math.floor(number) == number) {
                 max = number > max ? LuaNumbers.toInt(number) : max;
             } else {
-                call.spend(place);
+                call.consumeSteps(slot);
                 return -1;
             }
             count++;
         }
-        call.spend(table.places());
+        call.consumeSteps(table.slots());
         if (settings.sparseRatio > 0 && max > count * settings.sparseRatio && max > settings.sparseSafe) {
             if (!settings.sparseAsObject) {
                 throw unserialisable(table, "excessively sparse array");
@@ -159,7 +159,7 @@ final class JsonWriter {
     }
 
     /** Writes the separator and key of the next entry, and returns its value. */
-    private @Nullable Object nextOf(Open open) {
+    private @Nullable Object nextOf(OpenTable open) {
         if (open.isArray()) {
             if (open.index > 0) {
                 out.add(',');
@@ -169,8 +169,8 @@ final class JsonWriter {
         if (open.index > 0) {
             out.add(',');
         }
-        int place = open.next();
-        Object key = open.table.keyAt(place);
+        int slot = open.next();
+        Object key = open.table.keyAt(slot);
         if (key instanceof Double number) {
             out.add('"');
             write(number.doubleValue());
@@ -181,7 +181,7 @@ final class JsonWriter {
             throw unserialisable(key, "table key must be a number or string");
         }
         out.add(':');
-        return open.table.valueAt(place);
+        return open.table.valueAt(slot);
     }
 
     // ---- scalars
@@ -191,8 +191,8 @@ final class JsonWriter {
             write(text.bytes());
         } else if (value instanceof Double number) {
             write(number.doubleValue());
-        } else if (value instanceof Boolean truth) {
-            out.add(truth ? TRUE : FALSE);
+        } else if (value instanceof Boolean flag) {
+            out.add(flag ? TRUE : FALSE);
         } else if (value == null || value.equals(LuaPointer.NULL)) {
             out.add(NULL);
         } else {
@@ -213,7 +213,7 @@ final class JsonWriter {
         }
         out.add(text, from, text.length - from);
         out.add('"');
-        call.spend(text.length >> 3);
+        call.consumeSteps(text.length >> 3);
     }
 
     private void write(double number) {
@@ -236,8 +236,8 @@ final class JsonWriter {
         if (number < 0) {
             out.add('-');
         }
-        byte[] room = out.room(MAX_NUMBER);
-        out.advance(NumberText.general(number, precision, false, room, out.length()));
+        byte[] buffer = out.writableArray(MAX_NUMBER);
+        out.setLength(PrintfNumbers.general(number, precision, false, buffer, out.length()));
     }
 
     private LuaError unserialisable(@Nullable Object value, String reason) {

@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaNumbers;
 import io.clusterjar.lua.value.LuaTable;
@@ -21,10 +21,10 @@ public final class MathLibrary {
     private static final long MULTIPLIER = 0x5DEECE66DL;
     private static final long INCREMENT = 0xB;
     private static final long MASK = (1L << 48) - 1;
-    private static final long FIRST_STATE = 0x1234ABCD330EL;
+    private static final long INITIAL_STATE = 0x1234ABCD330EL;
     private static final int SEED_LOW = 0x330E;
 
-    private long state = FIRST_STATE;
+    private long state = INITIAL_STATE;
 
     public MathLibrary() {}
 
@@ -36,12 +36,12 @@ public final class MathLibrary {
     /** Returns a new function table. All tables of one instance share its generator. */
     public LuaTable open() {
         LuaTable table = new LuaTable(0, 32);
-        LateFunction.add(
+        LazyFunction.add(
                 table,
                 this::function,
                 "abs atan ceil cosh deg exp floor rad sinh tanh acos asin cos log log10 sin sqrt tan atan2 fmod");
         table.set("mod", table.get("fmod"));
-        LateFunction.add(table, this::function, "frexp ldexp max min modf pow random randomseed");
+        LazyFunction.add(table, this::function, "frexp ldexp max min modf pow random randomseed");
         table.set("pi", Math.PI);
         table.set("huge", Double.POSITIVE_INFINITY);
         return table;
@@ -72,12 +72,12 @@ public final class MathLibrary {
             case "cos" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNoNumber(x, Math.cos(x)));
+                    call.returns(orNegativeNan(x, Math.cos(x)));
                 };
             case "log" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNoNumber(x, Math.log(x)));
+                    call.returns(orNegativeNan(x, Math.log(x)));
                 };
             case "log10" ->
                 call -> {
@@ -87,25 +87,25 @@ public final class MathLibrary {
             case "sin" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNoNumber(x, Math.sin(x)));
+                    call.returns(orNegativeNan(x, Math.sin(x)));
                 };
             case "sqrt" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNoNumber(x, StrictMath.sqrt(x)));
+                    call.returns(orNegativeNan(x, StrictMath.sqrt(x)));
                 };
             case "tan" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNoNumber(x, Math.tan(x)));
+                    call.returns(orNegativeNan(x, Math.tan(x)));
                 };
             case "atan2" -> call -> call.returns(StrictMath.atan2(call.number(1), call.number(2)));
             case "fmod" -> call -> call.returns(remainder(call.number(1), call.number(2)));
-            case "frexp" -> MathLibrary::split;
+            case "frexp" -> MathLibrary::frexp;
             case "ldexp" -> call -> call.returns(Math.scalb(call.number(1), (int) call.integer(2)));
-            case "max" -> MathLibrary::greatest;
-            case "min" -> MathLibrary::least;
-            case "modf" -> MathLibrary::parts;
+            case "max" -> MathLibrary::max;
+            case "min" -> MathLibrary::min;
+            case "modf" -> MathLibrary::modf;
             case "pow" -> call -> call.returns(LuaNumbers.power(call.number(1), call.number(2)));
             case "random" -> this::random;
             case "randomseed" ->
@@ -122,33 +122,33 @@ public final class MathLibrary {
         return !Double.isNaN(result) ? result : !Double.isNaN(x) ? Double.NaN : x;
     }
 
-    private static double orNoNumber(double x, double result) {
-        return !Double.isNaN(result) ? result : !Double.isNaN(x) ? LuaNumbers.NO_NUMBER : x;
+    private static double orNegativeNan(double x, double result) {
+        return !Double.isNaN(result) ? result : !Double.isNaN(x) ? LuaNumbers.NEGATIVE_NAN : x;
     }
 
     private static double remainder(double a, double b) {
-        return orNoNumber(!Double.isNaN(a) ? b : a, a % b);
+        return orNegativeNan(!Double.isNaN(a) ? b : a, a % b);
     }
 
     /**
      * Computes {@code cosh} like the C library, whose {@code exp} is closer to {@link Math} than to {@link StrictMath}.
      */
     private static double hyperbolicCosine(double x) {
-        double size = Math.abs(x);
+        double magnitude = Math.abs(x);
         if (Double.isNaN(x)) {
             return x;
-        } else if (size < HALF_LOG_2) {
-            double more = StrictMath.expm1(size);
+        } else if (magnitude < HALF_LOG_2) {
+            double more = StrictMath.expm1(magnitude);
             return 1 + more * more / (2 * (1 + more));
-        } else if (size < LARGE) {
-            double power = Math.exp(size);
+        } else if (magnitude < LARGE) {
+            double power = Math.exp(magnitude);
             return power / 2 + 0.5 / power;
         }
-        double root = Math.exp(size / 2); // exp(x) can overflow although half of it does not
-        return size < MAX_EXPONENT ? Math.exp(size) / 2 : root / 2 * root;
+        double root = Math.exp(magnitude / 2); // exp(x) can overflow although half of it does not
+        return magnitude < MAX_EXPONENT ? Math.exp(magnitude) / 2 : root / 2 * root;
     }
 
-    private static void split(LuaCall call) {
+    private static void frexp(LuaCall call) {
         double value = call.number(1);
         if (value == 0 || Double.isNaN(value) || Double.isInfinite(value)) {
             call.returns(value, 0.0);
@@ -165,29 +165,29 @@ public final class MathLibrary {
         call.returns(Math.scalb(fraction, -exponent), (double) exponent);
     }
 
-    private static void parts(LuaCall call) {
+    private static void modf(LuaCall call) {
         double value = call.number(1);
-        double whole = value < 0 ? Math.ceil(value) : Math.floor(value);
-        double fraction = Double.isInfinite(value) ? 0 : value - whole;
-        call.returns(whole, Math.copySign(fraction, value));
+        double integral = value < 0 ? Math.ceil(value) : Math.floor(value);
+        double fraction = Double.isInfinite(value) ? 0 : value - integral;
+        call.returns(integral, Math.copySign(fraction, value));
     }
 
-    private static void greatest(LuaCall call) {
-        double greatest = call.number(1);
+    private static void max(LuaCall call) {
+        double max = call.number(1);
         for (int i = 2; i <= call.count(); i++) {
             double next = call.number(i);
-            greatest = next > greatest ? next : greatest;
+            max = next > max ? next : max;
         }
-        call.returns(greatest);
+        call.returns(max);
     }
 
-    private static void least(LuaCall call) {
-        double least = call.number(1);
+    private static void min(LuaCall call) {
+        double min = call.number(1);
         for (int i = 2; i <= call.count(); i++) {
             double next = call.number(i);
-            least = next < least ? next : least;
+            min = next < min ? next : min;
         }
-        call.returns(least);
+        call.returns(min);
     }
 
     // ---- random numbers
@@ -203,23 +203,23 @@ public final class MathLibrary {
     }
 
     private void random(LuaCall call) {
-        double chance = next(); // advances even if the arguments are invalid
+        double sample = next(); // advances even if the arguments are invalid
         switch (call.count()) {
-            case 0 -> call.returns(chance);
+            case 0 -> call.returns(sample);
             case 1 -> {
-                int most = (int) call.integer(1);
-                if (most < 1) {
+                int max = (int) call.integer(1);
+                if (max < 1) {
                     throw call.argumentError(1, "interval is empty");
                 }
-                call.returns(Math.floor(chance * most) + 1);
+                call.returns(Math.floor(sample * max) + 1);
             }
             case 2 -> {
-                int least = (int) call.integer(1);
-                int most = (int) call.integer(2);
-                if (least > most) {
+                int min = (int) call.integer(1);
+                int max = (int) call.integer(2);
+                if (min > max) {
                     throw call.argumentError(2, "interval is empty");
                 }
-                call.returns(Math.floor(chance * (most - least + 1)) + least); // overflows as in C
+                call.returns(Math.floor(sample * (max - min + 1)) + min); // overflows as in C
             }
             default -> throw call.error("wrong number of arguments");
         }

@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
@@ -14,7 +14,7 @@ public final class MessagePackLibrary {
 
     public static LuaTable open() {
         LuaTable table = new LuaTable();
-        LateFunction.add(table, MessagePackLibrary::function, "pack unpack unpack_one unpack_limit");
+        LazyFunction.add(table, MessagePackLibrary::function, "pack unpack unpack_one unpack_limit");
         table.set("_NAME", LuaString.of("cmsgpack"));
         table.set("_VERSION", LuaString.of("lua-cmsgpack 0.4.0"));
         table.set("_COPYRIGHT", LuaString.of("Copyright (C) 2012, Salvatore Sanfilippo"));
@@ -36,21 +36,21 @@ public final class MessagePackLibrary {
         int count = call.count();
         if (count == 0) {
             throw call.argumentError(0, "MessagePack pack needs input.");
-        } else if (!CStack.hasRoom(count, count)) {
+        } else if (!CStack.fits(count, count)) {
             throw call.argumentError(0, "Too many arguments for MessagePack pack.");
         }
-        TextBuilder out = new TextBuilder(call, 0);
+        LuaStringBuilder out = new LuaStringBuilder(call, 0);
         MessagePackWriter writer = new MessagePackWriter(call, out);
         for (int i = 1; i <= count; i++) {
             writer.write(call.get(i), count + i); // in C, earlier results are on the stack above the arguments
         }
-        call.returns(out.text());
+        call.returns(out.build());
     }
 
     /**
      * Unpacks {@code limit} values from {@code offset}. If both are 0, unpacks all values and omits the next offset.
      */
-    private static void unpack(LuaCall call, int stacked, long limit, long offset) {
+    private static void unpack(LuaCall call, int stackSlots, long limit, long offset) {
         byte[] data = call.string(1).bytes();
         if (offset < 0 || limit < 0) {
             throw call.error("Invalid request to unpack with offset of " + (int) offset + " and limit of " + data.length
@@ -66,10 +66,10 @@ public final class MessagePackLibrary {
             if (count == values.length) {
                 values = Arrays.copyOf(values, 2 * count);
             }
-            values[count++] = reader.read(stacked + (int) read);
+            values[count++] = reader.read(stackSlots + (int) read);
         }
         if (!isAll) {
-            if (!CStack.hasRoom(stacked + count - 1, 1)) {
+            if (!CStack.fits(stackSlots + count - 1, 1)) {
                 throw CStack.overflow(call, "in function mp_unpack_full");
             }
             values[0] = reader.hasMore() ? (double) reader.position() : -1.0;

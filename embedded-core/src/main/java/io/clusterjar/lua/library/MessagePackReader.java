@@ -14,7 +14,7 @@ final class MessagePackReader {
     private static final Object OPENED = new Object();
 
     /** Work and memory are accounted in batches of this size. */
-    private static final int VALUES_A_STEP = 64;
+    private static final int VALUES_PER_BATCH = 64;
     /** Estimated memory per decoded value. */
     private static final int VALUE_BYTES = 32;
 
@@ -23,7 +23,7 @@ final class MessagePackReader {
     private int position;
     private int values;
     /** The innermost open table, or null at the top level. */
-    private @Nullable Filling inner;
+    private @Nullable OpenTable inner;
 
     MessagePackReader(LuaCall call, byte[] data, int offset) {
         this.call = call;
@@ -41,11 +41,11 @@ final class MessagePackReader {
 
     /** Reads the next value, given the number of C stack slots already in use. */
     @Nullable
-    Object read(int stacked) {
-        int below = stacked;
+    Object read(int stackSlots) {
+        int below = stackSlots;
         while (true) {
-            need(1);
-            if (!CStack.hasRoom(below, 1)) {
+            requireBytes(1);
+            if (!CStack.fits(below, 1)) {
                 throw CStack.overflow(call, "too many return values at once; use unpack_one or unpack_limit instead.");
             }
             Object value = readItem(below);
@@ -59,20 +59,20 @@ final class MessagePackReader {
                 }
             }
             assert inner != null;
-            below = inner.stacked();
+            below = inner.stackSlots();
         }
     }
 
-    private void need(long bytes) {
+    private void requireBytes(long bytes) {
         if (bytes > data.length - position) {
             throw call.error("Missing bytes in input.");
         }
     }
 
     private @Nullable Object readItem(int below) {
-        if (++values % VALUES_A_STEP == 0) {
-            call.claim(VALUES_A_STEP * VALUE_BYTES);
-            call.spend(VALUES_A_STEP);
+        if (++values % VALUES_PER_BATCH == 0) {
+            call.trackAllocation(VALUES_PER_BATCH * VALUE_BYTES);
+            call.consumeSteps(VALUES_PER_BATCH);
         }
         int mark = data[position++] & 0xff;
         if (mark < 0x80 || mark >= 0xe0) {
@@ -109,7 +109,7 @@ final class MessagePackReader {
     }
 
     private long bits(int size) {
-        need(size);
+        requireBytes(size);
         long bits = 0;
         for (int i = 0; i < size; i++) {
             bits = bits << 8 | data[position++] & 0xff;
@@ -118,8 +118,8 @@ final class MessagePackReader {
     }
 
     private LuaString text(long length) {
-        need(length);
-        call.claim(length);
+        requireBytes(length);
+        call.trackAllocation(length);
         LuaString text = LuaString.copyOf(data, position, (int) length);
         position += (int) length;
         return text;
@@ -128,49 +128,49 @@ final class MessagePackReader {
     /** Returns an empty table, or opens a non-empty one. The declared size is untrusted, so nothing is preallocated. */
     private Object open(long size, boolean isMap, int below) {
         LuaTable table = new LuaTable();
-        if (!isMap && !CStack.hasRoom(below + 1, 1)) {
+        if (!isMap && !CStack.fits(below + 1, 1)) {
             throw CStack.overflow(call, "in function mp_decode_to_lua_array");
         } else if (size == 0) {
             return table;
         }
-        inner = new Filling(table, isMap, isMap ? 2 * size : size, below, inner);
+        inner = new OpenTable(table, isMap, isMap ? 2 * size : size, below, inner);
         return OPENED;
     }
 
     /** A table that is being decoded. */
-    private static final class Filling {
+    private static final class OpenTable {
         final LuaTable table;
-        final @Nullable Filling outer;
+        final @Nullable OpenTable outer;
         private final boolean isMap;
         private final int below;
-        private long left;
+        private long remaining;
         private int index;
         private @Nullable Object key;
 
-        Filling(LuaTable table, boolean isMap, long left, int below, @Nullable Filling outer) {
+        OpenTable(LuaTable table, boolean isMap, long remaining, int below, @Nullable OpenTable outer) {
             this.table = table;
             this.isMap = isMap;
-            this.left = left;
+            this.remaining = remaining;
             this.below = below;
             this.outer = outer;
         }
 
         /** Adds a key or a value. Returns true if the table is complete. */
         boolean add(@Nullable Object value) {
-            left--;
+            remaining--;
             if (!isMap) {
                 table.set(++index, value);
-            } else if (left % 2 == 1) {
+            } else if (remaining % 2 == 1) {
                 key = value;
             } else {
                 table.set(key, value);
             }
-            return left == 0;
+            return remaining == 0;
         }
 
         /** Returns the C stack slots in use below the next value, including the table and any pending key or index. */
-        int stacked() {
-            return below + (isMap && left % 2 == 0 ? 1 : 2);
+        int stackSlots() {
+            return below + (isMap && remaining % 2 == 0 ? 1 : 2);
         }
     }
 }

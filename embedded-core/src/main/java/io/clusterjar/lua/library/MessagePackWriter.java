@@ -14,30 +14,30 @@ final class MessagePackWriter {
     private static final int MAX_NESTING = 16;
 
     private final LuaCall call;
-    private final TextBuilder out;
+    private final LuaStringBuilder out;
 
-    MessagePackWriter(LuaCall call, TextBuilder out) {
+    MessagePackWriter(LuaCall call, LuaStringBuilder out) {
         this.call = call;
         this.out = out;
     }
 
     /** Writes a value, given the number of C stack slots in use, including its own. */
-    void write(@Nullable Object value, int stacked) {
-        if (!CStack.hasRoom(stacked - 1, 1)) {
+    void write(@Nullable Object value, int stackSlots) {
+        if (!CStack.fits(stackSlots - 1, 1)) {
             throw CStack.overflow(call, "in function mp_check");
         }
-        write(value, stacked, 0);
+        write(value, stackSlots, 0);
     }
 
-    private void write(@Nullable Object value, int stacked, int level) {
+    private void write(@Nullable Object value, int stackSlots, int level) {
         if (value instanceof LuaString text) {
             writeText(text.bytes());
         } else if (value instanceof Double number) {
             writeNumber(number);
-        } else if (value instanceof Boolean truth) {
-            out.add(truth ? 0xc3 : 0xc2);
+        } else if (value instanceof Boolean flag) {
+            out.add(flag ? 0xc3 : 0xc2);
         } else if (value instanceof LuaTable table && level < MAX_NESTING) {
-            writeTable(table, stacked, level);
+            writeTable(table, stackSlots, level);
         } else {
             out.add(0xc0);
         }
@@ -54,7 +54,7 @@ final class MessagePackWriter {
             writeSize(length, 0xda);
         }
         out.add(text);
-        call.spend(length >> 3);
+        call.consumeSteps(length >> 3);
     }
 
     /** Writes {@code mark} and a 16-bit size, or {@code mark + 1} and a 32-bit size. */
@@ -89,15 +89,15 @@ final class MessagePackWriter {
         out.addBigEndian(value, 1 << power);
     }
 
-    private void writeTable(LuaTable table, int stacked, int level) {
-        if (!CStack.hasRoom(stacked, 2)) {
+    private void writeTable(LuaTable table, int stackSlots, int level) {
+        if (!CStack.fits(stackSlots, 2)) {
             throw CStack.overflow(call, "in function table_is_an_array");
         }
         int length = arrayLength(table);
         if (length >= 0) {
-            writeArray(table, length, stacked, level);
+            writeArray(table, length, stackSlots, level);
         } else {
-            writeMap(table, stacked, level);
+            writeMap(table, stackSlots, level);
         }
     }
 
@@ -105,16 +105,14 @@ final class MessagePackWriter {
     private int arrayLength(LuaTable table) {
         int count = 0;
         int max = 0;
-        int arrayPlaces = table.arrayPlaces();
-        call.spend(table.places());
-        for (int place = 0; place < table.places(); place++) {
-            if (table.valueAt(place) == null) {
+        int arraySlots = table.arraySlots();
+        call.consumeSteps(table.slots());
+        for (int slot = 0; slot < table.slots(); slot++) {
+            if (table.valueAt(slot) == null) {
                 continue;
-            } else if (place < arrayPlaces) {
-                max = place + 1;
-            } else if (table.keyAt(place) instanceof Double number
-                    && number > 0
-                    && LuaNumbers.toInt(number) == number) {
+            } else if (slot < arraySlots) {
+                max = slot + 1;
+            } else if (table.keyAt(slot) instanceof Double number && number > 0 && LuaNumbers.toInt(number) == number) {
                 max = Math.max(max, number.intValue());
             } else {
                 return -1;
@@ -124,40 +122,40 @@ final class MessagePackWriter {
         return max == count ? count : -1;
     }
 
-    private void writeArray(LuaTable table, int length, int stacked, int level) {
+    private void writeArray(LuaTable table, int length, int stackSlots, int level) {
         if (length < 16) {
             out.add(0x90 | length);
         } else {
             writeSize(length, 0xdc);
         }
-        if (!CStack.hasRoom(stacked, 1)) {
+        if (!CStack.fits(stackSlots, 1)) {
             throw CStack.overflow(call, "in function mp_encode_lua_table_as_array");
         }
         for (int i = 1; i <= length; i++) {
-            write(table.get(i), stacked + 1, level + 1);
+            write(table.get(i), stackSlots + 1, level + 1);
         }
     }
 
-    private void writeMap(LuaTable table, int stacked, int level) {
-        if (!CStack.hasRoom(stacked, 3)) {
+    private void writeMap(LuaTable table, int stackSlots, int level) {
+        if (!CStack.fits(stackSlots, 3)) {
             throw CStack.overflow(call, "in function mp_encode_lua_table_as_map");
         }
-        int places = table.places();
-        call.spend(places);
+        int slots = table.slots();
+        call.consumeSteps(slots);
         int size = 0;
-        for (int place = 0; place < places; place++) {
-            size += table.valueAt(place) == null ? 0 : 1;
+        for (int slot = 0; slot < slots; slot++) {
+            size += table.valueAt(slot) == null ? 0 : 1;
         }
         if (size < 16) {
             out.add(0x80 | size);
         } else {
             writeSize(size, 0xde);
         }
-        for (int place = 0; place < places; place++) {
-            Object value = table.valueAt(place);
+        for (int slot = 0; slot < slots; slot++) {
+            Object value = table.valueAt(slot);
             if (value != null) {
-                write(table.keyAt(place), stacked + 3, level + 1);
-                write(value, stacked + 2, level + 1);
+                write(table.keyAt(slot), stackSlots + 3, level + 1);
+                write(value, stackSlots + 2, level + 1);
             }
         }
     }

@@ -27,7 +27,7 @@ final class PatternFunctions {
             return;
         }
         int at = indexOf(subject.bytes(), pattern.bytes(), from);
-        call.spend((at < 0 ? subject.length() - from : at - from) >> 4);
+        call.consumeSteps((at < 0 ? subject.length() - from : at - from) >> 4);
         if (at < 0) {
             call.returns((Object) null);
         } else {
@@ -46,14 +46,14 @@ final class PatternFunctions {
         return (int) Math.min(Math.max(position, 0), subject.length());
     }
 
-    private static void search(LuaCall call, LuaString subject, LuaString pattern, int from, boolean places) {
+    private static void search(LuaCall call, LuaString subject, LuaString pattern, int from, boolean withPositions) {
         PatternMatcher matcher = new PatternMatcher(call, subject, pattern);
         boolean anchored = isAnchored(pattern);
         for (int at = from; at <= subject.length(); at++) {
             int end = matcher.match(at, anchored ? 1 : 0);
             if (end >= 0) {
-                @Nullable Object[] values = matcher.captures(places ? 2 : 0, !places, at, end);
-                if (places) {
+                @Nullable Object[] values = matcher.captures(withPositions ? 2 : 0, !withPositions, at, end);
+                if (withPositions) {
                     values[0] = at + 1.0;
                     values[1] = (double) end;
                 }
@@ -97,25 +97,25 @@ final class PatternFunctions {
     }
 
     /** Implements {@code gmatch}, in which {@code ^} is a literal. */
-    static void matches(LuaCall call) {
+    static void gmatch(LuaCall call) {
         LuaString subject = call.string(1);
-        call.returns(new Matches(call, subject, call.string(2)));
+        call.returns(new MatchIterator(call, subject, call.string(2)));
     }
 
     /** The iterator that {@code gmatch} returns. */
-    private static final class Matches implements JavaFunction {
+    private static final class MatchIterator implements JavaFunction {
         private final PatternMatcher matcher;
         private final int length;
         private int from;
 
-        Matches(LuaCall call, LuaString subject, LuaString pattern) {
+        MatchIterator(LuaCall call, LuaString subject, LuaString pattern) {
             matcher = new PatternMatcher(call, subject, pattern);
             length = subject.length();
         }
 
         @Override
         public void call(LuaCall call) {
-            matcher.charge(call);
+            matcher.setCall(call);
             for (int at = from; at <= length; at++) {
                 int end = matcher.match(at, 0);
                 if (end >= 0) {
@@ -128,11 +128,11 @@ final class PatternFunctions {
         }
     }
 
-    static void replace(LuaCall call) {
+    static void gsub(LuaCall call) {
         LuaString subject = call.string(1);
         LuaString pattern = call.string(2);
         Object replacement = call.get(3);
-        int most = (int) call.integer(4, subject.length() + 1L);
+        int maxCount = (int) call.integer(4, subject.length() + 1L);
         if (replacement instanceof Double number) {
             replacement = LuaNumbers.text(number);
         }
@@ -144,16 +144,16 @@ final class PatternFunctions {
         PatternMatcher matcher = new PatternMatcher(call, subject, pattern);
         boolean anchored = isAnchored(pattern);
         byte[] bytes = subject.bytes();
-        TextBuilder out = new TextBuilder(call, bytes.length);
+        LuaStringBuilder out = new LuaStringBuilder(call, bytes.length);
         int count = 0;
         int copied = 0; // length of the subject already copied to the result
         int at = 0;
-        while (count < most) {
+        while (count < maxCount) {
             int end = matcher.match(at, anchored ? 1 : 0);
             if (end >= 0) {
                 count++;
                 out.add(bytes, copied, at - copied);
-                put(call, matcher, replacement, at, end, bytes, out);
+                addReplacement(call, matcher, replacement, at, end, bytes, out);
                 copied = end;
             }
             if (end > at) {
@@ -172,20 +172,26 @@ final class PatternFunctions {
             return;
         }
         out.add(bytes, copied, bytes.length - copied);
-        call.returns(out.text(), (double) count);
+        call.returns(out.build(), (double) count);
     }
 
     /** Appends the replacement for the match from {@code at} to {@code end}. */
-    private static void put(
-            LuaCall call, PatternMatcher matcher, Object by, int at, int end, byte[] subject, TextBuilder out) {
+    private static void addReplacement(
+            LuaCall call,
+            PatternMatcher matcher,
+            Object replacement,
+            int at,
+            int end,
+            byte[] subject,
+            LuaStringBuilder out) {
         Object value;
-        if (by instanceof LuaString text) {
-            putText(matcher, text.bytes(), at, end, subject, out);
+        if (replacement instanceof LuaString text) {
+            addTemplate(matcher, text.bytes(), at, end, subject, out);
             return;
-        } else if (by instanceof LuaTable) {
-            value = call.index(by, matcher.capture(0, at, end));
+        } else if (replacement instanceof LuaTable) {
+            value = call.index(replacement, matcher.capture(0, at, end));
         } else {
-            value = LuaCall.first(call.invoke(by, matcher.captures(0, true, at, end)));
+            value = LuaCall.first(call.invoke(replacement, matcher.captures(0, true, at, end)));
         }
         if (value instanceof LuaString text) {
             out.add(text);
@@ -198,7 +204,8 @@ final class PatternFunctions {
         }
     }
 
-    private static void putText(PatternMatcher matcher, byte[] text, int at, int end, byte[] subject, TextBuilder out) {
+    private static void addTemplate(
+            PatternMatcher matcher, byte[] text, int at, int end, byte[] subject, LuaStringBuilder out) {
         for (int i = 0; i < text.length; i++) {
             if (text[i] != ESCAPE) {
                 out.add(text[i]);

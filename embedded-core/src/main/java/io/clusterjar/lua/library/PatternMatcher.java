@@ -31,12 +31,12 @@ final class PatternMatcher {
     private static final int LONGEST = 0;
     private static final int SHORTEST = 1;
     private static final int WITHOUT = 2;
-    private static final int BEGUN = 3;
+    private static final int OPENED = 3;
     private static final int CLOSED = 4;
     private static final int ENTRY = 4;
 
     /** Steps are accounted in batches of this size. */
-    private static final int SPENT_AT_ONCE = 1024;
+    private static final int STEPS_PER_BATCH = 1024;
 
     private LuaCall call;
     private final byte[] subject;
@@ -46,8 +46,8 @@ final class PatternMatcher {
     private int[] captureStarts = new int[4];
     private int[] captureLengths = new int[4];
 
-    private int[] untried = new int[8 * ENTRY];
-    private int height;
+    private int[] stack = new int[8 * ENTRY];
+    private int stackSize;
     /** The offset of the next pattern item. */
     private int item;
 
@@ -60,7 +60,7 @@ final class PatternMatcher {
     }
 
     /** Sets the call that accounts for work and provides error positions. */
-    void charge(LuaCall next) {
+    void setCall(LuaCall next) {
         call = next;
     }
 
@@ -70,22 +70,22 @@ final class PatternMatcher {
      */
     int match(int from, int start) {
         captures = 0;
-        height = 0;
+        stackSize = 0;
         item = start;
         int at = from;
         for (int c = patternAt(start); c != 0; c = patternAt(item)) {
-            if (++steps >= SPENT_AT_ONCE) {
-                spend();
+            if (++steps >= STEPS_PER_BATCH) {
+                flushSteps();
             }
             at = switch (c) {
-                case '(' -> begin(at);
-                case ')' -> close(at);
+                case '(' -> openCapture(at);
+                case ')' -> closeCapture(at);
                 case '$' -> patternAt(item + 1) == 0 ? atEnd(at) : single(at);
                 case ESCAPE -> escaped(at);
                 default -> single(at);
             };
             if (at == FAILED) {
-                at = retry();
+                at = backtrack();
                 if (at == FAILED) {
                     return FAILED;
                 }
@@ -98,56 +98,56 @@ final class PatternMatcher {
      * Resumes the latest untried alternative. Sets {@link #item} and returns the subject position, or -1 if none is
      * left.
      */
-    private int retry() {
-        while (height > 0) {
-            int entry = height - ENTRY;
-            int at = untried[entry + 3];
-            switch (untried[entry]) {
+    private int backtrack() {
+        while (stackSize > 0) {
+            int entry = stackSize - ENTRY;
+            int at = stack[entry + 3];
+            switch (stack[entry]) {
                 case LONGEST -> {
-                    untried[entry + 3] = at - 1;
-                    if (at - 1 == untried[entry + 2]) {
-                        height = entry;
+                    stack[entry + 3] = at - 1;
+                    if (at - 1 == stack[entry + 2]) {
+                        stackSize = entry;
                     }
-                    item = untried[entry + 1];
+                    item = stack[entry + 1];
                     return at - 1;
                 }
                 case SHORTEST -> {
-                    int end = untried[entry + 2];
-                    if (isOne(at, untried[entry + 1], end)) {
-                        untried[entry + 3] = at + 1;
+                    int end = stack[entry + 2];
+                    if (matchesSingle(at, stack[entry + 1], end)) {
+                        stack[entry + 3] = at + 1;
                         item = end + 1;
                         return at + 1;
                     }
                 }
                 case WITHOUT -> {
-                    height = entry;
-                    item = untried[entry + 1];
+                    stackSize = entry;
+                    item = stack[entry + 1];
                     return at;
                 }
-                case BEGUN -> captures--;
-                default -> captureLengths[untried[entry + 1]] = UNFINISHED;
+                case OPENED -> captures--;
+                default -> captureLengths[stack[entry + 1]] = UNFINISHED;
             }
-            height = entry;
+            stackSize = entry;
         }
         return FAILED;
     }
 
     private void push(int kind, int next, int other, int at) {
-        if (height == untried.length) {
-            call.claim((long) height * 2 * Integer.BYTES);
-            untried = Arrays.copyOf(untried, height * 2);
+        if (stackSize == stack.length) {
+            call.trackAllocation((long) stackSize * 2 * Integer.BYTES);
+            stack = Arrays.copyOf(stack, stackSize * 2);
         }
-        untried[height] = kind;
-        untried[height + 1] = next;
-        untried[height + 2] = other;
-        untried[height + 3] = at;
-        height += ENTRY;
+        stack[stackSize] = kind;
+        stack[stackSize + 1] = next;
+        stack[stackSize + 2] = other;
+        stack[stackSize + 3] = at;
+        stackSize += ENTRY;
     }
 
-    private void spend() {
+    private void flushSteps() {
         int spent = steps;
         steps = 0;
-        call.spend(spent);
+        call.consumeSteps(spent);
     }
 
     // ---- items
@@ -176,7 +176,7 @@ final class PatternMatcher {
             return isFrontier(at, set, item) ? at : FAILED;
         } else if (CharacterClasses.isDigit(name)) {
             item += 2;
-            return repeated(at, name);
+            return backReference(at, name);
         }
         return single(at);
     }
@@ -195,32 +195,32 @@ final class PatternMatcher {
                 push(SHORTEST, start, end, at);
                 return at;
             case '?':
-                if (isOne(at, start, end)) {
+                if (matchesSingle(at, start, end)) {
                     push(WITHOUT, item, 0, at);
                     return at + 1;
                 }
                 return at;
             default:
                 item = end;
-                return isOne(at, start, end) ? at + 1 : FAILED;
+                return matchesSingle(at, start, end) ? at + 1 : FAILED;
         }
     }
 
     /** Matches greedily, and records that the match can backtrack as far as {@code min}. */
-    private int longest(int from, int start, int end, int least) {
+    private int longest(int from, int start, int end, int min) {
         int at = from;
-        while (isOne(at, start, end)) {
+        while (matchesSingle(at, start, end)) {
             at++;
         }
         steps += at - from >> 3;
-        if (at > least) {
-            push(LONGEST, item, least, at);
+        if (at > min) {
+            push(LONGEST, item, min, at);
         }
-        return at < least ? FAILED : at;
+        return at < min ? FAILED : at;
     }
 
     /** Returns true if the subject byte at {@code at} matches a single-character item. */
-    private boolean isOne(int at, int start, int end) {
+    private boolean matchesSingle(int at, int start, int end) {
         if (at >= subject.length) {
             return false;
         }
@@ -321,7 +321,7 @@ final class PatternMatcher {
 
     // ---- captures
 
-    private int begin(int at) {
+    private int openCapture(int at) {
         if (captures == MAX_CAPTURES) {
             throw call.error("too many captures");
         }
@@ -333,11 +333,11 @@ final class PatternMatcher {
         boolean position = patternAt(item + 1) == ')';
         captureLengths[captures++] = position ? POSITION : UNFINISHED;
         item += position ? 2 : 1;
-        push(BEGUN, 0, 0, 0);
+        push(OPENED, 0, 0, 0);
         return at;
     }
 
-    private int close(int at) {
+    private int closeCapture(int at) {
         int number = captures - 1;
         while (number >= 0 && captureLengths[number] != UNFINISHED) {
             number--;
@@ -352,7 +352,7 @@ final class PatternMatcher {
     }
 
     /** Matches a back reference such as {@code %1}. */
-    private int repeated(int at, int digit) {
+    private int backReference(int at, int digit) {
         int number = digit - '1';
         if (number < 0 || number >= captures || captureLengths[number] == UNFINISHED) {
             throw call.error("invalid capture index");
@@ -397,7 +397,7 @@ final class PatternMatcher {
     }
 
     private LuaString copy(int start, int length) {
-        call.claim(length);
+        call.trackAllocation(length);
         return LuaString.copyOf(subject, start, length);
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
@@ -19,7 +19,7 @@ public final class StringLibrary {
 
     public static LuaTable open() {
         LuaTable table = new LuaTable(0, 15);
-        LateFunction.add(
+        LazyFunction.add(
                 table,
                 StringLibrary::function,
                 "byte char dump find format gmatch gfind gsub len lower match rep reverse sub upper");
@@ -32,16 +32,16 @@ public final class StringLibrary {
             case "char" -> StringLibrary::characters;
             case "dump" -> StringLibrary::dump;
             case "find" -> PatternFunctions::find;
-            case "format" -> call -> call.returns(new FormattedText(call).format());
-            case "gmatch" -> PatternFunctions::matches;
-            case "gfind" -> PatternFunctions::matches;
-            case "gsub" -> PatternFunctions::replace;
+            case "format" -> call -> call.returns(new StringFormatter(call).format());
+            case "gmatch" -> PatternFunctions::gmatch;
+            case "gfind" -> PatternFunctions::gmatch;
+            case "gsub" -> PatternFunctions::gsub;
             case "len" -> call -> call.returns(call.string(1).length());
             case "lower" -> call -> call.returns(withCase(call, 'A', 'Z'));
             case "match" -> PatternFunctions::match;
             case "rep" -> StringLibrary::repeat;
             case "reverse" -> StringLibrary::reverse;
-            case "sub" -> StringLibrary::part;
+            case "sub" -> StringLibrary::sub;
             case "upper" -> call -> call.returns(withCase(call, 'a', 'z'));
             default -> throw new IllegalArgumentException(name);
         };
@@ -93,7 +93,7 @@ public final class StringLibrary {
 
     private static LuaString withCase(LuaCall call, int from, int to) {
         byte[] bytes = call.string(1).bytes();
-        call.claim(bytes.length);
+        call.trackAllocation(bytes.length);
         byte[] changed = bytes.clone();
         for (int i = 0; i < changed.length; i++) {
             if (changed[i] >= from && changed[i] <= to) {
@@ -110,7 +110,7 @@ public final class StringLibrary {
             call.returns(LuaString.EMPTY);
             return;
         }
-        byte[] all = TextBuilder.allocate(call, (long) text.length * times);
+        byte[] all = LuaStringBuilder.allocate(call, (long) text.length * times);
         System.arraycopy(text, 0, all, 0, text.length);
         for (long done = text.length; done < all.length; done *= 2) {
             System.arraycopy(all, 0, all, (int) done, (int) Math.min(done, all.length - done));
@@ -120,14 +120,14 @@ public final class StringLibrary {
 
     private static void reverse(LuaCall call) {
         byte[] bytes = call.string(1).bytes();
-        byte[] reversed = TextBuilder.allocate(call, bytes.length);
+        byte[] reversed = LuaStringBuilder.allocate(call, bytes.length);
         for (int i = 0; i < reversed.length; i++) {
             reversed[i] = bytes[bytes.length - 1 - i];
         }
         call.returns(LuaString.of(reversed));
     }
 
-    private static void part(LuaCall call) {
+    private static void sub(LuaCall call) {
         LuaString text = call.string(1);
         long from = Math.max(position(call.integer(2), text.length()), 1);
         long to = Math.min(position(call.integer(3, -1), text.length()), text.length());
@@ -137,7 +137,7 @@ public final class StringLibrary {
             call.returns(text);
         } else {
             int length = (int) (to - from + 1);
-            call.claim(length);
+            call.trackAllocation(length);
             call.returns(LuaString.copyOf(text.bytes(), (int) from - 1, length));
         }
     }

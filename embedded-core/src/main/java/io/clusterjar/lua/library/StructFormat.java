@@ -11,7 +11,7 @@ final class StructFormat {
     private static final int NATIVE_ALIGNMENT = 8;
 
     /** Work is accounted in batches of this size. */
-    private static final int OPTIONS_A_STEP = 64;
+    private static final int OPTIONS_PER_BATCH = 64;
 
     private final LuaCall call;
     private final byte[] text;
@@ -33,8 +33,8 @@ final class StructFormat {
             return false;
         }
         at++;
-        if (at % OPTIONS_A_STEP == 0) {
-            call.spend(OPTIONS_A_STEP);
+        if (at % OPTIONS_PER_BATCH == 0) {
+            call.consumeSteps(OPTIONS_PER_BATCH);
         }
         size = sizeOfOption();
         return true;
@@ -80,9 +80,9 @@ final class StructFormat {
         }
     }
 
-    private int number(int otherwise) {
+    private int number(int defaultValue) {
         if (!isDigit(peek())) {
-            return otherwise;
+            return defaultValue;
         }
         long number = 0;
         while (isDigit(peek())) {
@@ -115,7 +115,7 @@ final class StructFormat {
     }
 
     /** Applies a control option. */
-    void control() {
+    void applyControl() {
         switch (option) {
             case ' ' -> {}
             case '>' -> bigEndian = true;

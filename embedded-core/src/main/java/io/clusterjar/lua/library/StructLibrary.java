@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaNumbers;
@@ -16,7 +16,7 @@ public final class StructLibrary {
 
     public static LuaTable open() {
         LuaTable table = new LuaTable(0, 3);
-        LateFunction.add(table, StructLibrary::function, "pack unpack size");
+        LazyFunction.add(table, StructLibrary::function, "pack unpack size");
         return table;
     }
 
@@ -33,7 +33,7 @@ public final class StructLibrary {
 
     private static void pack(LuaCall call) {
         StructFormat format = new StructFormat(call, call.string(1));
-        TextBuilder out = new TextBuilder(call, 0);
+        LuaStringBuilder out = new LuaStringBuilder(call, 0);
         int index = 2;
         while (format.next()) {
             out.fill(0, format.padding(out.length()));
@@ -54,13 +54,13 @@ public final class StructLibrary {
                     out.add(string(call, index++));
                     out.add(0);
                 }
-                default -> format.control();
+                default -> format.applyControl();
             }
         }
-        call.returns(out.text());
+        call.returns(out.build());
     }
 
-    private static void put(TextBuilder out, StructFormat format, long value) {
+    private static void put(LuaStringBuilder out, StructFormat format, long value) {
         if (format.isBigEndian()) {
             out.addBigEndian(value, format.size());
         } else {
@@ -100,10 +100,10 @@ public final class StructLibrary {
         if (position == 0) {
             throw call.argumentError(3, "offset must be 1 or greater");
         }
-        new Unpacking(call, format, data.bytes(), position - 1).run();
+        new Unpacker(call, format, data.bytes(), position - 1).run();
     }
 
-    private static final class Unpacking {
+    private static final class Unpacker {
         private final LuaCall call;
         private final StructFormat format;
         private final byte[] data;
@@ -113,7 +113,7 @@ public final class StructLibrary {
         private @Nullable Object[] results = new Object[4];
         private int count;
 
-        Unpacking(LuaCall call, LuaString format, byte[] data, long position) {
+        Unpacker(LuaCall call, LuaString format, byte[] data, long position) {
             this.call = call;
             this.format = new StructFormat(call, format);
             this.data = data;
@@ -123,8 +123,8 @@ public final class StructLibrary {
         void run() {
             while (format.next()) {
                 position += format.padding(position);
-                need(format.size());
-                if (!CStack.hasRoom(call.count() + count, 2)) {
+                requireBytes(format.size());
+                if (!CStack.fits(call.count() + count, 2)) {
                     throw CStack.overflow(call, "too many results");
                 }
                 int at = (int) position;
@@ -135,16 +135,16 @@ public final class StructLibrary {
                     case 'x' -> {}
                     case 'f' -> add((double) Float.intBitsToFloat((int) bits(at)));
                     case 'd' -> add(Double.longBitsToDouble(bits(at)));
-                    case 'c' -> add(text(at, format.size() == 0 ? sizeBefore() : format.size()));
+                    case 'c' -> add(text(at, format.size() == 0 ? takePreviousSize() : format.size()));
                     case 's' -> add(terminated(at));
-                    default -> format.control();
+                    default -> format.applyControl();
                 }
             }
             add((double) (position + 1));
             call.returns(Arrays.copyOf(results, count));
         }
 
-        private void need(long size) {
+        private void requireBytes(long size) {
             if (Long.compareUnsigned(size, data.length) > 0 || Long.compareUnsigned(position, data.length - size) > 0) {
                 throw call.argumentError(2, "data string too short");
             }
@@ -177,15 +177,15 @@ public final class StructLibrary {
         }
 
         /** Consumes the previous result, which {@code c0} uses as its size. */
-        private int sizeBefore() {
-            Object before = count == 0 ? null : results[count - 1];
-            Double size = before instanceof LuaString text ? LuaNumbers.parse(text) : (Double) before;
+        private int takePreviousSize() {
+            Object previous = count == 0 ? null : results[count - 1];
+            Double size = previous instanceof LuaString text ? LuaNumbers.parse(text) : (Double) previous;
             if (size == null) {
                 throw call.error("format 'c0' needs a previous size");
             }
             count--;
             long bytes = LuaNumbers.toUnsigned(size);
-            need(bytes);
+            requireBytes(bytes);
             position += bytes;
             return (int) bytes;
         }
@@ -203,7 +203,7 @@ public final class StructLibrary {
         }
 
         private LuaString text(int at, int size) {
-            call.claim(size);
+            call.trackAllocation(size);
             return LuaString.copyOf(data, at, size);
         }
     }
@@ -220,7 +220,7 @@ public final class StructLibrary {
             } else if (format.option() == 'c' && format.size() == 0) {
                 throw format.invalid("option 'c0' has no fixed size");
             } else if (!format.isAlphanumeric()) {
-                format.control();
+                format.applyControl();
             }
             position += format.size();
         }

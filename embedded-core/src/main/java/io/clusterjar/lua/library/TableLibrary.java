@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
 import io.clusterjar.lua.value.JavaFunction;
-import io.clusterjar.lua.value.LateFunction;
+import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaFunction;
@@ -14,36 +14,36 @@ import org.jspecify.annotations.Nullable;
 /** The {@code table} library. It ignores metatables, except for comparisons in {@code sort}. */
 public final class TableLibrary {
     /** Work is accounted in batches of this size. */
-    private static final int SPENT_AT_ONCE = 1024;
+    private static final int STEPS_PER_BATCH = 1024;
 
     private TableLibrary() {}
 
     public static LuaTable open() {
         LuaTable table = new LuaTable(0, 9);
-        LateFunction.add(table, TableLibrary::function, "concat foreach foreachi getn maxn insert remove setn sort");
+        LazyFunction.add(table, TableLibrary::function, "concat foreach foreachi getn maxn insert remove setn sort");
         return table;
     }
 
     private static JavaFunction function(String name) {
         return switch (name) {
-            case "concat" -> TableLibrary::join;
+            case "concat" -> TableLibrary::concat;
             case "foreach" -> TableLibrary::forEach;
             case "foreachi" -> TableLibrary::forEachFromOne;
             case "getn" -> call -> call.returns(call.table(1).length());
-            case "maxn" -> TableLibrary::greatestKey;
+            case "maxn" -> TableLibrary::maxKey;
             case "insert" -> TableLibrary::insert;
             case "remove" -> TableLibrary::remove;
             case "setn" -> TableLibrary::setLength;
             case "sort" ->
                 call -> {
-                    changed(call);
+                    writableTable(call);
                     new TableSort(call).sort();
                 };
             default -> throw new IllegalArgumentException(name);
         };
     }
 
-    private static void join(LuaCall call) {
+    private static void concat(LuaCall call) {
         LuaString separator = call.string(2, LuaString.EMPTY);
         LuaTable table = call.table(1);
         int from = (int) call.integer(3, 1);
@@ -52,7 +52,7 @@ public final class TableLibrary {
             call.returns(LuaString.EMPTY);
             return;
         }
-        TextBuilder out = new TextBuilder(call, 0);
+        LuaStringBuilder out = new LuaStringBuilder(call, 0);
         for (int i = from; ; i++) {
             Object value = table.get(i);
             if (value instanceof LuaString text) {
@@ -63,17 +63,17 @@ public final class TableLibrary {
                 throw call.error("invalid value (" + LuaType.of(value) + ") at index " + i + " in table for 'concat'");
             }
             if (i == to) {
-                call.returns(out.text());
+                call.returns(out.build());
                 return;
             }
             out.add(separator);
-            spend(call, i - from);
+            countStep(call, i - from);
         }
     }
 
-    private static void spend(LuaCall call, int done) {
-        if (done % SPENT_AT_ONCE == SPENT_AT_ONCE - 1) {
-            call.spend(SPENT_AT_ONCE);
+    private static void countStep(LuaCall call, int done) {
+        if (done % STEPS_PER_BATCH == STEPS_PER_BATCH - 1) {
+            call.consumeSteps(STEPS_PER_BATCH);
         }
     }
 
@@ -104,20 +104,20 @@ public final class TableLibrary {
         call.returns();
     }
 
-    private static void greatestKey(LuaCall call) {
+    private static void maxKey(LuaCall call) {
         LuaTable table = call.table(1);
-        double greatest = 0;
+        double max = 0;
         int seen = 0;
         for (Object key = table.next(null); key != null; key = table.next(key)) {
-            if (key instanceof Double number && number > greatest) {
-                greatest = number;
+            if (key instanceof Double number && number > max) {
+                max = number;
             }
-            spend(call, seen++);
+            countStep(call, seen++);
         }
-        call.returns(greatest);
+        call.returns(max);
     }
 
-    private static LuaTable changed(LuaCall call) {
+    private static LuaTable writableTable(LuaCall call) {
         LuaTable table = call.table(1);
         if (table.isReadOnly()) {
             throw new LuaError("Attempt to modify a readonly table");
@@ -126,27 +126,27 @@ public final class TableLibrary {
     }
 
     private static void insert(LuaCall call) {
-        LuaTable table = changed(call);
+        LuaTable table = writableTable(call);
         int end = table.length() + 1;
-        int places = table.places();
+        int slots = table.slots();
         if (call.count() == 2) {
             table.set(end, call.get(2));
         } else if (call.count() == 3) {
             int position = (int) call.integer(2);
             for (int i = Math.max(end, position); i > position; i--) {
                 table.set(i, table.get(i - 1));
-                spend(call, end - i);
+                countStep(call, end - i);
             }
             table.set(position, call.get(3));
         } else {
             throw call.error("wrong number of arguments to 'insert'");
         }
-        call.claim(table.grownBytes(places));
+        call.trackAllocation(table.grownBytes(slots));
         call.returns();
     }
 
     private static void remove(LuaCall call) {
-        LuaTable table = changed(call);
+        LuaTable table = writableTable(call);
         int end = table.length();
         int position = (int) call.integer(2, end);
         if (position < 1 || position > end) {
@@ -156,7 +156,7 @@ public final class TableLibrary {
         @Nullable Object removed = table.get(position);
         for (int i = position; i < end; i++) {
             table.set(i, table.get(i + 1));
-            spend(call, i - position);
+            countStep(call, i - position);
         }
         table.set(end, null);
         call.returns(removed);

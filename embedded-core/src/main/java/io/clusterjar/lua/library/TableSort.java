@@ -12,23 +12,23 @@ import org.jspecify.annotations.Nullable;
  * own quicksort: a median-of-three pivot, with the smaller partition sorted first.
  */
 final class TableSort {
-    private static final int COMPARISONS_AT_ONCE = 256;
+    private static final int COMPARISONS_PER_BATCH = 256;
 
     private final LuaCall call;
     private final LuaTable table;
     private final int length;
-    private final @Nullable LuaFunction order;
+    private final @Nullable LuaFunction comparator;
     private int comparisons;
 
     TableSort(LuaCall call) {
         this.call = call;
         table = call.table(1);
         length = table.length();
-        order = call.has(2) ? call.function(2) : null;
+        comparator = call.has(2) ? call.function(2) : null;
     }
 
     void sort() {
-        if (order != null || !sortAlike()) {
+        if (comparator != null || !trySortHomogeneous()) {
             sort(1, length);
         }
         call.returns();
@@ -38,13 +38,13 @@ final class TableSort {
      * Sorts with the JDK when the algorithm is unobservable: only strings, or only numbers other than NaN and -0.
      * Otherwise returns false and changes nothing.
      */
-    private boolean sortAlike() {
+    private boolean trySortHomogeneous() {
         Object first = table.get(1);
         if (length < 2 || !(first instanceof LuaString || first instanceof Double)) {
             return false;
         }
-        call.claim(length * (long) Long.BYTES);
-        call.spend(length);
+        call.trackAllocation(length * (long) Long.BYTES);
+        call.consumeSteps(length);
         if (first instanceof LuaString) {
             LuaString[] texts = new LuaString[length];
             for (int i = 0; i < length; i++) {
@@ -74,15 +74,15 @@ final class TableSort {
     }
 
     private boolean isLess(@Nullable Object a, @Nullable Object b) {
-        if (++comparisons == COMPARISONS_AT_ONCE) {
+        if (++comparisons == COMPARISONS_PER_BATCH) {
             comparisons = 0;
-            call.spend(COMPARISONS_AT_ONCE);
+            call.consumeSteps(COMPARISONS_PER_BATCH);
         }
-        return order == null ? call.isLess(a, b) : LuaCall.isTrue(LuaCall.first(call.invoke(order, a, b)));
+        return comparator == null ? call.isLess(a, b) : LuaCall.isTrue(LuaCall.first(call.invoke(comparator, a, b)));
     }
 
     /** Swaps two elements if they are out of order. */
-    private void order(int low, int high) {
+    private void swapIfOutOfOrder(int low, int high) {
         Object a = table.get(low);
         Object b = table.get(high);
         if (isLess(b, a)) {
@@ -95,35 +95,35 @@ final class TableSort {
         int low = from;
         int high = to;
         while (low < high) {
-            order(low, high);
+            swapIfOutOfOrder(low, high);
             if (high - low == 1) {
                 return;
             }
             int middle = (low + high) >>> 1;
             Object pivot = table.get(middle);
-            Object least = table.get(low);
-            if (isLess(pivot, least)) {
-                table.set(middle, least);
+            Object first = table.get(low);
+            if (isLess(pivot, first)) {
+                table.set(middle, first);
                 table.set(low, pivot);
             } else {
-                order(middle, high);
+                swapIfOutOfOrder(middle, high);
             }
             if (high - low == 2) {
                 return;
             }
-            int border = divide(low, high, middle);
-            if (border - low < high - border) {
-                sort(low, border - 1);
-                low = border + 1;
+            int pivotIndex = partition(low, high, middle);
+            if (pivotIndex - low < high - pivotIndex) {
+                sort(low, pivotIndex - 1);
+                low = pivotIndex + 1;
             } else {
-                sort(border + 1, high);
-                high = border - 1;
+                sort(pivotIndex + 1, high);
+                high = pivotIndex - 1;
             }
         }
     }
 
     /** Partitions around the middle element and returns its final index. */
-    private int divide(int low, int high, int middle) {
+    private int partition(int low, int high, int middle) {
         Object pivot = table.get(middle);
         table.set(middle, table.get(high - 1));
         table.set(high - 1, pivot);
@@ -152,8 +152,8 @@ final class TableSort {
         return i;
     }
 
-    private void checkOrder(boolean inside) {
-        if (!inside) {
+    private void checkOrder(boolean inBounds) {
+        if (!inBounds) {
             throw call.error("invalid order function for sorting");
         }
     }

@@ -59,24 +59,24 @@ final class DecimalDigits {
      * @return the decimal exponent of the first digit
      */
     static int significant(double value, int count, byte[] digits) {
-        double size = Math.abs(value);
-        if (size == 0) {
+        double magnitude = Math.abs(value);
+        if (magnitude == 0) {
             java.util.Arrays.fill(digits, 0, count, (byte) '0');
             return 0;
         }
         if (count <= MAX_FAST_DIGITS) {
-            int exponent = leastExponent(size);
-            long scaled = scaled(size, count - 1 - exponent);
+            int exponent = estimateExponent(magnitude);
+            long scaled = scaled(magnitude, count - 1 - exponent);
             if (scaled >= TENS[count]) {
                 exponent++;
-                scaled = scaled(size, count - 1 - exponent);
+                scaled = scaled(magnitude, count - 1 - exponent);
             }
             if (scaled != UNCERTAIN) {
                 put(scaled, count, digits);
                 return exponent;
             }
         }
-        BigDecimal exact = new BigDecimal(size).round(new MathContext(count, RoundingMode.HALF_EVEN));
+        BigDecimal exact = new BigDecimal(magnitude).round(new MathContext(count, RoundingMode.HALF_EVEN));
         byte[] all = Bytes.latin1(exact.unscaledValue().toString());
         int known = Math.min(all.length, count);
         System.arraycopy(all, 0, digits, 0, known);
@@ -89,8 +89,9 @@ final class DecimalDigits {
      * sign.
      */
     static byte[] toPlaces(double value, int places) {
-        double size = Math.abs(value);
-        long scaled = size < TENS[MAX_FAST_DIGITS] && places <= MAX_FAST_DIGITS ? scaled(size, places) : UNCERTAIN;
+        double magnitude = Math.abs(value);
+        long scaled =
+                magnitude < TENS[MAX_FAST_DIGITS] && places <= MAX_FAST_DIGITS ? scaled(magnitude, places) : UNCERTAIN;
         if (scaled != UNCERTAIN) {
             int count = places + 1;
             while (count < TENS.length && scaled >= TENS[count]) {
@@ -100,7 +101,7 @@ final class DecimalDigits {
             put(scaled, count, digits);
             return digits;
         }
-        byte[] all = Bytes.latin1(new BigDecimal(size)
+        byte[] all = Bytes.latin1(new BigDecimal(magnitude)
                 .setScale(places, RoundingMode.HALF_EVEN)
                 .unscaledValue()
                 .toString());
@@ -124,8 +125,8 @@ final class DecimalDigits {
     }
 
     /** Returns the decimal exponent of the first digit, or one less. */
-    private static int leastExponent(double size) {
-        long bits = Double.doubleToRawLongBits(size);
+    private static int estimateExponent(double magnitude) {
+        long bits = Double.doubleToRawLongBits(magnitude);
         int exponent = (int) (bits >>> MANTISSA_BITS);
         int power = exponent == 0
                 ? Long.SIZE - Long.numberOfLeadingZeros(bits) - EXPONENT_BIAS
@@ -134,11 +135,11 @@ final class DecimalDigits {
     }
 
     /** Returns {@code magnitude * 10^power} rounded to an integer of at most 18 digits, or {@link #UNCERTAIN}. */
-    private static long scaled(double size, int power) {
-        if (size == 0) {
+    private static long scaled(double magnitude, int power) {
+        if (magnitude == 0) {
             return 0;
         }
-        long bits = Double.doubleToRawLongBits(size);
+        long bits = Double.doubleToRawLongBits(magnitude);
         int exponent = (int) (bits >>> MANTISSA_BITS) & EXPONENT_MASK;
         long mantissa = bits & (1L << MANTISSA_BITS) - 1;
         if (exponent == 0) {
@@ -158,16 +159,16 @@ final class DecimalDigits {
         }
         // the exact product exceeds this by less than 2
         long product = multiplyHigh(mantissa, factor);
-        long whole = product >>> fractionBits;
+        long integral = product >>> fractionBits;
         long fraction = product & (1L << fractionBits) - 1;
         long half = 1L << fractionBits - 1;
         if (power >= 0 && power <= MAX_EXACT_POWER) {
-            boolean more = fraction > half || fraction == half && (mantissa * factor != 0 || (whole & 1) != 0);
-            return more ? whole + 1 : whole;
+            boolean roundUp = fraction > half || fraction == half && (mantissa * factor != 0 || (integral & 1) != 0);
+            return roundUp ? integral + 1 : integral;
         } else if (fraction > half) {
-            return whole + 1;
+            return integral + 1;
         }
-        return fraction <= half - 2 ? whole : UNCERTAIN;
+        return fraction <= half - 2 ? integral : UNCERTAIN;
     }
 
     /** Returns the upper 64 bits of an unsigned product. */

@@ -35,16 +35,16 @@ public abstract class LuaCall {
      *
      * @throws LuaError {@code not enough memory}
      */
-    public abstract void claim(long bytes);
+    public abstract void trackAllocation(long bytes);
 
     /**
      * Accounts for work, so that a script can be aborted inside a long function. One step is about one instruction or
      * ten bytes.
      */
-    public abstract void spend(int steps);
+    public abstract void consumeSteps(int steps);
 
     /** Reports time that is not counted in steps. The VM checks at the next opportunity whether to pause. */
-    public void tookLong() {}
+    public void requestPoll() {}
 
     /** Returns {@code chunk:line: } for a stack level, or an empty string. Level 1 is the caller. */
     public abstract String where(int level);
@@ -69,24 +69,24 @@ public abstract class LuaCall {
      * @throws LuaError if the value cannot be indexed
      */
     public final @Nullable Object index(@Nullable Object value, @Nullable Object key) {
-        Object at = value;
+        Object target = value;
         for (int i = 0; i < MAX_CHAIN; i++) {
-            if (at instanceof LuaTable table) {
+            if (target instanceof LuaTable table) {
                 Object found = table.get(key);
                 if (found != null || table.metatable() == null) {
                     return found;
                 }
             }
-            Object handler = event(at, INDEX);
+            Object handler = metamethod(target, INDEX);
             if (handler instanceof LuaFunction) {
-                return first(invoke(handler, at, key));
+                return first(invoke(handler, target, key));
             } else if (handler == null) {
-                if (at instanceof LuaTable) {
+                if (target instanceof LuaTable) {
                     return null;
                 }
-                throw new LuaError("attempt to index a " + LuaType.of(at) + " value");
+                throw new LuaError("attempt to index a " + LuaType.of(target) + " value");
             }
-            at = handler;
+            target = handler;
         }
         throw new LuaError("loop in gettable");
     }
@@ -104,8 +104,8 @@ public abstract class LuaCall {
         }
         LuaType type = LuaType.of(a);
         LuaType otherType = LuaType.of(b);
-        Object handler = type == otherType ? event(a, LESS) : null;
-        if (handler != null && isRawEqual(handler, event(b, LESS))) {
+        Object handler = type == otherType ? metamethod(a, LESS) : null;
+        if (handler != null && isRawEqual(handler, metamethod(b, LESS))) {
             return isTrue(first(invoke(handler, a, b)));
         }
         // Lua compares only the third letter, so "string" and "thread" count as the same type.
@@ -126,7 +126,7 @@ public abstract class LuaCall {
         return values.length == 0 ? null : values[0];
     }
 
-    private @Nullable Object event(@Nullable Object value, LuaString name) {
+    private @Nullable Object metamethod(@Nullable Object value, LuaString name) {
         LuaTable metatable = metatable(value);
         return metatable == null ? null : metatable.get(name);
     }
@@ -161,8 +161,8 @@ public abstract class LuaCall {
         throw typeError(index, "string");
     }
 
-    public final LuaString string(int index, LuaString otherwise) {
-        return has(index) ? string(index) : otherwise;
+    public final LuaString string(int index, LuaString defaultValue) {
+        return has(index) ? string(index) : defaultValue;
     }
 
     /** Returns a number argument. A numeric string is converted. */
@@ -179,8 +179,8 @@ public abstract class LuaCall {
         throw typeError(index, "number");
     }
 
-    public final double number(int index, double otherwise) {
-        return has(index) ? number(index) : otherwise;
+    public final double number(int index, double defaultValue) {
+        return has(index) ? number(index) : defaultValue;
     }
 
     /** Returns a number argument, cast to {@code long} as in C. */
@@ -188,8 +188,8 @@ public abstract class LuaCall {
         return LuaNumbers.toLong(number(index));
     }
 
-    public final long integer(int index, long otherwise) {
-        return has(index) ? integer(index) : otherwise;
+    public final long integer(int index, long defaultValue) {
+        return has(index) ? integer(index) : defaultValue;
     }
 
     public final LuaTable table(int index) {

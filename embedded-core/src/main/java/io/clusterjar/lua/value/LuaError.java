@@ -15,32 +15,32 @@ public final class LuaError extends RuntimeException {
      *
      * @param source the chunk name that was passed to the compiler
      */
-    public record Place(LuaString source, int line) {}
+    public record SourcePosition(LuaString source, int line) {}
 
     /** The location of a Java function that another Java function called. */
-    public static final Place IN_JAVA = new Place(LuaString.of("=[C]"), -1);
+    public static final SourcePosition IN_JAVA = new SourcePosition(LuaString.of("=[C]"), -1);
 
     private final transient @Nullable Object value;
-    private transient @Nullable Place place;
-    private final boolean settled;
+    private transient @Nullable SourcePosition position;
+    private final boolean handled;
 
     public LuaError(@Nullable Object value) {
         this(value, false);
     }
 
-    private LuaError(@Nullable Object value, boolean settled) {
+    private LuaError(@Nullable Object value, boolean handled) {
         super(null, null, false, false);
         this.value = value;
-        this.settled = settled;
+        this.handled = handled;
     }
 
     /** Creates an error that bypasses {@code xpcall} message handlers, for example because it is a handler's result. */
-    public static LuaError settled(@Nullable Object value) {
+    public static LuaError handled(@Nullable Object value) {
         return new LuaError(value, true);
     }
 
     public static LuaError noMemory() {
-        return settled(NO_MEMORY);
+        return handled(NO_MEMORY);
     }
 
     /** Creates an error from a message with one char per byte. No position is added. */
@@ -49,8 +49,8 @@ public final class LuaError extends RuntimeException {
     }
 
     /** Returns true if the error bypasses {@code xpcall} message handlers. */
-    public boolean isSettled() {
-        return settled;
+    public boolean isHandled() {
+        return handled;
     }
 
     public @Nullable Object value() {
@@ -58,14 +58,14 @@ public final class LuaError extends RuntimeException {
     }
 
     /** Returns where the error was raised or rethrown, or null if the VM has not recorded that yet. */
-    public @Nullable Place place() {
-        return place;
+    public @Nullable SourcePosition position() {
+        return position;
     }
 
     /** Records the location. Only the first call has an effect. */
-    public void happened(Place where) {
-        if (place == null) {
-            place = where;
+    public void initPosition(SourcePosition location) {
+        if (position == null) {
+            position = location;
         }
     }
 

@@ -8,10 +8,10 @@ public final class LuaNumbers {
      * The default NaN of x86, as produced by {@code 0/0}. Its sign bit is set and appears in formatted output. Java
      * does not guarantee the sign of a NaN, but preserves it when the value is only copied.
      */
-    public static final double NO_NUMBER = Double.longBitsToDouble(0xfff8000000000000L);
+    public static final double NEGATIVE_NAN = Double.longBitsToDouble(0xfff8000000000000L);
 
     private static final int PRECISION = 14;
-    private static final double WHOLE_BELOW = 1e14;
+    private static final double INTEGER_FORMAT_LIMIT = 1e14;
     private static final int MAX_TEXT = 24;
 
     private static final LuaString MINUS_ZERO = LuaString.of("-0");
@@ -24,9 +24,9 @@ public final class LuaNumbers {
 
     /** Formats a number like {@code %.14g}. */
     public static LuaString text(double value) {
-        long whole = (long) value;
-        if (whole == value && Math.abs(value) < WHOLE_BELOW) {
-            return whole == 0 && 1 / value < 0 ? MINUS_ZERO : text(whole);
+        long integer = (long) value;
+        if (integer == value && Math.abs(value) < INTEGER_FORMAT_LIMIT) {
+            return integer == 0 && 1 / value < 0 ? MINUS_ZERO : text(integer);
         } else if (Double.isNaN(value)) {
             return Double.doubleToRawLongBits(value) < 0 ? MINUS_NAN : NAN;
         } else if (Double.isInfinite(value)) {
@@ -37,13 +37,13 @@ public final class LuaNumbers {
         if (value < 0) {
             out[at++] = '-';
         }
-        int end = NumberText.general(value, PRECISION, false, out, at);
+        int end = PrintfNumbers.general(value, PRECISION, false, out, at);
         return LuaString.copyOf(out, 0, end);
     }
 
-    private static LuaString text(long whole) {
-        long rest = Math.abs(whole);
-        int length = whole < 0 ? 2 : 1;
+    private static LuaString text(long integer) {
+        long rest = Math.abs(integer);
+        int length = integer < 0 ? 2 : 1;
         for (long limit = 10; rest >= limit; limit *= 10) {
             length++;
         }
@@ -54,7 +54,7 @@ public final class LuaNumbers {
             out[--at] = (byte) ('0' + (rest - next * 10));
             rest = next;
         } while (rest != 0);
-        if (whole < 0) {
+        if (integer < 0) {
             out[0] = '-';
         }
         return LuaString.of(out);
@@ -82,7 +82,7 @@ public final class LuaNumbers {
         } else if (Double.isNaN(a)) {
             return Math.abs(b % 2) == 1 ? Double.NaN : a; // an odd power also flips the sign of NaN
         }
-        return Double.isNaN(b) ? b : NO_NUMBER;
+        return Double.isNaN(b) ? b : NEGATIVE_NAN;
     }
 
     /** Casts like {@code (long) value} in C. Values out of range become {@code Long.MIN_VALUE}. */

@@ -10,9 +10,9 @@ public abstract class LuaObject {
      * Returns the hash, which the first table to use this key assigns from a counter. The order of {@code next} is
      * therefore deterministic.
      */
-    final int hash(LuaTable asking) {
+    final int hash(LuaTable table) {
         if (hash == 0) {
-            hash = asking.countObject();
+            hash = table.nextObjectHash();
         }
         return hash;
     }

@@ -19,7 +19,7 @@ public final class LuaTable extends LuaObject {
     private static final int MAX_ARRAY = 1 << MAX_BITS;
     private static final int GOLDEN = 0x9E3779B9;
     /** Estimated memory per slot, including a share of its content. */
-    private static final long PLACE_BYTES = 16;
+    private static final long SLOT_BYTES = 16;
 
     private static final @Nullable Object[] NO_VALUES = {};
     /** The shared empty hash part. Never written. */
@@ -37,7 +37,7 @@ public final class LuaTable extends LuaObject {
 
     private @Nullable LuaTable metatable;
     private boolean readOnly;
-    private int objectsSeen;
+    private int objectCount;
 
     public LuaTable() {}
 
@@ -48,10 +48,9 @@ public final class LuaTable extends LuaObject {
         makeNodes(hashSize);
     }
 
-    int countObject() {
-        return ++objectsSeen * GOLDEN | 1;
+    int nextObjectHash() {
+        return ++objectCount * GOLDEN | 1;
     }
-
 
     public @Nullable LuaTable metatable() {
         return metatable;
@@ -71,7 +70,7 @@ public final class LuaTable extends LuaObject {
     }
 
     /** Returns the number of slots, for iterating with {@link #keyAt} and {@link #valueAt}. */
-    public int places() {
+    public int slots() {
         return array.length + keys.length;
     }
 
@@ -79,27 +78,27 @@ public final class LuaTable extends LuaObject {
      * Returns the memory to account for after an insertion, given the previous slot count. It is 0 if the size is
      * unchanged.
      */
-    public long grownBytes(int placesBefore) {
-        return places() == placesBefore ? 0 : PLACE_BYTES * places();
+    public long grownBytes(int slotsBefore) {
+        return slots() == slotsBefore ? 0 : SLOT_BYTES * slots();
     }
 
     /** Returns the size of the array part, in which slot {@code i} has the key {@code i + 1}. */
-    public int arrayPlaces() {
+    public int arraySlots() {
         return array.length;
     }
 
     /** Returns the key in a slot, or null if the slot is empty. */
-    public @Nullable Object keyAt(int place) {
-        if (place < array.length) {
-            return array[place] == null ? null : (Object) (place + 1.0);
+    public @Nullable Object keyAt(int slot) {
+        if (slot < array.length) {
+            return array[slot] == null ? null : (Object) (slot + 1.0);
         }
-        int node = place - array.length;
+        int node = slot - array.length;
         return values[node] == null ? null : keys[node];
     }
 
     /** Returns the value in a slot, or null if the slot is empty. */
-    public @Nullable Object valueAt(int place) {
-        return place < array.length ? array[place] : values[place - array.length];
+    public @Nullable Object valueAt(int slot) {
+        return slot < array.length ? array[slot] : values[slot - array.length];
     }
 
     // ---- lookup
@@ -225,14 +224,14 @@ public final class LuaTable extends LuaObject {
      * @throws LuaError if the key is nil or NaN
      */
     public void set(@Nullable Object key, @Nullable Object value) {
-        put(place(key), value);
+        put(slot(key), value);
     }
 
     public void set(int key, @Nullable Object value) {
         if (key - 1 >= 0 && key - 1 < array.length) {
             array[key - 1] = value;
         } else {
-            put(place((Object) (double) key), value);
+            put(slot((Object) (double) key), value);
         }
     }
 
@@ -257,12 +256,12 @@ public final class LuaTable extends LuaObject {
         return true;
     }
 
-    /** Sets the value in a slot that {@link #place} returned. */
-    public void put(int place, @Nullable Object value) {
-        if (place < array.length) {
-            array[place] = value;
+    /** Sets the value in a slot that {@link #slot} returned. */
+    public void put(int slot, @Nullable Object value) {
+        if (slot < array.length) {
+            array[slot] = value;
         } else {
-            values[place - array.length] = value;
+            values[slot - array.length] = value;
         }
     }
 
@@ -272,7 +271,7 @@ public final class LuaTable extends LuaObject {
      *
      * @throws LuaError if the key is nil or NaN
      */
-    public int place(@Nullable Object key) {
+    public int slot(@Nullable Object key) {
         int index = arrayIndex(key);
         if (index - 1 >= 0 && index - 1 < array.length) {
             return index - 1;
@@ -286,8 +285,8 @@ public final class LuaTable extends LuaObject {
             }
             node = add(key);
             if (node < 0) {
-                grow(key);
-                return place(key);
+                rehash(key);
+                return slot(key);
             }
         }
         return array.length + node;
@@ -375,7 +374,7 @@ public final class LuaTable extends LuaObject {
     }
 
     /** Resizes for one more key, choosing the largest array part that is more than half used. */
-    private void grow(Object newKey) {
+    private void rehash(Object newKey) {
         int[] slices = new int[MAX_BITS + 1]; // counts of keys in (2^(i-1), 2^i]
         int candidates = 0;
         for (int i = 0; i < array.length; i++) {
@@ -395,16 +394,16 @@ public final class LuaTable extends LuaObject {
         total++;
         int arraySize = 0;
         int inArray = 0;
-        int soFar = 0;
+        int cumulative = 0;
         for (int i = 0, size = 1; size / 2 < candidates; i++, size *= 2) {
             if (slices[i] > 0) {
-                soFar += slices[i];
-                if (soFar > size / 2) {
+                cumulative += slices[i];
+                if (cumulative > size / 2) {
                     arraySize = size;
-                    inArray = soFar;
+                    inArray = cumulative;
                 }
             }
-            if (soFar == candidates) {
+            if (cumulative == candidates) {
                 break;
             }
         }
@@ -511,51 +510,51 @@ public final class LuaTable extends LuaObject {
      *
      * @throws LuaError {@code invalid key to 'next'}
      */
-    public int nextPlace(@Nullable Object key) {
-        int place = 0;
+    public int nextSlot(@Nullable Object key) {
+        int slot = 0;
         if (key != null) {
             int index = arrayIndex(key);
             if (index > 0 && index <= array.length) {
-                place = index;
+                slot = index;
             } else {
                 int node = find(key);
                 if (node < 0) {
                     throw new LuaError("invalid key to 'next'");
                 }
-                place = array.length + node + 1;
+                slot = array.length + node + 1;
             }
         }
-        return placeFrom(place);
+        return slotFrom(slot);
     }
 
     /**
-     * Like {@link #nextPlace(Object)}, but skips the lookup if the key is still in slot {@code last}, which is only a
+     * Like {@link #nextSlot(Object)}, but skips the lookup if the key is still in slot {@code last}, which is only a
      * hint. For a numeric key, pass null and {@code number}.
      */
-    public int nextPlace(int last, @Nullable Object key, double number) {
-        boolean isThere;
+    public int nextSlot(int last, @Nullable Object key, double number) {
+        boolean hintValid;
         if (last < array.length) {
-            isThere = key == null && number == last + 1 && last >= 0;
+            hintValid = key == null && number == last + 1 && last >= 0;
         } else {
             Object found = last - array.length < keys.length ? keys[last - array.length] : null;
-            isThere = key == null ? found instanceof Double other && other == number : found == key;
+            hintValid = key == null ? found instanceof Double other && other == number : found == key;
         }
-        return isThere ? placeFrom(last + 1) : nextPlace(key == null ? (Object) number : key);
+        return hintValid ? slotFrom(last + 1) : nextSlot(key == null ? (Object) number : key);
     }
 
     /** Returns true if the slot is in the array part. */
-    public boolean isIndex(int place) {
-        return place < array.length;
+    public boolean isArraySlot(int slot) {
+        return slot < array.length;
     }
 
-    private int placeFrom(int from) {
-        int place = from;
-        for (; place < array.length; place++) {
-            if (array[place] != null) {
-                return place;
+    private int slotFrom(int from) {
+        int slot = from;
+        for (; slot < array.length; slot++) {
+            if (array[slot] != null) {
+                return slot;
             }
         }
-        for (int node = place - array.length; node < values.length; node++) {
+        for (int node = slot - array.length; node < values.length; node++) {
             if (values[node] != null) {
                 return array.length + node;
             }
@@ -569,7 +568,7 @@ public final class LuaTable extends LuaObject {
      * @throws LuaError {@code invalid key to 'next'}
      */
     public @Nullable Object next(@Nullable Object key) {
-        int place = nextPlace(key);
-        return place < 0 ? null : keyAt(place);
+        int slot = nextSlot(key);
+        return slot < 0 ? null : keyAt(slot);
     }
 }

@@ -37,26 +37,26 @@ final class NumberReader {
     }
 
     private @Nullable Double read() {
-        skipBlanks();
+        skipSpaces();
         int sign = peek(0);
         if (sign == '-' || sign == '+') {
             at++;
         }
         int first = peek(0);
-        double size;
+        double magnitude;
         if (first == '0' && (peek(1) | 0x20) == 'x') {
             at += 2;
-            size = hexadecimal();
+            magnitude = hexadecimal();
         } else if (isDigit(first) || first == '.') {
-            size = decimal();
+            magnitude = decimal();
         } else {
-            size = word();
+            magnitude = infOrNan();
         }
         if (at < 0) {
             return null;
         }
-        skipBlanks();
-        return peek(0) != 0 ? null : (Double) (sign == '-' ? -size : size);
+        skipSpaces();
+        return peek(0) != 0 ? null : (Double) (sign == '-' ? -magnitude : magnitude);
     }
 
     /** Returns the byte at the given distance, or 0 past the end. */
@@ -64,7 +64,7 @@ final class NumberReader {
         return at + ahead < text.length ? text[at + ahead] & 0xff : 0;
     }
 
-    private void skipBlanks() {
+    private void skipSpaces() {
         while (peek(0) == ' ' || peek(0) >= '\t' && peek(0) <= '\r') {
             at++;
         }
@@ -74,7 +74,7 @@ final class NumberReader {
         return c >= '0' && c <= '9';
     }
 
-    private double none() {
+    private double fail() {
         at = -1;
         return 0;
     }
@@ -83,7 +83,7 @@ final class NumberReader {
         int start = at;
         long digits = 0;
         int scale = 0;
-        boolean all = true; // false once digits are dropped
+        boolean exact = true; // false once digits are dropped
         int count = 0;
         boolean fraction = false;
         for (int c = peek(0); isDigit(c) || c == '.' && !fraction; c = peek(0)) {
@@ -97,11 +97,11 @@ final class NumberReader {
                 digits = digits * 10 + c - '0';
                 scale -= fraction ? 1 : 0;
             } else {
-                all = false;
+                exact = false;
             }
         }
         if (count == 0) {
-            return none();
+            return fail();
         }
         if ((peek(0) | 0x20) == 'e') {
             at++;
@@ -110,7 +110,7 @@ final class NumberReader {
                 return 0;
             }
         }
-        if (all && digits < EXACT_BELOW) {
+        if (exact && digits < EXACT_BELOW) {
             if (scale == 0 || digits == 0) {
                 return digits;
             } else if (scale > 0 && scale < EXACT_TENS.length) {
@@ -129,7 +129,7 @@ final class NumberReader {
             at++;
         }
         if (!isDigit(peek(0))) {
-            none();
+            fail();
             return 0;
         }
         int value = 0;
@@ -154,7 +154,7 @@ final class NumberReader {
             }
         }
         if (count == 0) {
-            return none();
+            return fail();
         }
         boolean scaled = (peek(0) | 0x20) == 'p';
         if (scaled) {
@@ -170,12 +170,12 @@ final class NumberReader {
         return Double.parseDouble("0x" + Bytes.text(text, start, at - start) + (scaled ? "" : "p0"));
     }
 
-    private double word() {
+    private double infOrNan() {
         if (skip("inf")) {
             skip("inity");
             return Double.POSITIVE_INFINITY;
         } else if (!skip("nan")) {
-            return none();
+            return fail();
         }
         if (peek(0) == '(') {
             int end = 1;

@@ -30,7 +30,7 @@ public final class Poller {
     private final Consumer<SelectionKey> collect = ready::add;
 
     /** The handler of a registered channel. */
-    interface Channel {
+    interface ChannelHandler {
         void onReady(SelectionKey key);
     }
 
@@ -85,7 +85,7 @@ public final class Poller {
             for (int i = 0; i < count; i++) {
                 SelectionKey key = ready.get(i);
                 if (key.isValid()) {
-                    ((Channel) key.attachment()).onReady(key);
+                    ((ChannelHandler) key.attachment()).onReady(key);
                 }
             }
         } finally {
@@ -95,7 +95,7 @@ public final class Poller {
     }
 
     /** Skips the ready channels and returns 0. The next poll selects them again. */
-    public int forgetReady() {
+    public int skipReady() {
         ready.clear();
         return 0;
     }
@@ -135,17 +135,17 @@ public final class Poller {
         }
     }
 
-    SelectionKey register(SelectableChannel channel, int operations, Channel handler) throws IOException {
+    SelectionKey register(SelectableChannel channel, int operations, ChannelHandler handler) throws IOException {
         channel.configureBlocking(false);
         SelectionKey key = channel.register(selector, operations, handler);
         selector.wakeup(); // the loop may be blocked in select, which does not see an in-process caller's change
         return key;
     }
 
-    static void interest(SelectionKey key, int operation, boolean wanted) {
+    static void setInterest(SelectionKey key, int operation, boolean enabled) {
         try {
             int before = key.interestOps();
-            int after = wanted ? before | operation : before & ~operation;
+            int after = enabled ? before | operation : before & ~operation;
             if (after != before) {
                 key.interestOps(after);
                 // the loop may be blocked in select, which does not see an in-process caller's change

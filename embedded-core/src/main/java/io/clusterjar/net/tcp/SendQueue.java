@@ -9,29 +9,29 @@ import org.jspecify.annotations.Nullable;
  * chain of chunks, so that growing the queue never copies it.
  */
 final class SendQueue {
-    private static final int FIRST_BUFFER_BYTES = 1024;
-    private static final int PIECE_BYTES = 64 * 1024;
+    private static final int INITIAL_BUFFER_BYTES = 1024;
+    private static final int CHUNK_BYTES = 64 * 1024;
 
-    private static final class Piece {
+    private static final class Chunk {
         private final byte[] bytes;
         private int end;
 
-        Piece(byte[] bytes, int end) {
+        Chunk(byte[] bytes, int end) {
             this.bytes = bytes;
             this.end = end;
         }
     }
 
-    private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
+    private byte[] buffer = new byte[INITIAL_BUFFER_BYTES];
     private int head;
     private int tail;
     /** The chunks after {@code buffer}, or null if there are none. */
-    private @Nullable Fifo<Piece> more;
+    private @Nullable Fifo<Chunk> chunks;
 
-    private long moreBytes;
+    private long chunkBytes;
 
     long sizeBytes() {
-        return tail - head + moreBytes;
+        return tail - head + chunkBytes;
     }
 
     boolean isEmpty() {
@@ -39,22 +39,22 @@ final class SendQueue {
     }
 
     void add(byte[] bytes, int offset, int length) {
-        if (more != null || (buffer.length - tail < length && !makesRoom(length))) {
-            addPieces(bytes, offset, length);
+        if (chunks != null || (buffer.length - tail < length && !tryEnsureCapacity(length))) {
+            addChunks(bytes, offset, length);
             return;
         }
         System.arraycopy(bytes, offset, buffer, tail, length);
         tail += length;
     }
 
-    private boolean makesRoom(int length) {
+    private boolean tryEnsureCapacity(int length) {
         int pending = tail - head;
-        if (length > PIECE_BYTES - pending) {
+        if (length > CHUNK_BYTES - pending) {
             return false;
         }
         byte[] to = buffer;
         if (pending + length > buffer.length / 2) {
-            to = new byte[Math.min(PIECE_BYTES, Math.max(pending + length, buffer.length * 2))];
+            to = new byte[Math.min(CHUNK_BYTES, Math.max(pending + length, buffer.length * 2))];
         }
         System.arraycopy(buffer, head, to, 0, pending);
         buffer = to;
@@ -64,47 +64,47 @@ final class SendQueue {
     }
 
     /** Appends all bytes or none, so that an allocation failure cannot leave a gap in the stream. */
-    private void addPieces(byte[] bytes, int offset, int length) {
-        Piece last = more == null ? null : more.get(more.size() - 1);
+    private void addChunks(byte[] bytes, int offset, int length) {
+        Chunk last = chunks == null ? null : chunks.get(chunks.size() - 1);
         int fits = last == null ? 0 : Math.min(length, last.bytes.length - last.end);
         if (fits < length) {
             int rest = length - fits;
-            Piece next = new Piece(new byte[Math.max(PIECE_BYTES, rest)], rest);
+            Chunk next = new Chunk(new byte[Math.max(CHUNK_BYTES, rest)], rest);
             System.arraycopy(bytes, offset + fits, next.bytes, 0, rest);
-            follow(next);
+            appendChunk(next);
         }
         if (last != null) {
             System.arraycopy(bytes, offset, last.bytes, last.end, fits);
             last.end += fits;
         }
-        moreBytes += length;
+        chunkBytes += length;
         if (head == tail) {
-            next();
+            nextChunk();
         }
     }
 
     /** Appends the first {@code length} bytes without copying. The queue takes ownership of the array. */
-    void take(byte[] bytes, int length) {
+    void addOwned(byte[] bytes, int length) {
         if (length == 0) {
             return;
         }
-        follow(new Piece(bytes, length));
-        moreBytes += length;
+        appendChunk(new Chunk(bytes, length));
+        chunkBytes += length;
         if (head == tail) {
-            next();
+            nextChunk();
         }
     }
 
-    private void follow(Piece piece) {
-        Fifo<Piece> pieces = more == null ? new Fifo<>() : more;
-        pieces.add(piece);
-        more = pieces;
+    private void appendChunk(Chunk chunk) {
+        Fifo<Chunk> queue = chunks == null ? new Fifo<>() : chunks;
+        queue.add(chunk);
+        chunks = queue;
     }
 
     /** Shrinks an empty buffer to its initial size. */
     void shrink() {
-        if (isEmpty() && buffer.length > FIRST_BUFFER_BYTES) {
-            buffer = new byte[FIRST_BUFFER_BYTES];
+        if (isEmpty() && buffer.length > INITIAL_BUFFER_BYTES) {
+            buffer = new byte[INITIAL_BUFFER_BYTES];
         }
     }
 
@@ -117,21 +117,21 @@ final class SendQueue {
     void remove(int count) {
         head += count;
         if (head == tail) {
-            next();
+            nextChunk();
         }
     }
 
-    private void next() {
+    private void nextChunk() {
         head = 0;
         tail = 0;
-        if (more != null) {
-            Piece piece = more.remove();
-            buffer = piece.bytes;
-            tail = piece.end;
-            moreBytes -= piece.end;
-            more = more.isEmpty() ? null : more;
-        } else if (buffer.length > PIECE_BYTES) {
-            buffer = new byte[FIRST_BUFFER_BYTES];
+        if (chunks != null) {
+            Chunk chunk = chunks.remove();
+            buffer = chunk.bytes;
+            tail = chunk.end;
+            chunkBytes -= chunk.end;
+            chunks = chunks.isEmpty() ? null : chunks;
+        } else if (buffer.length > CHUNK_BYTES) {
+            buffer = new byte[INITIAL_BUFFER_BYTES];
         }
     }
 }

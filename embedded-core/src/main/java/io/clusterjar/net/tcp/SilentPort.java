@@ -17,11 +17,11 @@ import java.util.List;
  * kept full. Linux and macOS drop further attempts; Windows refuses them.
  */
 public final class SilentPort implements AutoCloseable {
-    private static final int QUEUE = 1;
+    private static final int BACKLOG = 1;
     /** The kernel may queue a few more connections than the backlog allows. */
     private static final int MAX_FILLERS = 16;
 
-    /** More than any system admits to a backlog of {@link #QUEUE}. */
+    /** More than any system admits to a backlog of {@link #BACKLOG}. */
     private static final int OPEN_FILLERS = 4;
 
     private final ServerSocketChannel channel;
@@ -38,11 +38,11 @@ public final class SilentPort implements AutoCloseable {
      * @param waiting earlier connections that must also stay unanswered; closed with this port
      * @throws UncheckedIOException if the port cannot be bound
      */
-    public static SilentPort open(Address at, List<SocketChannel> waiting, TcpPlatform platform) {
-        SilentPort port = new SilentPort(TcpDoor.bind(at.host(), at.port(), QUEUE), waiting);
+    public static SilentPort open(Address address, List<SocketChannel> waiting, TcpPlatform platform) {
+        SilentPort port = new SilentPort(TcpListener.bind(address.host(), address.port(), BACKLOG), waiting);
         try {
             // Not every system can connect to a wildcard address.
-            SocketAddress target = new InetSocketAddress(at.nearby().host(), at.port());
+            SocketAddress target = new InetSocketAddress(address.connectable().host(), address.port());
             if (platform.keepsResetConnectionsInBacklog()) {
                 port.fill(target);
             } else {
@@ -51,7 +51,7 @@ public final class SilentPort implements AutoCloseable {
             return port;
         } catch (IOException e) {
             port.close();
-            throw new UncheckedIOException("Cannot drop connection attempts to " + at + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot drop connection attempts to " + address + ": " + e.getMessage(), e);
         }
     }
 
@@ -70,11 +70,11 @@ public final class SilentPort implements AutoCloseable {
     }
 
     /** Resets each filler at once, so that a silent port costs only one file descriptor. */
-    private void fill(SocketAddress here) throws IOException {
+    private void fill(SocketAddress target) throws IOException {
         for (int i = 0; i < MAX_FILLERS; i++) {
             try (SocketChannel filler = SocketChannel.open()) {
                 filler.configureBlocking(false);
-                boolean connected = filler.connect(here) || filler.finishConnect();
+                boolean connected = filler.connect(target) || filler.finishConnect();
                 if (!connected) {
                     return; // the backlog is full, so this and all later attempts are dropped
                 }
@@ -93,8 +93,8 @@ public final class SilentPort implements AutoCloseable {
     @Override
     public void close() {
         try {
-            for (SocketChannel left : waiting) {
-                left.close();
+            for (SocketChannel pending : waiting) {
+                pending.close();
             }
             channel.close();
         } catch (IOException e) {

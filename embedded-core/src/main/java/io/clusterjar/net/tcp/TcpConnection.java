@@ -1,7 +1,7 @@
 package io.clusterjar.net.tcp;
 
 import io.clusterjar.base.LazyLogger;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -17,15 +17,15 @@ import java.nio.channels.SocketChannel;
  * A non-blocking socket. Received data goes to its handler, and written data is queued until the kernel accepts it. It
  * registers for {@code OP_WRITE} only while the kernel's send buffer is full.
  */
-public final class TcpConnection implements Poller.Channel {
+public final class TcpConnection implements Poller.ChannelHandler {
     private static final Logger LOG = LazyLogger.of(TcpConnection.class);
     /** Prevents one fast sender from starving the other connections of the loop. */
-    private static final int MAX_READS_PER_TURN = 4;
+    private static final int MAX_READS_PER_ITERATION = 4;
 
     private final Poller poller;
     private final SocketChannel channel;
     private final SelectionKey key;
-    private final Listener listener;
+    private final Handler handler;
     private final SendQueue queue = new SendQueue();
     private boolean reading = true;
     private boolean writing = true;
@@ -33,7 +33,7 @@ public final class TcpConnection implements Poller.Channel {
     private boolean connecting;
 
     /** Receives the events of a connection. */
-    public interface Listener {
+    public interface Handler {
         default void onConnected() {}
 
         default void onConnectFailed(IOException cause) {}
@@ -48,15 +48,15 @@ public final class TcpConnection implements Poller.Channel {
         default void onDrained() {}
 
         /** Called after the socket has been closed. */
-        default void onGone() {}
+        default void onClosed() {}
     }
 
-    private TcpConnection(Poller poller, SocketChannel channel, boolean connecting, Listener listener)
+    private TcpConnection(Poller poller, SocketChannel channel, boolean connecting, Handler handler)
             throws IOException {
         this.poller = poller;
         this.channel = channel;
         this.connecting = connecting;
-        this.listener = listener;
+        this.handler = handler;
         if (isTcp()) {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         }
@@ -70,16 +70,16 @@ public final class TcpConnection implements Poller.Channel {
         return channel.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY);
     }
 
-    public static TcpConnection accepted(Poller poller, SocketChannel channel, Listener listener) throws IOException {
-        return new TcpConnection(poller, channel, false, listener);
+    public static TcpConnection accepted(Poller poller, SocketChannel channel, Handler handler) throws IOException {
+        return new TcpConnection(poller, channel, false, handler);
     }
 
-    public static TcpConnection connect(Poller poller, InetSocketAddress to, Listener listener) throws IOException {
+    public static TcpConnection connect(Poller poller, InetSocketAddress to, Handler handler) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
             channel.configureBlocking(false);
             channel.connect(to);
-            return outgoing(poller, channel, listener);
+            return outgoing(poller, channel, handler);
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
@@ -87,8 +87,8 @@ public final class TcpConnection implements Poller.Channel {
     }
 
     /** Takes over an outgoing channel whose connect is pending or already complete. */
-    static TcpConnection outgoing(Poller poller, SocketChannel channel, Listener listener) throws IOException {
-        return new TcpConnection(poller, channel, true, listener);
+    static TcpConnection outgoing(Poller poller, SocketChannel channel, Handler handler) throws IOException {
+        return new TcpConnection(poller, channel, true, handler);
     }
 
     /**
@@ -108,7 +108,7 @@ public final class TcpConnection implements Poller.Channel {
                 keepAliveOption("TCP_KEEPCOUNT", probes);
             }
         } catch (IOException e) { // the value exceeds the kernel's limit, or the peer has already closed
-            LOG.log(Level.DEBUG, listener + ": cannot set the TCP keepalive time to " + idleMs + "ms", e);
+            LOG.log(Level.DEBUG, handler + ": cannot set the TCP keepalive time to " + idleMs + "ms", e);
         }
     }
 
@@ -150,8 +150,8 @@ public final class TcpConnection implements Poller.Channel {
     }
 
     /** Like {@link #write}, but takes ownership of the array. */
-    public void take(byte[] bytes, int length) {
-        queue.take(bytes, length);
+    public void writeOwned(byte[] bytes, int length) {
+        queue.addOwned(bytes, length);
     }
 
     /** Shrinks the send queue if it is empty. */
@@ -177,7 +177,7 @@ public final class TcpConnection implements Poller.Channel {
                 int written = channel.write(out);
                 queue.remove(written);
                 if (written < offered) {
-                    Poller.interest(key, SelectionKey.OP_WRITE, true);
+                    Poller.setInterest(key, SelectionKey.OP_WRITE, true);
                     return;
                 }
             }
@@ -192,23 +192,23 @@ public final class TcpConnection implements Poller.Channel {
             return;
         }
         if (waited) {
-            Poller.interest(key, SelectionKey.OP_WRITE, false);
-            listener.onDrained();
+            Poller.setInterest(key, SelectionKey.OP_WRITE, false);
+            handler.onDrained();
         }
     }
 
     /** Enables or disables reading and writing. */
-    public void serve(boolean reads, boolean writes) {
+    public void setEnabled(boolean reads, boolean writes) {
         reading = reads;
         writing = writes;
         if (closing && writes && queue.isEmpty()) {
             close();
         } else if (!connecting && key.isValid()) {
-            Poller.interest(key, SelectionKey.OP_READ, reads && !closing);
+            Poller.setInterest(key, SelectionKey.OP_READ, reads && !closing);
             if (!writes) {
-                Poller.interest(key, SelectionKey.OP_WRITE, false);
+                Poller.setInterest(key, SelectionKey.OP_WRITE, false);
             } else if (!queue.isEmpty()) {
-                Poller.interest(key, SelectionKey.OP_WRITE, true);
+                Poller.setInterest(key, SelectionKey.OP_WRITE, true);
             }
         }
     }
@@ -219,7 +219,7 @@ public final class TcpConnection implements Poller.Channel {
         if (queue.isEmpty() && writing) {
             close();
         } else if (key.isValid()) {
-            Poller.interest(key, SelectionKey.OP_READ, false);
+            Poller.setInterest(key, SelectionKey.OP_READ, false);
             flush();
         }
     }
@@ -234,7 +234,7 @@ public final class TcpConnection implements Poller.Channel {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot close a connection: " + e.getMessage(), e);
         } finally {
-            listener.onGone();
+            handler.onClosed();
         }
     }
 
@@ -252,10 +252,10 @@ public final class TcpConnection implements Poller.Channel {
     }
 
     private void fail() {
-        boolean heard = closing;
+        boolean wasClosing = closing;
         close();
-        if (!heard) {
-            listener.onEnd(true);
+        if (!wasClosing) {
+            handler.onEnd(true);
         }
     }
 
@@ -263,16 +263,15 @@ public final class TcpConnection implements Poller.Channel {
     @Override
     public void onReady(SelectionKey ready) {
         try {
-            serveReady(ready);
+            handleReady(ready);
         } catch (OutOfMemoryError e) {
             poller.memory().await();
             fail();
-            Warnings.log(
-                    LOG, Level.WARNING, "", listener, ": out of memory reading a request; closed the connection", e);
+            SafeLog.log(LOG, Level.WARNING, "", handler, ": out of memory reading a request; closed the connection", e);
         }
     }
 
-    private void serveReady(SelectionKey ready) {
+    private void handleReady(SelectionKey ready) {
         if (connecting) {
             finishConnect();
             return;
@@ -293,17 +292,17 @@ public final class TcpConnection implements Poller.Channel {
             }
         } catch (IOException e) {
             close();
-            listener.onConnectFailed(e);
+            handler.onConnectFailed(e);
             return;
         }
         connecting = false;
         key.interestOps(reading ? SelectionKey.OP_READ : 0);
-        listener.onConnected();
+        handler.onConnected();
         flush();
     }
 
     private void read() {
-        for (int i = 0; i < MAX_READS_PER_TURN && reading && !closing && channel.isOpen(); i++) {
+        for (int i = 0; i < MAX_READS_PER_ITERATION && reading && !closing && channel.isOpen(); i++) {
             ByteBuffer in = poller.readBuffer();
             in.clear();
             int length;
@@ -317,15 +316,15 @@ public final class TcpConnection implements Poller.Channel {
                 return; // reply to the data first; the next iteration reads the end of stream again
             }
             if (length < 0) {
-                Poller.interest(key, SelectionKey.OP_READ, false);
-                listener.onEnd(false);
+                Poller.setInterest(key, SelectionKey.OP_READ, false);
+                handler.onEnd(false);
                 return;
             }
             if (length > 0) {
                 byte[] bytes = poller.readBytes();
                 in.flip();
                 in.get(bytes, 0, length);
-                listener.onBytes(bytes, length);
+                handler.onBytes(bytes, length);
             }
             if (length < in.capacity()) {
                 return;

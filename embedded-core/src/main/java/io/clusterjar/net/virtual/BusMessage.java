@@ -20,12 +20,12 @@ public record BusMessage(LinkId link, byte[] bytes) {
         if (end - offset < MINIMUM_BYTES) {
             return -1;
         }
-        int length = claimedLengthAt(bytes, offset);
+        int length = declaredLengthAt(bytes, offset);
         return length >= MINIMUM_BYTES && length <= end - offset ? length : -1;
     }
 
     /** Returns the length field of the header at {@code offset}, or -1 if the signature is missing. */
-    static int claimedLengthAt(byte[] bytes, int offset) {
+    static int declaredLengthAt(byte[] bytes, int offset) {
         if (bytes[offset] != 'R' || bytes[offset + 1] != 'C' || bytes[offset + 2] != 'm' || bytes[offset + 3] != 'b') {
             return -1;
         }

@@ -1,23 +1,23 @@
 package io.clusterjar.net.virtual;
 
 /** A fault that another component applies, such as a request fault. The network only lists, heals and reports it. */
-public final class DelegatedFault extends KeptFault {
+public final class DelegatedFault extends RegisteredFault {
     private final VirtualNetwork network;
-    private final Runnable end;
+    private final Runnable onEnd;
 
-    DelegatedFault(VirtualNetwork network, Links links, Runnable end, String description) {
+    DelegatedFault(VirtualNetwork network, Links links, Runnable onEnd, String description) {
         super(links, description);
         this.network = network;
-        this.end = end;
+        this.onEnd = onEnd;
     }
 
     /**
      * Reports that the fault affected traffic. May be called on any loop.
      *
-     * @param what a description that starts with the plane
+     * @param detail a description that starts with the plane
      */
-    public void met(LinkId link, String what) {
-        network.met(this, link, what);
+    public void reportTriggered(LinkId link, String detail) {
+        network.notifyTriggered(this, link, detail);
     }
 
     @Override
@@ -26,8 +26,8 @@ public final class DelegatedFault extends KeptFault {
     }
 
     @Override
-    void ended() {
-        super.ended();
-        end.run();
+    void onHealed() {
+        super.onHealed();
+        onEnd.run();
     }
 }

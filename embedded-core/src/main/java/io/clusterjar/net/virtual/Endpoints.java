@@ -45,11 +45,11 @@ public final class Endpoints {
         return complement;
     }
 
-    boolean contains(String endpoint, @Nullable String standsWith) {
-        return complement != (names.contains(endpoint) || standsWith != null && names.contains(standsWith));
+    boolean contains(String endpoint, @Nullable String colocatedWith) {
+        return complement != (names.contains(endpoint) || colocatedWith != null && names.contains(colocatedWith));
     }
 
-    boolean names(String endpoint) {
+    boolean includesByName(String endpoint) {
         return !complement && names.contains(endpoint);
     }
 

@@ -8,7 +8,7 @@ package io.clusterjar.net.virtual;
  * @param probes unanswered probes after which the connection times out
  */
 public record KeepAlive(long idleNs, long intervalNs, int probes) {
-    long patienceNs() {
+    long timeoutNs() {
         return idleNs + intervalNs * probes;
     }
 }

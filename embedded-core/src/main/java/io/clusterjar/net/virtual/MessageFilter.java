@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * A fault that holds, drops or duplicates matching cluster bus packets. Other packets overtake held ones. It acts on
  * complete packets only, so the stream stays parseable.
  */
-public final class MessageFilter extends KeptFault {
+public final class MessageFilter extends RegisteredFault {
     /** The action for matching packets. */
     public enum Action {
         HOLD,
@@ -24,7 +24,7 @@ public final class MessageFilter extends KeptFault {
     private final Queue<Segment> held = new ConcurrentLinkedQueue<>();
     private final AtomicLong matched = new AtomicLong();
     /** Position in the network's filter order, or 0 before activation. */
-    private int number;
+    private int order;
 
     MessageFilter(
             VirtualNetwork network, Links links, Predicate<BusMessage> predicate, Action action, String description) {
@@ -35,13 +35,13 @@ public final class MessageFilter extends KeptFault {
     }
 
     /** Activates the filter. Called at a safepoint. */
-    void begin(int itsNumber) {
-        number = itsNumber;
+    void activate(int position) {
+        order = position;
     }
 
     /** Returns true if packets pass {@code other} before this filter. */
-    boolean isBehind(MessageFilter other) {
-        return number > other.number;
+    boolean isAfter(MessageFilter other) {
+        return order > other.order;
     }
 
     public long matched() {
@@ -59,7 +59,7 @@ public final class MessageFilter extends KeptFault {
 
     /** Discards the held packets. The filter stays active. */
     public void drop() {
-        network.atSafepoint(this::loseHeld);
+        network.atSafepoint(this::discardHeld);
     }
 
     /** Delivers the held packets and removes the filter. */
@@ -72,22 +72,22 @@ public final class MessageFilter extends KeptFault {
     @Override
     void abandon() {
         super.abandon();
-        loseHeld();
+        discardHeld();
     }
 
-    private void loseHeld() {
+    private void discardHeld() {
         for (Segment segment = held.poll(); segment != null; segment = held.poll()) {
-            segment.pipe.lost(segment.lengthBytes);
+            segment.pipe.creditSender(segment.lengthBytes);
         }
     }
 
-    boolean keeps() {
+    boolean holdsPackets() {
         return action == Action.HOLD;
     }
 
     @Override
-    void ended() {
-        super.ended();
+    void onHealed() {
+        super.onHealed();
         releaseHeld();
     }
 
@@ -95,12 +95,12 @@ public final class MessageFilter extends KeptFault {
         Queue<Segment> released = new ArrayDeque<>(held);
         held.clear();
         for (Segment segment : released) {
-            segment.pipe.lane().hand(segment.pipe.lane(), () -> segment.pipe.goOn(segment, this));
+            segment.pipe.loop().submit(segment.pipe.loop(), () -> segment.pipe.resumeFiltering(segment, this));
         }
     }
 
     /** Applies the filter to one complete packet and returns the number of copies to forward now: 0, 1 or 2. */
-    int copies(Segment segment) {
+    int apply(Segment segment) {
         if (!predicate.test(new BusMessage(segment.pipe.link(), segment.bytes))) {
             return 1;
         }

@@ -13,9 +13,9 @@ public interface NetworkObserver {
      * Called when one or more complete bus packets are delivered.
      *
      * @param bytes must not be retained or modified
-     * @param enteredNs base time at which the packets were sent
+     * @param sentNs base time at which the packets were sent
      */
-    void onPackets(LinkId link, byte[] bytes, int lengthBytes, long enteredNs);
+    void onPackets(LinkId link, byte[] bytes, int lengthBytes, long sentNs);
 
     /**
      * Called when a fault holds or drops a segment.
@@ -23,12 +23,12 @@ public interface NetworkObserver {
      * @param bytes must not be retained or modified
      * @param lengthBytes 0 for a segment that opens or closes a stream
      */
-    void onStopped(InjectedFault by, LinkId link, byte[] bytes, int lengthBytes);
+    void onBlocked(InjectedFault fault, LinkId link, byte[] bytes, int lengthBytes);
 
     /**
      * Called when a {@link DelegatedFault} affects traffic.
      *
-     * @param what a description that starts with the plane
+     * @param detail a description that starts with the plane
      */
-    void onMet(InjectedFault by, LinkId link, String what);
+    void onTriggered(InjectedFault fault, LinkId link, String detail);
 }

@@ -2,7 +2,7 @@ package io.clusterjar.net.virtual;
 
 import io.clusterjar.base.Fifo;
 import io.clusterjar.base.LazyLogger;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.net.LinkCut;
 import io.clusterjar.net.StreamPlane;
 import java.lang.System.Logger;
@@ -27,25 +27,25 @@ public final class Pipe extends LinkWatcher {
     private static final MessageFilter[] NO_FILTERS = {};
 
     private final LinkId link;
-    private final Lane lane;
+    private final NetworkLoop loop;
     private final Sink sink;
-    private final TcpTimes times;
+    private final TcpTimeouts times;
     private final @Nullable NetworkObserver observer;
     /** True if delivered traffic is reported to the observer, which applies to bus links only. */
-    private final boolean told;
+    private final boolean observed;
 
     /** Allocated on demand, because there may be millions of pipes. */
     private @Nullable Fifo<Segment> waiting;
 
-    private @Nullable Conditions conditions;
+    private @Nullable LinkConditions conditions;
     private @Nullable LinkCut lastCut;
-    private Lane.@Nullable Deadline deadline;
+    private NetworkLoop.@Nullable Deadline deadline;
     private long lastDueNs = Long.MIN_VALUE;
     /** Time of the next retransmission after a black hole. No queued segment is delivered earlier. */
-    private long sentAgainNs = Long.MIN_VALUE;
+    private long retransmitAtNs = Long.MIN_VALUE;
 
     private long queuedBytes;
-    private boolean senderVanished;
+    private boolean senderLostPower;
 
     /** The receiving end of a pipe. Called on the pipe's loop. */
     public interface Sink {
@@ -72,24 +72,24 @@ public final class Pipe extends LinkWatcher {
         /**
          * Called when a black hole blocks a segment sent at {@code sentNs}, so that the sender gets no acknowledgement.
          */
-        void heldBack(long sentNs);
+        void onBlackholed(long sentNs);
 
         /** Credits the sender with bytes that were handled or dropped. Negative for bytes added by duplication. */
-        void taken(int lengthBytes);
+        void acknowledge(int lengthBytes);
     }
 
     Pipe(
             LinkId link,
-            Lane lane,
+            NetworkLoop loop,
             Sink sink,
-            TcpTimes times,
-            @Nullable Conditions conditions,
+            TcpTimeouts times,
+            @Nullable LinkConditions conditions,
             @Nullable NetworkObserver observer) {
         this.times = times;
         this.observer = observer;
-        this.told = observer != null && link.plane() == StreamPlane.BUS;
+        this.observed = observer != null && link.plane() == StreamPlane.BUS;
         this.link = link;
-        this.lane = lane;
+        this.loop = loop;
         this.sink = sink;
         this.conditions = conditions;
     }
@@ -99,11 +99,11 @@ public final class Pipe extends LinkWatcher {
         return link;
     }
 
-    Lane lane() {
-        return lane;
+    NetworkLoop loop() {
+        return loop;
     }
 
-    TcpTimes times() {
+    TcpTimeouts times() {
         return times;
     }
 
@@ -114,12 +114,12 @@ public final class Pipe extends LinkWatcher {
 
     /** Returns true if the link is cut until its conditions change. */
     public boolean isCut() {
-        return conditions != null && conditions.isCutForGood(lane.nowNs());
+        return conditions != null && conditions.isCutUntilHealed(loop.nowNs());
     }
 
     /** Returns true if the link is cut in {@code RESET} mode. */
     public boolean isReset() {
-        return conditions != null && conditions.cut(lane.nowNs()) == LinkCut.RESET;
+        return conditions != null && conditions.cut(loop.nowNs()) == LinkCut.RESET;
     }
 
     private boolean isIdle() {
@@ -138,13 +138,13 @@ public final class Pipe extends LinkWatcher {
     }
 
     /** Returns true if the link is black-holed until its conditions change. */
-    public boolean isSilent() {
-        Conditions current = conditions;
+    public boolean isBlackholed() {
+        LinkConditions current = conditions;
         if (current == null) {
             return false;
         }
-        long nowNs = lane.nowNs();
-        return current.cut(nowNs) == LinkCut.BLACKHOLE && current.cutEndsNs(nowNs) == Rule.NEVER;
+        long nowNs = loop.nowNs();
+        return current.cut(nowNs) == LinkCut.BLACKHOLE && current.cutEndsNs(nowNs) == LinkRule.NEVER;
     }
 
     public long queuedBytes() {
@@ -152,97 +152,97 @@ public final class Pipe extends LinkWatcher {
     }
 
     /** Reports data that bypasses a clear pipe to the observer, if this is a bus link. */
-    public void goPast(byte[] bytes, int offset, int lengthBytes) {
-        if (told) {
+    public void recordBypass(byte[] bytes, int offset, int lengthBytes) {
+        if (observed) {
             byte[] packets = offset == 0 ? bytes : Arrays.copyOfRange(bytes, offset, offset + lengthBytes);
-            tell(packets, lengthBytes, lane.nowNs());
+            reportPackets(packets, lengthBytes, loop.nowNs());
         }
     }
 
     /** Sends a copy of the bytes. */
-    public void enter(byte[] bytes, int offset, int lengthBytes) {
+    public void send(byte[] bytes, int offset, int lengthBytes) {
         Segment segment;
         try {
             segment = new Segment(
                     this, Segment.Kind.DATA, Arrays.copyOfRange(bytes, offset, offset + lengthBytes), lengthBytes);
         } catch (OutOfMemoryError e) {
-            starved(e);
+            onOutOfMemory(e);
             return;
         }
-        enter(segment);
+        send(segment);
     }
 
     /** Sends the end of the stream, which reaches the sink with length -1. */
-    public void enterEnd() {
-        enter(new Segment(this, Segment.Kind.FIN));
+    public void sendEnd() {
+        send(new Segment(this, Segment.Kind.FIN));
     }
 
-    void enter(Segment segment) {
+    void send(Segment segment) {
         try {
-            Conditions current = conditions;
+            LinkConditions current = conditions;
             if (current != null && current.hasFilters() && segment.kind == Segment.Kind.DATA) {
-                enterPacketwise(segment, current);
+                sendPackets(segment, current);
             } else {
-                enterPastFilters(segment);
+                sendUnfiltered(segment);
             }
         } catch (OutOfMemoryError e) {
-            starved(e);
+            onOutOfMemory(e);
         }
     }
 
     /** Passes a packet released by {@code holder} to the remaining filters. */
-    void goOn(Segment packet, MessageFilter holder) {
+    void resumeFiltering(Segment packet, MessageFilter holder) {
         try {
             filter(packet, holder, conditions);
         } catch (OutOfMemoryError e) {
-            starved(e);
+            onOutOfMemory(e);
         }
     }
 
-    private void enterPastFilters(Segment segment) {
+    private void sendUnfiltered(Segment segment) {
         if (conditions == null && isIdle()) {
-            if (told) {
-                tell(segment, lane.nowNs());
+            if (observed) {
+                reportPackets(segment, loop.nowNs());
             }
-            pass(segment);
+            deliver(segment);
         } else {
-            detain(segment);
+            enqueue(segment);
         }
     }
 
     /** Resets the stream, because dropping data would leave a gap in it. */
-    private void starved(OutOfMemoryError error) {
-        lane.awaitMemory();
+    private void onOutOfMemory(OutOfMemoryError error) {
+        loop.awaitMemory();
         reset();
-        Warnings.log(LOG, Level.WARNING, "", link, ": out of memory for data in transit; reset the connection", error);
+        SafeLog.log(LOG, Level.WARNING, "", link, ": out of memory for data in transit; reset the connection", error);
     }
 
     /** Queues a segment on a faulty link or behind earlier segments. */
-    private void detain(Segment segment) {
-        long nowNs = lane.nowNs();
+    private void enqueue(Segment segment) {
+        long nowNs = loop.nowNs();
         if (observer != null && conditions != null) {
-            tellStopped(conditions.cutBy(nowNs), segment);
+            reportBlocked(conditions.cuttingFault(nowNs), segment);
         }
         if (conditions != null && conditions.cut(nowNs) == LinkCut.RESET) {
             sink.resetByFault();
             return;
         }
-        boolean last = senderVanished || segment.kind == Segment.Kind.RST;
+        boolean last = senderLostPower || segment.kind == Segment.Kind.RST;
         if (last && conditions != null && conditions.cut(nowNs) == LinkCut.BLACKHOLE) {
             clear(); // a reset is sent only once, and the lost data is never retransmitted
             return;
         }
-        segment.enter(nowNs, conditions);
-        segment.dueNs = Math.max(segment.dueAloneNs(conditions), lastDueNs);
+        segment.onQueued(nowNs, conditions);
+        segment.dueNs = Math.max(segment.earliestDueNs(conditions), lastDueNs);
         lastDueNs = segment.dueNs;
         queue().add(segment);
         queuedBytes += segment.lengthBytes;
         if (queue().size() == 1 || segment.kind == Segment.Kind.FIN) {
-            pump();
+            deliverDue();
         }
     }
 
-    private void enterPacketwise(Segment segment, Conditions current) {
+    private void sendPackets(Segment segment, LinkConditions current) {
         int offset = 0;
         while (offset < segment.lengthBytes) {
             int length = BusMessage.lengthAt(segment.bytes, offset, segment.lengthBytes);
@@ -255,111 +255,111 @@ public final class Pipe extends LinkWatcher {
     }
 
     /** Applies the filters after {@code last} in order, and sends the resulting copies. */
-    private void filter(Segment packet, @Nullable MessageFilter last, @Nullable Conditions current) {
+    private void filter(Segment packet, @Nullable MessageFilter last, @Nullable LinkConditions current) {
         for (MessageFilter filter : current == null ? NO_FILTERS : current.filters()) {
-            if (last != null && !filter.isBehind(last)) {
+            if (last != null && !filter.isAfter(last)) {
                 continue;
             }
-            int copies = filter.copies(packet);
+            int copies = filter.apply(packet);
             if (copies == 0) {
-                tellStopped(filter, packet);
-                if (!filter.keeps()) {
-                    lost(packet.lengthBytes);
+                reportBlocked(filter, packet);
+                if (!filter.holdsPackets()) {
+                    creditSender(packet.lengthBytes);
                 }
                 return;
             }
             if (copies > 1) {
-                lost(-packet.lengthBytes);
+                creditSender(-packet.lengthBytes);
                 filter(packet.copy(), filter, current);
             }
         }
-        enterPastFilters(packet);
+        sendUnfiltered(packet);
     }
 
     /** Credits the sender with bytes that a filter dropped. Negative for bytes that it added. */
-    void lost(int lengthBytes) {
+    void creditSender(int lengthBytes) {
         if (lengthBytes != 0 && sink instanceof SegmentSink) {
-            ((SegmentSink) sink).taken(lengthBytes);
+            ((SegmentSink) sink).acknowledge(lengthBytes);
         }
     }
 
-    private void onTime() {
+    private void onTimer() {
         try {
-            pump();
+            deliverDue();
         } catch (OutOfMemoryError e) {
-            starved(e);
+            onOutOfMemory(e);
         }
     }
 
     /** Delivers all segments that are due. */
-    private void pump() {
+    private void deliverDue() {
         if (deadline != null) {
             deadline.cancel();
             deadline = null;
         }
         while (!isIdle()) {
-            long nowNs = lane.nowNs();
+            long nowNs = loop.nowNs();
             LinkCut cut = conditions == null ? null : conditions.cut(nowNs);
             if (cut != null && conditions != null) {
                 lastCut = cut;
                 long endsNs = conditions.cutEndsNs(nowNs);
-                if (cut == LinkCut.BLACKHOLE && endsNs == Rule.NEVER) {
-                    tellHeldBack();
+                if (cut == LinkCut.BLACKHOLE && endsNs == LinkRule.NEVER) {
+                    reportBlackholed();
                 }
-                wake(endsNs);
+                scheduleAt(endsNs);
                 return;
             }
             if (lastCut == LinkCut.BLACKHOLE) {
-                stall(nowNs);
+                delayUntilRetransmission(nowNs);
             }
             lastCut = null;
             Segment head = queue().get(0);
             if (head.dueNs > nowNs) {
-                wake(head.dueNs);
+                scheduleAt(head.dueNs);
                 return;
             }
             queue().remove();
             queuedBytes -= head.lengthBytes;
-            if (told) {
-                tell(head, head.enteredNs);
+            if (observed) {
+                reportPackets(head, head.sentNs);
             }
-            pass(head);
+            deliver(head);
         }
         lastCut = null;
     }
 
     private long nextAttemptNs(Segment head, long nowNs) {
-        if (head.opens()) {
-            return times.nextSynNs(head.enteredNs, nowNs);
+        if (head.isHandshake()) {
+            return times.nextSynNs(head.sentNs, nowNs);
         }
-        return times.nextNs(head.enteredNs, nowNs, queue().get(queue().size() - 1).kind == Segment.Kind.FIN);
+        return times.nextNs(head.sentNs, nowNs, queue().get(queue().size() - 1).kind == Segment.Kind.FIN);
     }
 
-    private void tellHeldBack() {
+    private void reportBlackholed() {
         if (sink instanceof SegmentSink) {
-            ((SegmentSink) sink).heldBack(queue().get(0).enteredNs);
+            ((SegmentSink) sink).onBlackholed(queue().get(0).sentNs);
         }
     }
 
-    private void tell(Segment segment, long enteredNs) {
+    private void reportPackets(Segment segment, long sentNs) {
         if (segment.kind == Segment.Kind.DATA) {
-            tell(segment.bytes, segment.lengthBytes, enteredNs);
+            reportPackets(segment.bytes, segment.lengthBytes, sentNs);
         }
     }
 
-    private void tell(byte[] packets, int lengthBytes, long enteredNs) {
+    private void reportPackets(byte[] packets, int lengthBytes, long sentNs) {
         if (observer != null && BusMessage.lengthAt(packets, 0, lengthBytes) > 0) { // otherwise the data is encrypted
             try {
-                observer.onPackets(link, packets, lengthBytes, enteredNs);
+                observer.onPackets(link, packets, lengthBytes, sentNs);
             } catch (OutOfMemoryError e) { // an observer must not break the stream
-                Warnings.log(LOG, Level.WARNING, "", link, ": out of memory; traffic was not recorded", e);
+                SafeLog.log(LOG, Level.WARNING, "", link, ": out of memory; traffic was not recorded", e);
             }
         }
     }
 
-    private void tellStopped(@Nullable InjectedFault by, Segment segment) {
-        if (observer != null && by != null) {
-            observer.onStopped(by, link, segment.bytes, segment.lengthBytes);
+    private void reportBlocked(@Nullable InjectedFault fault, Segment segment) {
+        if (observer != null && fault != null) {
+            observer.onBlocked(fault, link, segment.bytes, segment.lengthBytes);
         }
     }
 
@@ -367,27 +367,27 @@ public final class Pipe extends LinkWatcher {
      * Delays the queue until the next retransmission, because the sender is unaware that the link has healed. A real
      * socket's schedule is unknown, so it gets one retransmission timeout.
      */
-    private void stall(long nowNs) {
-        sentAgainNs = sink instanceof SegmentSink ? nextAttemptNs(queue().get(0), nowNs) : nowNs + RETRANSMISSION_NS;
-        if (sentAgainNs == TcpTimes.NEVER) {
-            tellHeldBack();
+    private void delayUntilRetransmission(long nowNs) {
+        retransmitAtNs = sink instanceof SegmentSink ? nextAttemptNs(queue().get(0), nowNs) : nowNs + RETRANSMISSION_NS;
+        if (retransmitAtNs == TcpTimeouts.NEVER) {
+            reportBlackholed();
         }
         for (int i = 0; i < queue().size(); i++) {
             Segment segment = queue().get(i);
-            segment.dueNs = Math.max(segment.dueNs, sentAgainNs);
+            segment.dueNs = Math.max(segment.dueNs, retransmitAtNs);
         }
-        lastDueNs = Math.max(lastDueNs, sentAgainNs);
+        lastDueNs = Math.max(lastDueNs, retransmitAtNs);
     }
 
-    private void wake(long atNs) {
-        if (atNs != Rule.NEVER) {
-            deadline = lane.schedule(atNs, this::onTime);
+    private void scheduleAt(long atNs) {
+        if (atNs != LinkRule.NEVER) {
+            deadline = loop.schedule(atNs, this::onTimer);
         }
     }
 
-    private void pass(Segment segment) {
+    private void deliver(Segment segment) {
         if (sink instanceof SegmentSink) {
-            segment.arrive();
+            segment.markArrived();
             ((SegmentSink) sink).arrive(segment);
         } else {
             sink.arrive(this, segment.bytes, segment.kind == Segment.Kind.DATA ? segment.lengthBytes : -1);
@@ -406,7 +406,7 @@ public final class Pipe extends LinkWatcher {
         queuedBytes = 0;
         lastCut = null;
         lastDueNs = Long.MIN_VALUE;
-        sentAgainNs = Long.MIN_VALUE;
+        retransmitAtNs = Long.MIN_VALUE;
         if (deadline != null) {
             deadline.cancel();
             deadline = null;
@@ -414,8 +414,8 @@ public final class Pipe extends LinkWatcher {
     }
 
     /** Discards black-holed data when the sender resets the stream. It is not retransmitted, even after healing. */
-    void senderResets() {
-        if (lastCut == LinkCut.BLACKHOLE || sentAgainNs > lane.nowNs()) {
+    void onSenderReset() {
+        if (lastCut == LinkCut.BLACKHOLE || retransmitAtNs > loop.nowNs()) {
             clear();
         }
     }
@@ -424,16 +424,16 @@ public final class Pipe extends LinkWatcher {
      * Discards black-holed data when the sender loses power. Data that is only delayed still arrives. Called at a
      * safepoint.
      */
-    void senderVanished() {
-        senderVanished = true;
-        long nowNs = lane.nowNs();
-        if (sentAgainNs > nowNs || conditions != null && conditions.cut(nowNs) == LinkCut.BLACKHOLE) {
+    void senderLostPower() {
+        senderLostPower = true;
+        long nowNs = loop.nowNs();
+        if (retransmitAtNs > nowNs || conditions != null && conditions.cut(nowNs) == LinkCut.BLACKHOLE) {
             clear();
         }
     }
 
     /** Discards the last bytes, which had not left the sender's process when it died. */
-    void forgetLast(long lengthBytes) {
+    void discardLast(long lengthBytes) {
         long excess = Math.min(lengthBytes, queuedBytes);
         queuedBytes -= excess;
         while (excess > 0) {
@@ -451,19 +451,19 @@ public final class Pipe extends LinkWatcher {
     }
 
     @Override
-    public void refresh(@Nullable Conditions changed) {
+    public void refresh(@Nullable LinkConditions changed) {
         conditions = changed;
-        long nowNs = lane.nowNs();
+        long nowNs = loop.nowNs();
         LinkCut cut = changed == null ? null : changed.cut(nowNs);
         if (cut == LinkCut.RESET) {
             reset();
             return;
         }
         if (!isIdle()) {
-            long dueNs = Math.max(nowNs, sentAgainNs);
+            long dueNs = Math.max(nowNs, retransmitAtNs);
             for (int i = 0; i < queue().size(); i++) { // drop the delays of healed faults
                 Segment segment = queue().get(i);
-                dueNs = Math.min(segment.dueNs, Math.max(dueNs, segment.dueAloneNs(changed)));
+                dueNs = Math.min(segment.dueNs, Math.max(dueNs, segment.earliestDueNs(changed)));
                 segment.dueNs = dueNs;
             }
             lastDueNs = dueNs;
@@ -474,7 +474,7 @@ public final class Pipe extends LinkWatcher {
                 deadline.cancel();
             }
             // Deliver in the next iteration, never during the change itself.
-            deadline = lane.schedule(nowNs, this::onTime);
+            deadline = loop.schedule(nowNs, this::onTimer);
         }
         sink.linkChanged();
     }

@@ -17,7 +17,7 @@ final class Segment implements Runnable {
         RST
     }
 
-    static final byte[] NOTHING = {};
+    static final byte[] EMPTY = {};
     private static final long[] NO_DELAYS = {};
 
     final Pipe pipe;
@@ -25,10 +25,10 @@ final class Segment implements Runnable {
     final byte[] bytes;
     final int lengthBytes;
     long dueNs;
-    long enteredNs;
+    long sentNs;
 
     /** The link's conditions at send time. {@code delaysNs} holds the delay of each of their rules. */
-    private @Nullable Conditions met;
+    private @Nullable LinkConditions sentUnder;
 
     private long[] delaysNs = NO_DELAYS;
     private boolean arrived;
@@ -41,7 +41,7 @@ final class Segment implements Runnable {
     }
 
     Segment(Pipe pipe, Kind kind) {
-        this(pipe, kind, NOTHING, 0);
+        this(pipe, kind, EMPTY, 0);
     }
 
     @Override
@@ -49,37 +49,37 @@ final class Segment implements Runnable {
         if (arrived) {
             pipe.handle(this);
         } else {
-            pipe.enter(this);
+            pipe.send(this);
         }
     }
 
     /** Records the send time and the delays when the segment is queued. */
-    void enter(long nowNs, @Nullable Conditions conditions) {
-        enteredNs = nowNs;
-        met = conditions;
+    void onQueued(long nowNs, @Nullable LinkConditions conditions) {
+        sentNs = nowNs;
+        sentUnder = conditions;
         delaysNs = conditions == null ? delaysNs : conditions.delaysNs(lengthBytes, nowNs);
     }
 
     /** Returns the due time, ignoring earlier segments and the delays of healed faults. */
-    long dueAloneNs(@Nullable Conditions present) {
-        return met == null || present == null ? enteredNs : enteredNs + present.delayNs(met, delaysNs);
+    long earliestDueNs(@Nullable LinkConditions current) {
+        return sentUnder == null || current == null ? sentNs : sentNs + current.delayNs(sentUnder, delaysNs);
     }
 
-    void arrive() {
+    void markArrived() {
         arrived = true;
     }
 
     Segment shortenedBy(int excessBytes) {
         Segment shorter = new Segment(pipe, kind, bytes, lengthBytes - excessBytes);
         shorter.dueNs = dueNs;
-        shorter.enteredNs = enteredNs;
-        shorter.met = met;
+        shorter.sentNs = sentNs;
+        shorter.sentUnder = sentUnder;
         shorter.delaysNs = delaysNs;
         return shorter;
     }
 
     /** Returns true for a handshake segment. */
-    boolean opens() {
+    boolean isHandshake() {
         return kind == Kind.SYN || kind == Kind.OPENED;
     }
 

@@ -5,15 +5,15 @@ package io.clusterjar.net.virtual;
  * the array. Confined to the writer's loop unless noted.
  */
 final class SendBuffer {
-    private static final int FIRST_BYTES = 512;
+    private static final int INITIAL_BYTES = 512;
 
-    private byte[] bytes = Segment.NOTHING;
+    private byte[] bytes = Segment.EMPTY;
     private int lengthBytes;
     private long sentBytes;
     private boolean drainExpected;
-    private volatile boolean drainWanted;
+    private volatile boolean drainRequested;
     /** Bytes consumed by the peer's handler. Written on the peer's loop. */
-    private volatile long takenBytes;
+    private volatile long acknowledgedBytes;
 
     boolean isEmpty() {
         return lengthBytes == 0;
@@ -21,23 +21,23 @@ final class SendBuffer {
 
     /** Returns the buffered bytes plus those in flight beyond the window. */
     long queuedBytes() {
-        return lengthBytes + Math.max(0, sentBytes - takenBytes - Pipe.WINDOW_BYTES);
+        return lengthBytes + Math.max(0, sentBytes - acknowledgedBytes - Pipe.WINDOW_BYTES);
     }
 
-    void append(Lane lane, byte[] from, int offset, int length) {
+    void append(NetworkLoop loop, byte[] from, int offset, int length) {
         if (bytes.length - lengthBytes < length) {
-            grow(lane, length);
+            grow(loop, length);
         }
         System.arraycopy(from, offset, bytes, lengthBytes, length);
         lengthBytes += length;
     }
 
-    private void grow(Lane lane, int length) {
+    private void grow(NetworkLoop loop, int length) {
         int needed = Math.addExact(lengthBytes, length);
-        byte[] larger = lane.buffer(Math.max(needed, Math.max(FIRST_BYTES, doubled(lengthBytes))));
+        byte[] larger = loop.buffer(Math.max(needed, Math.max(INITIAL_BYTES, doubled(lengthBytes))));
         System.arraycopy(bytes, 0, larger, 0, lengthBytes);
         if (bytes.length > 0) {
-            lane.recycle(bytes);
+            loop.recycle(bytes);
         }
         bytes = larger;
     }
@@ -47,14 +47,14 @@ final class SendBuffer {
     }
 
     /** Removes all buffered data as one segment. */
-    Segment takeFor(Pipe pipe) {
+    Segment takeSegment(Pipe pipe) {
         Segment segment = new Segment(pipe, Segment.Kind.DATA, bytes, lengthBytes);
         sentBytes += lengthBytes;
-        bytes = Segment.NOTHING;
+        bytes = Segment.EMPTY;
         lengthBytes = 0;
         if (queuedBytes() > 0) {
             drainExpected = true;
-            drainWanted = true;
+            drainRequested = true;
         }
         return segment;
     }
@@ -63,19 +63,19 @@ final class SendBuffer {
      * Records bytes consumed by the peer, and returns true if the writer awaits a drain. Called only on the peer's
      * loop.
      */
-    boolean taken(int count) {
-        long taken = takenBytes + count;
-        takenBytes = taken;
-        return drainWanted;
+    boolean acknowledge(int count) {
+        long total = acknowledgedBytes + count;
+        acknowledgedBytes = total;
+        return drainRequested;
     }
 
     /** Returns true once each time that a backlog has drained. */
-    boolean isDrained() {
+    boolean pollDrained() {
         if (!drainExpected || queuedBytes() > 0) {
             return false;
         }
         drainExpected = false;
-        drainWanted = false;
+        drainRequested = false;
         return true;
     }
 
@@ -84,7 +84,7 @@ final class SendBuffer {
         return sentBytes + " bytes sent";
     }
 
-    void drop() {
+    void discard() {
         lengthBytes = 0;
     }
 }

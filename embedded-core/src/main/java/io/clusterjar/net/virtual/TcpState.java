@@ -35,7 +35,7 @@ enum TcpState {
             case OPENED -> isOpening() ? OPEN : this;
             case CLOSE -> this == OPEN ? ENDING : isOpening() ? CLOSED : this;
             case END_SENT -> this == ENDING ? CLOSED : this;
-            case OVER -> isOver() ? this : CLOSED;
+            case OVER -> isTerminated() ? this : CLOSED;
             case POWER_LOST -> VANISHED;
         };
     }
@@ -49,17 +49,17 @@ enum TcpState {
     }
 
     /** Returns true if the process no longer uses the stream. */
-    boolean isOver() {
+    boolean isTerminated() {
         return this == ENDING || this == CLOSED || this == VANISHED;
     }
 
     /** Returns true if the kernel accepts segments for the stream instead of answering with a reset. */
-    boolean isKnown() {
+    boolean acceptsSegments() {
         return this == CONNECTING || this == OPEN;
     }
 
     /** Returns true if the kernel retransmits unacknowledged data. */
-    boolean sendsAgain() {
+    boolean retransmits() {
         return this == OPEN || this == ENDING || this == CLOSED;
     }
 }

@@ -27,20 +27,20 @@ public final class VirtualNetwork {
     private final List<LinkFault> faults = new ArrayList<>();
     private final List<MessageFilter> filters = new ArrayList<>();
     private final List<DelegatedFault> delegated = new ArrayList<>();
-    private final List<Outage> outages = new ArrayList<>();
-    private final Map<String, String> standsWith = new HashMap<>();
+    private final List<PowerOutage> outages = new ArrayList<>();
+    private final Map<String, String> colocations = new HashMap<>();
     /**
      * Guarded by itself. Each watcher stores its index for O(1) removal, because a large cluster has millions of
      * streams.
      */
     private final List<LinkWatcher> watchers = new ArrayList<>();
 
-    private volatile boolean whole = true;
-    private volatile boolean ended;
+    private volatile boolean healthy = true;
+    private volatile boolean closed;
     private long faultCount;
     private int filterCount;
     private volatile @Nullable NetworkObserver observer;
-    private volatile TcpTimes times = TcpTimes.LINUX;
+    private volatile TcpTimeouts timeouts = TcpTimeouts.LINUX;
     private volatile @Nullable KeepAlive lastKeepAlive;
 
     /**
@@ -56,17 +56,17 @@ public final class VirtualNetwork {
     }
 
     /** Sets the observer of faults and traffic. Must be called before the first stream opens. */
-    public void observe(NetworkObserver newObserver) {
+    public void setObserver(NetworkObserver newObserver) {
         observer = newObserver;
     }
 
-    /** Sets the timeouts of new streams. The default is {@link TcpTimes#LINUX}. */
-    public void times(TcpTimes newTimes) {
-        times = newTimes;
+    /** Sets the timeouts of new streams. The default is {@link TcpTimeouts#LINUX}. */
+    public void setTimeouts(TcpTimeouts newTimeouts) {
+        timeouts = newTimeouts;
     }
 
-    public TcpTimes times() {
-        return times;
+    public TcpTimeouts timeouts() {
+        return timeouts;
     }
 
     /**
@@ -77,22 +77,22 @@ public final class VirtualNetwork {
         if (idleMs == 0) {
             return null;
         }
-        KeepAlive wanted = new KeepAlive(idleMs * NANOS_PER_MILLI, intervalMs * NANOS_PER_MILLI, probes);
+        KeepAlive settings = new KeepAlive(idleMs * NANOS_PER_MILLI, intervalMs * NANOS_PER_MILLI, probes);
         KeepAlive last = lastKeepAlive;
-        if (wanted.equals(last)) {
+        if (settings.equals(last)) {
             return last;
         }
-        lastKeepAlive = wanted;
-        return wanted;
+        lastKeepAlive = settings;
+        return settings;
     }
 
     /** Creates a pipe with the link's current conditions. Called on {@code loop}. */
-    public Pipe pipe(LinkId link, Lane lane, Pipe.Sink sink) {
-        return new Pipe(link, lane, sink, times, conditions(link), observer);
+    public Pipe pipe(LinkId link, NetworkLoop loop, Pipe.Sink sink) {
+        return new Pipe(link, loop, sink, timeouts, conditions(link), observer);
     }
 
     /** Applies a rule to the links until the fault is closed. */
-    public InjectedFault apply(Links links, Rule.Factory rule) {
+    public InjectedFault apply(Links links, LinkRule.Factory rule) {
         return apply(links, rule, "rule on " + links);
     }
 
@@ -107,12 +107,12 @@ public final class VirtualNetwork {
     }
 
     /** Applies several changes at one safepoint. */
-    public void together(Runnable changes) {
+    public void atomically(Runnable changes) {
         atSafepoint(changes);
     }
 
     public InjectedFault cut(Links links, LinkCut mode) {
-        return apply(links, Rules.cut(mode), mode + " of " + links);
+        return apply(links, LinkRules.cut(mode), mode + " of " + links);
     }
 
     /** Resets the open streams on these links. New connections are not affected. */
@@ -127,18 +127,18 @@ public final class VirtualNetwork {
     }
 
     /** Holds, drops or duplicates matching bus packets on these links. */
-    public MessageFilter messages(Links links, Predicate<BusMessage> predicate, MessageFilter.Action action) {
-        return messages(links, predicate, action, action + " of bus messages on " + links);
+    public MessageFilter filterMessages(Links links, Predicate<BusMessage> predicate, MessageFilter.Action action) {
+        return filterMessages(links, predicate, action, action + " of bus messages on " + links);
     }
 
     /** Holds, drops or duplicates matching bus packets on these links. */
-    public MessageFilter messages(
+    public MessageFilter filterMessages(
             Links links, Predicate<BusMessage> predicate, MessageFilter.Action action, String description) {
         MessageFilter filter = new MessageFilter(this, links.on(StreamPlane.BUS), predicate, action, description);
         atSafepoint(() -> {
-            filter.begin(++filterCount);
+            filter.activate(++filterCount);
             filters.add(filter);
-            began(filter, filter.links());
+            notifyInjected(filter, filter.links());
             refresh();
         });
         return filter;
@@ -148,13 +148,13 @@ public final class VirtualNetwork {
      * Registers a fault that another component applies.
      *
      * @param links the affected links, for reporting only
-     * @param end called at a safepoint when the fault is healed, but not when the network shuts down
+     * @param onEnd called at a safepoint when the fault is healed, but not when the network shuts down
      */
-    public DelegatedFault delegate(Links links, Runnable end, String description) {
-        DelegatedFault fault = new DelegatedFault(this, links, end, description);
+    public DelegatedFault delegate(Links links, Runnable onEnd, String description) {
+        DelegatedFault fault = new DelegatedFault(this, links, onEnd, description);
         atSafepoint(() -> {
             delegated.add(fault);
-            began(fault, links);
+            notifyInjected(fault, links);
         });
         return fault;
     }
@@ -163,24 +163,24 @@ public final class VirtualNetwork {
     public void heal() {
         atSafepoint(() -> {
             List.copyOf(delegated).forEach(this::remove);
-            List<LinkFault> over = new ArrayList<>(faults);
-            over.forEach(KeptFault::ended);
+            List<LinkFault> healedFaults = new ArrayList<>(faults);
+            healedFaults.forEach(RegisteredFault::onHealed);
             faults.clear();
-            List<MessageFilter> ended = new ArrayList<>(filters);
+            List<MessageFilter> healedFilters = new ArrayList<>(filters);
             filters.clear();
             refresh();
-            ended.forEach(MessageFilter::ended);
-            over.forEach(this::over);
-            ended.forEach(this::over);
+            healedFilters.forEach(MessageFilter::onHealed);
+            healedFaults.forEach(this::notifyHealed);
+            healedFilters.forEach(this::notifyHealed);
         });
     }
 
     /** Deactivates all faults when the runtime closes. Closing one afterwards has no effect. Called at a safepoint. */
-    public void end() {
-        faults.forEach(KeptFault::abandon);
+    public void shutdown() {
+        faults.forEach(RegisteredFault::abandon);
         filters.forEach(MessageFilter::abandon);
         delegated.forEach(DelegatedFault::abandon);
-        ended = true;
+        closed = true;
         faults.clear();
         filters.clear();
         delegated.clear();
@@ -192,20 +192,20 @@ public final class VirtualNetwork {
      * safepoint.
      */
     public void powerOff(String endpoint) {
-        Outage outage = new Outage(endpoint);
+        PowerOutage outage = new PowerOutage(endpoint);
         outages.add(outage);
-        began(outage, outage.links());
+        notifyInjected(outage, outage.links());
         refresh();
     }
 
     /** Ends the endpoint's power outage, if any. Called at a safepoint. */
     public void powerOn(String endpoint) {
-        for (Outage outage : List.copyOf(outages)) {
+        for (PowerOutage outage : List.copyOf(outages)) {
             if (outage.endpoint.equals(endpoint)) {
                 outages.remove(outage);
                 outage.close();
                 refresh();
-                over(outage);
+                notifyHealed(outage);
             }
         }
     }
@@ -222,20 +222,20 @@ public final class VirtualNetwork {
     }
 
     /** Colocates an endpoint with another, so that the other's faults also apply to it. Null removes the colocation. */
-    public void place(String endpoint, @Nullable String with) {
+    public void colocate(String endpoint, @Nullable String with) {
         atSafepoint(() -> {
             if (with == null) {
-                standsWith.remove(endpoint);
+                colocations.remove(endpoint);
             } else {
-                standsWith.put(endpoint, with);
+                colocations.put(endpoint, with);
             }
             refresh();
         });
     }
 
     /** Returns the link's current conditions, or null if it is healthy. Called on a loop. */
-    public @Nullable Conditions conditions(LinkId link) {
-        if (whole || link.from().equals(link.to())) {
+    public @Nullable LinkConditions conditions(LinkId link) {
+        if (healthy || link.from().equals(link.to())) {
             return null; // faults never apply between a node and its own machine
         }
         // Faults change only at safepoints, but rules are created lazily and two loops may get here at once.
@@ -245,30 +245,30 @@ public final class VirtualNetwork {
     }
 
     /** Returns true if the link is cut until a fault is healed. Any thread. */
-    public boolean isCutForGood(LinkId link) {
-        Conditions[] found = new Conditions[1];
-        if (!whole) {
+    public boolean isCutUntilHealed(LinkId link) {
+        LinkConditions[] found = new LinkConditions[1];
+        if (!healthy) {
             atSafepoint(() -> found[0] = conditions(link));
         }
-        return found[0] != null && found[0].isCutForGood(nowNs.getAsLong());
+        return found[0] != null && found[0].isCutUntilHealed(nowNs.getAsLong());
     }
 
     public void watch(LinkWatcher watcher) {
         synchronized (watchers) {
-            watcher.place = watchers.size();
+            watcher.index = watchers.size();
             watchers.add(watcher);
         }
     }
 
-    public void forget(LinkWatcher watcher) {
+    public void unwatch(LinkWatcher watcher) {
         synchronized (watchers) {
-            if (watcher.place != LinkWatcher.NOWHERE) {
+            if (watcher.index != LinkWatcher.NOT_REGISTERED) {
                 LinkWatcher last = watchers.remove(watchers.size() - 1);
                 if (last != watcher) {
-                    last.place = watcher.place;
-                    watchers.set(last.place, last);
+                    last.index = watcher.index;
+                    watchers.set(last.index, last);
                 }
-                watcher.place = LinkWatcher.NOWHERE;
+                watcher.index = LinkWatcher.NOT_REGISTERED;
             }
         }
     }
@@ -284,88 +284,88 @@ public final class VirtualNetwork {
     }
 
     void remove(MessageFilter filter) {
-        if (ended) {
+        if (closed) {
             return;
         }
         atSafepoint(() -> {
             if (filters.remove(filter)) {
                 refresh();
-                filter.ended();
-                over(filter);
+                filter.onHealed();
+                notifyHealed(filter);
             }
         });
     }
 
     void remove(DelegatedFault fault) {
-        if (ended) {
+        if (closed) {
             return;
         }
         atSafepoint(() -> {
             if (delegated.remove(fault)) {
-                fault.ended();
-                over(fault);
+                fault.onHealed();
+                notifyHealed(fault);
             }
         });
     }
 
-    void met(DelegatedFault fault, LinkId link, String what) {
-        NetworkObserver hears = observer;
-        if (hears != null) {
-            hears.onMet(fault, link, what);
+    void notifyTriggered(DelegatedFault fault, LinkId link, String detail) {
+        NetworkObserver current = observer;
+        if (current != null) {
+            current.onTriggered(fault, link, detail);
         }
     }
 
     /** Applies a rule to the links until the fault is closed. */
-    public InjectedFault apply(Links links, Rule.Factory rule, String description) {
-        LinkFault[] made = new LinkFault[1];
+    public InjectedFault apply(Links links, LinkRule.Factory rule, String description) {
+        LinkFault[] created = new LinkFault[1];
         atSafepoint(() -> {
-            made[0] = new LinkFault(links, rule, description, random.fork("fault " + ++faultCount));
-            faults.add(made[0]);
-            began(made[0], links);
+            created[0] = new LinkFault(links, rule, description, random.fork("fault " + ++faultCount));
+            faults.add(created[0]);
+            notifyInjected(created[0], links);
             refresh();
         });
-        return made[0];
+        return created[0];
     }
 
-    private void began(InjectedFault fault, Links links) {
-        NetworkObserver hears = observer;
-        if (hears != null) {
-            hears.onFault(fault, links);
+    private void notifyInjected(InjectedFault fault, Links links) {
+        NetworkObserver current = observer;
+        if (current != null) {
+            current.onFault(fault, links);
         }
     }
 
-    private void over(InjectedFault fault) {
-        NetworkObserver hears = observer;
-        if (hears != null) {
-            hears.onFaultEnded(fault);
+    private void notifyHealed(InjectedFault fault) {
+        NetworkObserver current = observer;
+        if (current != null) {
+            current.onFaultEnded(fault);
         }
     }
 
     private void refresh() {
-        whole = faults.isEmpty() && filters.isEmpty() && outages.isEmpty();
-        Map<LinkId, @Nullable Conditions> known = new HashMap<>();
+        healthy = faults.isEmpty() && filters.isEmpty() && outages.isEmpty();
+        Map<LinkId, @Nullable LinkConditions> cache = new HashMap<>();
         for (LinkWatcher watcher : watchers()) {
             LinkId link = watcher.link();
-            if (!known.containsKey(link)) {
-                known.put(link, compute(link));
+            if (!cache.containsKey(link)) {
+                cache.put(link, compute(link));
             }
-            watcher.refresh(known.get(link));
+            watcher.refresh(cache.get(link));
         }
     }
 
-    private @Nullable Conditions compute(LinkId link) {
-        List<Rule> rules = new ArrayList<>();
-        List<InjectedFault> makers = new ArrayList<>();
+    private @Nullable LinkConditions compute(LinkId link) {
+        List<LinkRule> rules = new ArrayList<>();
+        List<InjectedFault> sources = new ArrayList<>();
         for (LinkFault fault : faults) {
             if (matches(fault.links(), link)) {
                 rules.add(fault.ruleOf(link));
-                makers.add(fault);
+                sources.add(fault);
             }
         }
-        for (Outage outage : outages) {
-            if (outage.concerns(link)) {
+        for (PowerOutage outage : outages) {
+            if (outage.affects(link)) {
                 rules.add(outage.rule);
-                makers.add(outage);
+                sources.add(outage);
             }
         }
         List<MessageFilter> packets = new ArrayList<>();
@@ -374,7 +374,7 @@ public final class VirtualNetwork {
                 packets.add(filter);
             }
         }
-        return rules.isEmpty() && packets.isEmpty() ? null : new Conditions(rules, makers, packets);
+        return rules.isEmpty() && packets.isEmpty() ? null : new LinkConditions(rules, sources, packets);
     }
 
     private boolean matches(Links links, LinkId link) {
@@ -384,31 +384,31 @@ public final class VirtualNetwork {
     }
 
     private boolean matches(Endpoints from, Endpoints to, LinkId link) {
-        String fromSide = standsWith.get(link.from());
-        String toSide = standsWith.get(link.to());
-        if (link.to().equals(fromSide) && !from.names(link.from())
-                || link.from().equals(toSide) && !to.names(link.to())) {
+        String fromSide = colocations.get(link.from());
+        String toSide = colocations.get(link.to());
+        if (link.to().equals(fromSide) && !from.includesByName(link.from())
+                || link.from().equals(toSide) && !to.includesByName(link.to())) {
             return false;
         }
         return from.contains(link.from(), fromSide) && to.contains(link.to(), toSide);
     }
 
-    private final class LinkFault extends KeptFault {
-        private final Rule.Factory factory;
-        private final RandomSource chance;
+    private final class LinkFault extends RegisteredFault {
+        private final LinkRule.Factory factory;
+        private final RandomSource faultRandom;
         private final long startNs = nowNs.getAsLong();
-        private final Map<LinkId, Rule> rules = new HashMap<>();
+        private final Map<LinkId, LinkRule> rules = new HashMap<>();
 
-        LinkFault(Links links, Rule.Factory factory, String description, RandomSource chance) {
+        LinkFault(Links links, LinkRule.Factory factory, String description, RandomSource faultRandom) {
             super(links, description);
             this.factory = factory;
-            this.chance = chance;
+            this.faultRandom = faultRandom;
         }
 
-        Rule ruleOf(LinkId link) {
-            Rule rule = rules.get(link);
+        LinkRule ruleOf(LinkId link) {
+            LinkRule rule = rules.get(link);
             if (rule == null) {
-                rule = factory.forLink(link, chance.fork(link.toString()), startNs);
+                rule = factory.forLink(link, faultRandom.fork(link.toString()), startNs);
                 rules.put(link, rule);
             }
             return rule;
@@ -416,14 +416,14 @@ public final class VirtualNetwork {
 
         @Override
         public void close() {
-            if (ended) {
+            if (closed) {
                 return;
             }
             atSafepoint(() -> {
-                ended();
+                onHealed();
                 if (faults.remove(this)) {
                     refresh();
-                    over(this);
+                    notifyHealed(this);
                 }
             });
         }

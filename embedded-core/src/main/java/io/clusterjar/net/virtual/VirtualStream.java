@@ -1,7 +1,7 @@
 package io.clusterjar.net.virtual;
 
 import io.clusterjar.base.LazyLogger;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.CloseCause;
 import io.clusterjar.net.Net;
@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * One end of an in-memory TCP connection. The data written in an iteration is sent as one segment when the iteration
  * ends. It is copied once; the receiver then returns the buffer to its own loop's pool.
  */
-public final class VirtualStream extends StreamSide implements Pipe.SegmentSink {
+public final class VirtualStream extends AbstractStream implements Pipe.SegmentSink {
     private static final Logger LOG = LazyLogger.of(VirtualStream.class);
 
     private final VirtualNetwork network;
-    private final Party owner;
+    private final StreamOwner owner;
     final Pipe in;
-    private final Directory.@Nullable Door door;
+    private final ListenerRegistry.@Nullable Entry listener;
+
     @Nullable
     VirtualStream peer;
 
@@ -31,29 +32,29 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     /** Written on the owner's loop and also read by the peer. */
     volatile TcpState state;
 
-    private final SendBuffer written = new SendBuffer();
+    private final SendBuffer sendBuffer = new SendBuffer();
     /** Bytes that have reached this end's kernel but not its handler. */
     private long unreadBytes;
 
-    private final Unheard unheard = new Unheard(this);
-    private Lane.@Nullable Deadline connectDeadline;
+    private final VirtualLiveness liveness = new VirtualLiveness(this);
+    private NetworkLoop.@Nullable Deadline connectDeadline;
 
     private VirtualStream(
             VirtualNetwork network,
-            Party owner,
-            Party other,
+            StreamOwner owner,
+            StreamOwner other,
             StreamPlane plane,
             Address local,
             Address remote,
-            Directory.@Nullable Door door,
+            ListenerRegistry.@Nullable Entry listener,
             TcpState state) {
         super(owner, plane, local, remote);
         this.network = network;
         this.owner = owner;
-        this.door = door;
+        this.listener = listener;
         this.state = state;
         LinkId link = new LinkId(other.endpoint(), owner.endpoint(), plane);
-        this.in = network.pipe(link, owner.lane(), this);
+        this.in = network.pipe(link, owner.eventLoop(), this);
     }
 
     /**
@@ -63,35 +64,35 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
      */
     public static Stream connect(
             VirtualNetwork network,
-            Party owner,
+            StreamOwner owner,
             Address local,
-            Directory.Door door,
+            ListenerRegistry.Entry listener,
             Address to,
             StreamPlane plane,
             StreamHandler handler) {
-        VirtualStream here =
-                new VirtualStream(network, owner, door.party(), plane, local, to, null, TcpState.CONNECTING);
-        here.handler = handler;
-        network.watch(here.in);
-        owner.adopt(here);
-        Lane lane = owner.lane();
-        here.connectDeadline = lane.schedule(
-                lane.nowNs() + here.in.times().connectPatienceNs(), () -> owner.deliver(here::connectTimedOut));
-        here.dial(door);
-        return here;
+        VirtualStream client =
+                new VirtualStream(network, owner, listener.owner(), plane, local, to, null, TcpState.CONNECTING);
+        client.handler = handler;
+        network.watch(client.in);
+        owner.addStream(client);
+        NetworkLoop loop = owner.eventLoop();
+        client.connectDeadline = loop.schedule(
+                loop.nowNs() + client.in.times().connectTimeoutNs(), () -> owner.deliver(client::connectTimedOut));
+        client.sendSyn(listener);
+        return client;
     }
 
-    private void dial(Directory.Door to) {
-        Party caller = owner;
-        Address dialled = remote();
+    private void sendSyn(ListenerRegistry.Entry to) {
+        StreamOwner caller = owner;
+        Address target = remote();
         Address from = local();
-        VirtualStream there =
-                new VirtualStream(network, to.party(), caller, plane(), dialled, from, to, TcpState.EXPECTED);
-        peer = there;
-        there.peer = this;
-        there.administrative = handler != null && handler.connectsAsAdministrator();
-        network.watch(there.in);
-        send(new Segment(there.in, Segment.Kind.SYN));
+        VirtualStream server =
+                new VirtualStream(network, to.owner(), caller, plane(), target, from, to, TcpState.EXPECTED);
+        peer = server;
+        server.peer = this;
+        server.administrative = handler != null && handler.connectsAsAdministrator();
+        network.watch(server.in);
+        send(new Segment(server.in, Segment.Kind.SYN));
     }
 
     @Override
@@ -99,33 +100,34 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         if (!isOpen() || length == 0) {
             return;
         }
-        written.append(owner.lane(), bytes, offset, length);
-        flushAtEndOfTurn();
+        sendBuffer.append(owner.eventLoop(), bytes, offset, length);
+        scheduleFlush();
     }
 
     @Override
     public void flush() {
-        flushBegins();
+        clearFlushPending();
         if (state == TcpState.CONNECTING || peer == null) {
             return;
         }
-        boolean sends = state == TcpState.ENDING || !written.isEmpty();
-        if (!written.isEmpty()) {
-            send(written.takeFor(peer.in));
+        boolean sends = state == TcpState.ENDING || !sendBuffer.isEmpty();
+        if (!sendBuffer.isEmpty()) {
+            send(sendBuffer.takeSegment(peer.in));
         }
         if (state == TcpState.ENDING) {
             Segment end = new Segment(peer.in, Segment.Kind.FIN); // first, because it may run out of memory
-            change(TcpState.Event.END_SENT);
+            transition(TcpState.Event.END_SENT);
             send(end);
         }
-        if (sends && in.isFaulty() && in.isSilent()) {
-            unheard.since(owner.lane().nowNs()); // the data may arrive, but its acknowledgement will not
+        if (sends && in.isFaulty() && in.isBlackholed()) {
+            liveness.onUnacknowledged(
+                    owner.eventLoop().nowNs()); // the data may arrive, but its acknowledgement will not
         }
     }
 
     @Override
     public long queuedBytes() {
-        return written.queuedBytes();
+        return sendBuffer.queuedBytes();
     }
 
     @Override
@@ -138,7 +140,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
             return;
         }
         end(TcpState.Event.CLOSE);
-        flushAtEndOfTurn();
+        scheduleFlush();
     }
 
     @Override
@@ -147,10 +149,10 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
             return;
         }
         end(TcpState.Event.OVER);
-        written.drop();
+        sendBuffer.discard();
         if (peer != null) {
             Pipe out = peer.in;
-            owner.lane().hand(out.lane(), out::senderResets);
+            owner.eventLoop().submit(out.loop(), out::onSenderReset);
             send(new Segment(out, Segment.Kind.RST));
         }
     }
@@ -163,32 +165,32 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         } else if (state == TcpState.CONNECTING || unreadBytes > 0) {
             reset();
         } else if (isOpen()) {
-            written.drop();
-            forgetQueued();
+            sendBuffer.discard();
+            discardQueued();
             end(TcpState.Event.CLOSE);
             flush();
         }
     }
 
-    private void forgetQueued() {
+    private void discardQueued() {
         long queued = queuedBytes();
         if (queued > 0 && peer != null) {
             Pipe out = peer.in;
-            owner.lane().hand(out.lane(), () -> out.forgetLast(queued));
+            owner.eventLoop().submit(out.loop(), () -> out.discardLast(queued));
         }
     }
 
     @Override
-    public void vanish() {
-        written.drop();
+    public void onPowerLoss() {
+        sendBuffer.discard();
         if (peer != null) {
-            peer.in.senderVanished();
+            peer.in.senderLostPower();
             if (state == TcpState.CONNECTING && peer.state == TcpState.EXPECTED) {
-                peer.change(TcpState.Event.OVER); // the answer to a SYN in flight would be lost
+                peer.transition(TcpState.Event.OVER); // the answer to a SYN in flight would be lost
             }
         }
-        if (state.isOver()) {
-            change(TcpState.Event.POWER_LOST);
+        if (state.isTerminated()) {
+            transition(TcpState.Event.POWER_LOST);
         } else {
             end(TcpState.Event.POWER_LOST);
         }
@@ -196,11 +198,11 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
 
     @Override
     public void keepAlive(long idleMs, long intervalMs, int probes) {
-        unheard.keepAlive(network.keepAlive(idleMs, intervalMs, probes));
+        liveness.setKeepAlive(network.keepAlive(idleMs, intervalMs, probes));
     }
 
     @Override
-    public String other() {
+    public String peerEndpoint() {
         return in.link().from();
     }
 
@@ -214,7 +216,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     public void arrive(Segment segment) {
         if (segment.kind == Segment.Kind.SYN) {
             accept();
-        } else if (state.isOver()) {
+        } else if (state.isTerminated()) {
             refuse(segment);
         } else {
             unreadBytes += segment.lengthBytes;
@@ -224,62 +226,62 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
 
     /** Answers a segment for a closed stream with a reset. */
     private void refuse(Segment segment) {
-        owner.lane().recycle(segment.bytes);
+        owner.eventLoop().recycle(segment.bytes);
         if (segment.kind != Segment.Kind.RST
                 && segment.kind != Segment.Kind.REFUSED
                 && peer != null
-                && peer.state.isKnown()) {
+                && peer.state.acceptsSegments()) {
             send(new Segment(peer.in, Segment.Kind.RST));
         }
     }
 
     private void accept() {
-        if (state != TcpState.EXPECTED || door == null || peer == null) {
+        if (state != TcpState.EXPECTED || listener == null || peer == null) {
             return;
         }
-        if (!door.isOpen()) {
-            change(TcpState.Event.OVER);
-            network.forget(in);
+        if (!listener.isOpen()) {
+            transition(TcpState.Event.OVER);
+            network.unwatch(in);
             VirtualStream caller = peer;
-            Directory.Door now = door.successor();
-            if (now == null) {
+            ListenerRegistry.Entry successor = listener.successor();
+            if (successor == null) {
                 send(new Segment(caller.in, Segment.Kind.REFUSED));
             } else {
-                owner.lane().hand(caller.owner.lane(), () -> caller.redial(now));
+                owner.eventLoop().submit(caller.owner.eventLoop(), () -> caller.resendSyn(successor));
             }
             return;
         }
-        change(TcpState.Event.OPENED);
-        owner.adopt(this);
+        transition(TcpState.Event.OPENED);
+        owner.addStream(this);
         send(new Segment(peer.in, Segment.Kind.OPENED));
-        Net.StreamAcceptor acceptor = door.acceptor();
+        Net.StreamAcceptor acceptor = listener.acceptor();
         owner.deliver(() -> {
             if (state == TcpState.OPEN) {
-                acceptBy(acceptor);
+                runAcceptor(acceptor);
             }
         });
     }
 
-    private void acceptBy(Net.StreamAcceptor acceptor) {
+    private void runAcceptor(Net.StreamAcceptor acceptor) {
         try {
             handler = acceptor.onAccept(this);
         } catch (OutOfMemoryError e) {
-            owner.lane().awaitMemory();
+            owner.eventLoop().awaitMemory();
             reset();
-            Warnings.log(LOG, Level.WARNING, "", owner.endpoint(), ": out of memory; reset a new connection", e);
+            SafeLog.log(LOG, Level.WARNING, "", owner.endpoint(), ": out of memory; reset a new connection", e);
         }
     }
 
     /** Connects to the listener that has since taken the address. */
-    private void redial(Directory.Door now) {
+    private void resendSyn(ListenerRegistry.Entry successor) {
         if (state != TcpState.CONNECTING) {
             return;
         }
         try {
-            dial(now);
+            sendSyn(successor);
         } catch (OutOfMemoryError e) { // retry, or the connect would never be answered
-            owner.lane().awaitMemory();
-            dial(now);
+            owner.eventLoop().awaitMemory();
+            sendSyn(successor);
         }
     }
 
@@ -296,25 +298,25 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     }
 
     private void onData(Segment segment) {
-        owner.lane().trace(segment.bytes, segment.lengthBytes);
+        owner.eventLoop().trace(segment.bytes, segment.lengthBytes);
         unreadBytes -= segment.lengthBytes;
-        taken(segment.lengthBytes);
+        acknowledge(segment.lengthBytes);
         if (state == TcpState.OPEN && handler != null) {
             handler.onData(this, segment.bytes, 0, segment.lengthBytes);
         }
-        owner.lane().recycle(segment.bytes);
+        owner.eventLoop().recycle(segment.bytes);
     }
 
     @Override
-    public void taken(int lengthBytes) {
+    public void acknowledge(int lengthBytes) {
         VirtualStream sender = peer;
-        if (sender != null && sender.written.taken(lengthBytes)) {
-            owner.lane().hand(sender.owner.lane(), sender::offerDrained);
+        if (sender != null && sender.sendBuffer.acknowledge(lengthBytes)) {
+            owner.eventLoop().submit(sender.owner.eventLoop(), sender::notifyIfDrained);
         }
     }
 
-    private void offerDrained() {
-        if (written.isDrained()) {
+    private void notifyIfDrained() {
+        if (sendBuffer.pollDrained()) {
             owner.deliver(() -> {
                 if (isOpen() && handler != null) {
                     handler.onDrained(this);
@@ -327,10 +329,10 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         if (state != TcpState.CONNECTING || handler == null) {
             return;
         }
-        change(TcpState.Event.OPENED);
+        transition(TcpState.Event.OPENED);
         cancelConnectDeadline();
-        if (!written.isEmpty()) {
-            flushAtEndOfTurn();
+        if (!sendBuffer.isEmpty()) {
+            scheduleFlush();
         }
         handler.onOpen(this);
     }
@@ -338,13 +340,13 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     private void connectTimedOut() {
         if (state == TcpState.CONNECTING && peer != null) {
             VirtualStream other = peer;
-            owner.lane().hand(other.owner.lane(), other::giveUp);
+            owner.eventLoop().submit(other.owner.eventLoop(), other::onPeerConnectTimeout);
             onEnd(CloseCause.TIMED_OUT);
         }
     }
 
     /** Called on the accepting end when the peer's connect has timed out. */
-    private void giveUp() {
+    private void onPeerConnectTimeout() {
         in.clear();
         if (state == TcpState.OPEN) {
             owner.deliver(() -> onEnd(CloseCause.RESET));
@@ -354,33 +356,33 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     }
 
     private void onEnd(CloseCause cause) {
-        if (state.isOver()) {
+        if (state.isTerminated()) {
             return;
         }
-        StreamHandler hears = handler;
+        StreamHandler current = handler;
         end(TcpState.Event.OVER);
-        written.drop();
-        if (hears != null) {
-            hears.onClose(this, cause);
+        sendBuffer.discard();
+        if (current != null) {
+            current.onClose(this, cause);
         }
     }
 
-    private void change(TcpState.Event event) {
+    private void transition(TcpState.Event event) {
         state = state.after(event);
     }
 
     private void end(TcpState.Event event) {
-        change(event);
+        transition(event);
         cancelConnectDeadline();
-        unheard.stop();
+        liveness.stop();
         // While the peer considers the stream open, faults must still apply to its segments.
-        if (peer == null || !peer.state.isKnown()) {
-            network.forget(in);
+        if (peer == null || !peer.state.acceptsSegments()) {
+            network.unwatch(in);
             if (peer != null) {
-                network.forget(peer.in);
+                network.unwatch(peer.in);
             }
         }
-        owner.release(this);
+        owner.removeStream(this);
     }
 
     private void cancelConnectDeadline() {
@@ -392,23 +394,22 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
 
     private void send(Segment segment) {
         if (peer != null) {
-            owner.lane().hand(peer.owner.lane(), segment);
+            owner.eventLoop().submit(peer.owner.eventLoop(), segment);
         }
     }
 
-
     @Override
-    public void heldBack(long sentNs) {
+    public void onBlackholed(long sentNs) {
         if (peer != null) {
             VirtualStream sender = peer;
-            owner.lane().hand(sender.owner.lane(), () -> sender.unheard.since(sentNs));
+            owner.eventLoop().submit(sender.owner.eventLoop(), () -> sender.liveness.onUnacknowledged(sentNs));
         }
     }
 
     /** Called when the retransmission or keepalive timeout expires. */
-    void giveUpSending() {
+    void onLivenessTimeout() {
         if (peer != null) {
-            owner.lane().hand(peer.owner.lane(), peer.in::clear);
+            owner.eventLoop().submit(peer.owner.eventLoop(), peer.in::clear);
         }
         owner.deliver(() -> onEnd(CloseCause.TIMED_OUT));
     }
@@ -416,8 +417,8 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     @Override
     public void linkChanged() {
         if (peer != null) {
-            unheard.look(peer);
-            peer.unheard.look(this);
+            liveness.onLinkChanged(peer);
+            peer.liveness.onLinkChanged(this);
         }
     }
 
@@ -425,21 +426,21 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     @Override
     public void resetByFault() {
         CloseCause cause = state.isOpening() ? CloseCause.REFUSED : CloseCause.RESET;
-        Lane lane = owner.lane();
-        lane.hand(lane, () -> cutOff(cause));
+        NetworkLoop loop = owner.eventLoop();
+        loop.submit(loop, () -> abort(cause));
         if (peer != null) {
             VirtualStream other = peer;
-            lane.hand(other.owner.lane(), () -> other.cutOff(cause));
+            loop.submit(other.owner.eventLoop(), () -> other.abort(cause));
         }
     }
 
-    private void cutOff(CloseCause cause) {
+    private void abort(CloseCause cause) {
         in.clear();
         owner.deliver(() -> onEnd(cause));
     }
 
     @Override
     public String toString() {
-        return local() + " > " + remote() + " " + plane() + " " + Arrays.asList(state, written);
+        return local() + " > " + remote() + " " + plane() + " " + Arrays.asList(state, sendBuffer);
     }
 }

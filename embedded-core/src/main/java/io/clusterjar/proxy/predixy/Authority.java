@@ -1,7 +1,7 @@
 package io.clusterjar.proxy.predixy;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.proxy.predixy.ProxyCommand.Access;
+import io.clusterjar.proxy.predixy.PredixyCommand.Access;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The proxy's access control: maps passwords to {@link Right}s. */
+/** The proxy's access control: maps passwords to {@link Permissions}s. */
 final class Authority {
     /**
      * The permissions of a client. The password and prefixes have one char per byte.
@@ -19,11 +19,11 @@ final class Authority {
      * @param readable prefixes of readable keys; empty for all keys
      * @param writable prefixes of writable keys; empty for all keys
      */
-    record Right(String password, Access access, List<String> readable, List<String> writable) {
-        static final Right ALL = new Right("", Access.ADMIN, List.of(), List.of());
+    record Permissions(String password, Access access, List<String> readable, List<String> writable) {
+        static final Permissions ALL = new Permissions("", Access.ADMIN, List.of(), List.of());
 
         /** Returns true if {@code command} is permitted on the given routing key. */
-        boolean allows(ProxyCommand command, byte[] buffer, int offset, int length) {
+        boolean allows(PredixyCommand command, byte[] buffer, int offset, int length) {
             if (command.access().compareTo(access) > 0) {
                 return false;
             }
@@ -42,36 +42,36 @@ final class Authority {
         }
     }
 
-    private final List<Right> rights = new ArrayList<>();
+    private final List<Permissions> entries = new ArrayList<>();
 
     /** Parses the {@code Authority} block. Without one, everything is permitted. */
     static Authority of(@Nullable ConfNode node) {
         Authority authority = new Authority();
         if (node != null) {
-            for (ConfNode line : node.scope()) {
+            for (ConfNode line : node.requireBlock()) {
                 if (!line.is("Auth")) {
-                    throw line.refusal("is unknown; Authority accepts only Auth");
+                    throw line.error("is unknown; Authority accepts only Auth");
                 }
-                Right right = right(line);
-                authority.rights.removeIf(other -> other.password.equals(right.password));
-                authority.rights.add(right);
+                Permissions permissions = parsePermissions(line);
+                authority.entries.removeIf(other -> other.password.equals(permissions.password));
+                authority.entries.add(permissions);
             }
         }
         return authority;
     }
 
-    private static Right right(ConfNode node) {
+    private static Permissions parsePermissions(ConfNode node) {
         Access access = Access.READ;
         List<String> both = List.of();
         @Nullable List<String> readable = null;
         @Nullable List<String> writable = null;
-        for (ConfNode line : node.scope()) {
+        for (ConfNode line : node.requireBlock()) {
             if (line.is("Mode")) {
                 access = switch (line.value().toLowerCase(Locale.ROOT)) {
                     case "read" -> Access.READ;
                     case "write" -> Access.WRITE;
                     case "admin" -> Access.ADMIN;
-                    default -> throw line.refusal("must be read, write or admin");
+                    default -> throw line.error("must be read, write or admin");
                 };
             } else if (line.is("KeyPrefix")) {
                 both = List.of(line.rawValue().split("\\s+"));
@@ -80,30 +80,30 @@ final class Authority {
             } else if (line.is("WriteKeyPrefix")) {
                 writable = List.of(line.rawValue().split("\\s+"));
             } else {
-                throw line.refusal("is unknown");
+                throw line.error("is unknown");
             }
         }
-        return new Right(
+        return new Permissions(
                 node.rawValue(), access, readable == null ? both : readable, writable == null ? both : writable);
     }
 
     boolean hasPasswords() {
-        return !rights.isEmpty();
+        return !entries.isEmpty();
     }
 
     /** Returns the permissions of unauthenticated clients, or null if a password is required. */
     @Nullable
-    Right withoutPassword() {
-        return rights.isEmpty() ? Right.ALL : byPassword(new byte[0]);
+    Permissions withoutPassword() {
+        return entries.isEmpty() ? Permissions.ALL : byPassword(new byte[0]);
     }
 
     /** Returns null for a wrong password. */
     @Nullable
-    Right byPassword(byte[] given) {
-        Right found = null;
-        for (Right right : rights) {
-            if (MessageDigest.isEqual(given, Bytes.latin1(right.password))) {
-                found = right;
+    Permissions byPassword(byte[] password) {
+        Permissions found = null;
+        for (Permissions permissions : entries) {
+            if (MessageDigest.isEqual(password, Bytes.latin1(permissions.password))) {
+                found = permissions;
             }
         }
         return found;

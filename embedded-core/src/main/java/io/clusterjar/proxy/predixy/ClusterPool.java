@@ -3,7 +3,7 @@ package io.clusterjar.proxy.predixy;
 import io.clusterjar.net.Address;
 import io.clusterjar.node.NodePorts;
 import io.clusterjar.protocol.RespValue;
-import io.clusterjar.proxy.Loss;
+import io.clusterjar.proxy.DisconnectReason;
 import io.clusterjar.proxy.predixy.PoolServer.Role;
 import io.clusterjar.slot.Slots;
 import java.util.ArrayList;
@@ -18,9 +18,9 @@ final class ClusterPool extends ServerPool {
     private final @Nullable ServerGroup[] owners = new ServerGroup[Slots.COUNT];
     private final Map<String, ServerGroup> byMaster = new HashMap<>();
     /** True from a reset until the first {@code CLUSTER NODES} reply. */
-    private boolean isNew;
+    private boolean topologyUnknown;
 
-    ClusterPool(PredixyConfig config, NodePorts ports, ProxyStats stats) {
+    ClusterPool(PredixyConfig config, NodePorts ports, PredixyStats stats) {
         super(config, ports, stats);
         config.servers.seeds.forEach(seed -> findOrAdd(seed.address(), true, seed.password()));
     }
@@ -31,28 +31,32 @@ final class ClusterPool extends ServerPool {
     }
 
     @Override
-    boolean splits() {
+    boolean isSharded() {
         return true;
     }
 
     @Override
     @Nullable
-    PoolServer serverFor(ProxyCommand command, byte[] buffer, int keyOffset, int keyLength) {
-        ServerGroup group = command.deed() == ProxyCommand.Deed.ANYWHERE
+    PoolServer serverFor(PredixyCommand command, byte[] buffer, int keyOffset, int keyLength) {
+        ServerGroup group = command.kind() == PredixyCommand.Kind.ANYWHERE
                 ? null
                 : owners[Slots.slotOf(buffer, keyOffset, keyLength)];
         if (group == null) {
-            return any(
-                    isNew ? servers().stream().filter(server -> server.isStatic).toList() : servers());
+            return randomServer(
+                    topologyUnknown
+                            ? servers().stream()
+                                    .filter(server -> server.isStatic)
+                                    .toList()
+                            : servers());
         }
         return command.writes() ? group.master() : group.reader();
     }
 
     @Override
     void refresh() {
-        PoolServer asked = any(servers());
-        if (asked != null) {
-            ask(asked, reply -> learn(asked, reply), "cluster", "nodes");
+        PoolServer source = randomServer(servers());
+        if (source != null) {
+            query(source, reply -> updateTopology(source, reply), "cluster", "nodes");
         }
     }
 
@@ -61,17 +65,17 @@ final class ClusterPool extends ServerPool {
      * connection are dropped. predixy itself never drops a server.
      */
     @Override
-    void beginAnew() {
+    void reset() {
         Arrays.fill(owners, null);
-        isNew = true;
-        super.beginAnew();
+        topologyUnknown = true;
+        super.reset();
         for (PoolServer server : servers()) {
-            ask(
+            query(
                     server,
-                    reply -> learn(server, reply),
-                    loss -> {
-                        if (loss == Loss.REFUSED) {
-                            forget(server);
+                    reply -> updateTopology(server, reply),
+                    reason -> {
+                        if (reason == DisconnectReason.REFUSED) {
+                            remove(server);
                         }
                     },
                     "cluster",
@@ -81,44 +85,44 @@ final class ClusterPool extends ServerPool {
 
     /** A line of {@code CLUSTER NODES} that has a usable address. */
     private record Node(
-            String id, Address address, boolean isMaster, boolean isSound, String master, List<String> slots) {
-        static @Nullable Node parse(String line, PoolServer asked) {
-            String[] words = line.split(" ");
-            if (words.length < 8) {
+            String id, Address address, boolean isMaster, boolean isHealthy, String master, List<String> slots) {
+        static @Nullable Node parse(String line, PoolServer source) {
+            String[] fields = line.split(" ");
+            if (fields.length < 8) {
                 return null;
             }
-            List<String> flags = List.of(words[2].split(","));
-            String place = words[1].split("[@,]")[0];
-            int colon = place.lastIndexOf(':');
-            int port = colon < 0 ? 0 : Integer.parseInt(place.substring(colon + 1));
-            boolean isNowhere = colon < 1 || port == 0 || flags.contains("noaddr");
-            if (isNowhere && !flags.contains("myself")) {
+            List<String> flags = List.of(fields[2].split(","));
+            String hostAndPort = fields[1].split("[@,]")[0];
+            int colon = hostAndPort.lastIndexOf(':');
+            int port = colon < 0 ? 0 : Integer.parseInt(hostAndPort.substring(colon + 1));
+            boolean noAddress = colon < 1 || port == 0 || flags.contains("noaddr");
+            if (noAddress && !flags.contains("myself")) {
                 return null;
             }
             boolean isMaster = flags.contains("master");
             return new Node(
-                    words[0],
-                    isNowhere ? asked.address : new Address(place.substring(0, colon), port),
+                    fields[0],
+                    noAddress ? source.address : new Address(hostAndPort.substring(0, colon), port),
                     isMaster,
                     (isMaster || flags.contains("slave"))
                             && !flags.contains("handshake")
                             && !flags.contains("fail")
                             && !flags.contains("fail?"),
-                    words[3],
-                    List.of(words).subList(8, words.length));
+                    fields[3],
+                    List.of(fields).subList(8, fields.length));
         }
     }
 
-    private void learn(PoolServer asked, RespValue reply) {
+    private void updateTopology(PoolServer source, RespValue reply) {
         if (!(reply instanceof RespValue.Bulk text)) {
             return; // not in cluster mode yet, or still loading
         }
-        isNew = false;
+        topologyUnknown = false;
         List<PoolServer> replicas = new ArrayList<>();
         for (String line : text.text().split("\n")) {
-            Node node = Node.parse(line, asked);
-            PoolServer server = node == null ? null : at(node.address);
-            if (node != null && server == null && node.isSound) {
+            Node node = Node.parse(line, source);
+            PoolServer server = node == null ? null : find(node.address);
+            if (node != null && server == null && node.isHealthy) {
                 server = findOrAdd(node.address, false, "");
             }
             if (node == null || server == null) {
@@ -130,7 +134,7 @@ final class ClusterPool extends ServerPool {
             if (node.isMaster) {
                 ServerGroup group = groupOf(node.id);
                 group.add(server);
-                node.slots.forEach(slots -> own(group, slots));
+                node.slots.forEach(slots -> assignSlots(group, slots));
             } else {
                 replicas.add(server);
             }
@@ -150,7 +154,7 @@ final class ClusterPool extends ServerPool {
     }
 
     /** Parses {@code 0-5460} or {@code 7}. Ignores migrating slots, which are in brackets. */
-    private void own(ServerGroup group, String slots) {
+    private void assignSlots(ServerGroup group, String slots) {
         if (!slots.startsWith("[")) {
             int dash = slots.indexOf('-');
             int first = Integer.parseInt(dash < 0 ? slots : slots.substring(0, dash));

@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 /**
  * An entry of {@code predixy.conf}, with its nested block.
  *
- * @param place the file and line, for error messages
+ * @param location the file and line, for error messages
  * @param key the first token; {@code +} or {@code -} in lists
  * @param rawValue the value with one char per byte, as passwords and key prefixes require; may be empty
  */
-record ConfNode(String place, String key, String rawValue, List<ConfNode> children) {
+record ConfNode(String location, String key, String rawValue, List<ConfNode> children) {
     /** predixy scans numbers with {@code sscanf}, which ignores any text after the digits. */
     private static final Pattern NUMBER = Pattern.compile("\\s*\\+?0*(\\d{1,18})(?!\\d)");
 
@@ -24,23 +24,23 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
         return key.equalsIgnoreCase(name);
     }
 
-    IllegalArgumentException refusal(String why) {
-        String said = rawValue.isEmpty() ? key : key + "=" + value();
-        return new IllegalArgumentException(place + ": " + said + " " + why);
+    IllegalArgumentException error(String reason) {
+        String entry = rawValue.isEmpty() ? key : key + "=" + value();
+        return new IllegalArgumentException(location + ": " + entry + " " + reason);
     }
 
-    int number(int least, int most) {
+    int number(int min, int max) {
         Matcher digits = NUMBER.matcher(rawValue);
         long number = digits.lookingAt() ? Long.parseLong(digits.group(1)) : -1;
-        if (number < least || number > most) {
-            throw refusal("is not a number from " + least + " to " + most);
+        if (number < min || number > max) {
+            throw error("is not a number from " + min + " to " + max);
         }
         return (int) number;
     }
 
     boolean flag() {
         if (!rawValue.equalsIgnoreCase("true") && !rawValue.equalsIgnoreCase("false")) {
-            throw refusal("is not true or false");
+            throw error("is not true or false");
         }
         return rawValue.equalsIgnoreCase("true");
     }
@@ -50,7 +50,7 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
         Matcher parts = Pattern.compile("\\+?(\\d{1,12})\\s*(s|ms?|us?)?", Pattern.CASE_INSENSITIVE)
                 .matcher(rawValue);
         if (!parts.matches()) {
-            throw refusal("is not a duration such as 2, 2s, 500ms or 100us");
+            throw error("is not a duration such as 2, 2s, 500ms or 100us");
         }
         String unit = parts.group(2) == null ? "s" : parts.group(2).toLowerCase(java.util.Locale.ROOT);
         return Long.parseLong(parts.group(1)) * (unit.startsWith("s") ? 1_000_000L : unit.startsWith("m") ? 1000L : 1L);
@@ -68,9 +68,9 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
     }
 
     /** Returns the nested entries, or throws if there are none. */
-    List<ConfNode> scope() {
+    List<ConfNode> requireBlock() {
         if (children.isEmpty()) {
-            throw refusal("requires a block in braces");
+            throw error("requires a block in braces");
         }
         return children;
     }

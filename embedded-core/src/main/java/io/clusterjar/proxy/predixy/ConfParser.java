@@ -37,7 +37,7 @@ final class ConfParser {
         parser.parseFile(file.source());
         ConfNode unclosed = parser.openBlocks.peek();
         if (unclosed != null) {
-            throw error(unclosed.place(), "the block " + unclosed.key() + " has no closing brace");
+            throw error(unclosed.location(), "the block " + unclosed.key() + " has no closing brace");
         }
         return parser.top;
     }
@@ -53,21 +53,21 @@ final class ConfParser {
         }
     }
 
-    private void parseLine(ConfigSource source, String place, String line) {
+    private void parseLine(ConfigSource source, String location, String line) {
         int keyEnd = 0;
         while (keyEnd < line.length() && line.charAt(keyEnd) != '#' && !Character.isWhitespace(line.charAt(keyEnd))) {
             keyEnd++;
         }
         String key = ConfigSource.readable(line.substring(0, keyEnd));
-        Value value = parseValue(place, line.substring(keyEnd).strip());
+        Value value = parseValue(location, line.substring(keyEnd).strip());
         if (key.equals("}")) {
-            closeBlock(place, value);
+            closeBlock(location, value);
             return;
         }
         if (key.endsWith("{")) {
-            throw error(place, "an opening brace must follow its key on the same line, after a space: Authority {");
+            throw error(location, "an opening brace must follow its key on the same line, after a space: Authority {");
         }
-        ConfNode node = new ConfNode(place, key, value.text(), new ArrayList<>());
+        ConfNode node = new ConfNode(location, key, value.text(), new ArrayList<>());
         if (node.is("Include") && !value.opensBlock()) {
             include(source, node);
             return;
@@ -76,23 +76,23 @@ final class ConfParser {
         (parent == null ? top : parent.children()).add(node);
         if (value.opensBlock()) {
             if (openBlocks.size() == MAX_BLOCK_DEPTH) {
-                throw error(place, "blocks are nested more than " + MAX_BLOCK_DEPTH + " deep");
+                throw error(location, "blocks are nested more than " + MAX_BLOCK_DEPTH + " deep");
             }
             openBlocks.push(node);
         }
     }
 
-    private void closeBlock(String place, Value rest) {
+    private void closeBlock(String location, Value rest) {
         if (!rest.text().isEmpty() || rest.opensBlock()) {
-            throw error(place, "a closing brace must be on a line of its own");
+            throw error(location, "a closing brace must be on a line of its own");
         }
         if (openBlocks.poll() == null) {
-            throw error(place, "a closing brace has no matching opening brace");
+            throw error(location, "a closing brace has no matching opening brace");
         }
     }
 
     /** Parses what follows the key. As in predixy, a quote that is not closed extends to the end of the line. */
-    private static Value parseValue(String place, String text) {
+    private static Value parseValue(String location, String text) {
         if (!text.startsWith("\"")) {
             String plain = withoutComment(text);
             return plain.endsWith("{")
@@ -109,7 +109,7 @@ final class ConfParser {
         }
         String rest = at < text.length() ? withoutComment(text.substring(at + 1)) : "";
         if (!rest.isEmpty() && !rest.equals("{")) {
-            throw error(place, "only an opening brace or a comment may follow a quoted value");
+            throw error(location, "only an opening brace or a comment may follow a quoted value");
         }
         return new Value(quoted.toString(), !rest.isEmpty());
     }
@@ -121,22 +121,22 @@ final class ConfParser {
 
     private void include(ConfigSource including, ConfNode line) {
         if (line.value().isEmpty()) {
-            throw error(line.place(), "Include needs a file name");
+            throw error(line.location(), "Include needs a file name");
         }
         IncludeStack.File file;
         try {
             file = includes.open(including.name(), line.value());
             files.push(file);
         } catch (UncheckedIOException e) {
-            throw new UncheckedIOException(line.place() + ": " + e.getMessage(), e.getCause());
+            throw new UncheckedIOException(line.location() + ": " + e.getMessage(), e.getCause());
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(line.place() + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException(line.location() + ": " + e.getMessage(), e);
         }
         parseFile(file.source());
         files.pop();
     }
 
-    private static IllegalArgumentException error(String place, String cause) {
-        return new IllegalArgumentException(place + ": " + cause);
+    private static IllegalArgumentException error(String location, String cause) {
+        return new IllegalArgumentException(location + ": " + cause);
     }
 }

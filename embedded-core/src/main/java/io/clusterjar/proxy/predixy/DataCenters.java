@@ -37,22 +37,21 @@ final class DataCenters {
             return null;
         }
         DataCenters all = new DataCenters(local);
-        for (ConfNode line : node.scope()) {
+        for (ConfNode line : node.requireBlock()) {
             if (!line.is("DC")) {
-                throw line.refusal("is unknown; DataCenter accepts only DC");
+                throw line.error("is unknown; DataCenter accepts only DC");
             }
             if (all.centers.put(line.value(), center(line)) != null) {
-                throw line.refusal("is defined twice");
+                throw line.error("is defined twice");
             }
         }
         if (!all.centers.containsKey(local)) {
-            throw node.refusal("requires LocalDC to be one of " + all.centers.keySet() + ", not \"" + local + "\"");
+            throw node.error("requires LocalDC to be one of " + all.centers.keySet() + ", not \"" + local + "\"");
         }
         for (Center center : all.centers.values()) {
             for (String other : center.policy.keySet()) {
                 if (!all.centers.containsKey(other)) {
-                    throw node.refusal(
-                            "has a ReadPolicy of " + center.name + " for " + other + ", which is not defined");
+                    throw node.error("has a ReadPolicy of " + center.name + " for " + other + ", which is not defined");
                 }
             }
         }
@@ -61,14 +60,14 @@ final class DataCenters {
 
     private static Center center(ConfNode node) {
         Center center = new Center(node.value(), new ArrayList<>(), new LinkedHashMap<>());
-        for (ConfNode line : node.scope()) {
+        for (ConfNode line : node.requireBlock()) {
             if (line.is("AddrPrefix")) {
-                line.scope().forEach(prefix -> center.prefixes.add(prefix.value()));
+                line.requireBlock().forEach(prefix -> center.prefixes.add(prefix.value()));
             } else if (line.is("ReadPolicy")) {
-                for (ConfNode other : line.scope()) {
+                for (ConfNode other : line.requireBlock()) {
                     String[] numbers = other.value().split("\\s+");
                     if (numbers.length > 2 || !other.value().matches("\\d{1,6}(\\s+\\d{1,6})?")) {
-                        throw other.refusal("must be a priority and an optional weight");
+                        throw other.error("must be a priority and an optional weight");
                     }
                     center.policy.put(
                             other.key(),
@@ -77,7 +76,7 @@ final class DataCenters {
                                     numbers.length == 1 ? 1 : Integer.parseInt(numbers[1])));
                 }
             } else {
-                throw line.refusal("is unknown");
+                throw line.error("is unknown");
             }
         }
         return center;
@@ -99,7 +98,7 @@ final class DataCenters {
     }
 
     Preference preference(String name) {
-        Center own = centers.get(local);
-        return own == null ? NEVER : own.policy.getOrDefault(name, NEVER);
+        Center localCenter = centers.get(local);
+        return localCenter == null ? NEVER : localCenter.policy.getOrDefault(name, NEVER);
     }
 }

@@ -4,9 +4,9 @@ import io.clusterjar.net.Address;
 import io.clusterjar.node.NodePorts;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.proxy.predixy.PoolServer.Role;
-import io.clusterjar.proxy.predixy.ServersConfig.GroupConfig;
-import io.clusterjar.proxy.predixy.ServersConfig.Seed;
-import io.clusterjar.proxy.predixy.ServersConfig.Source;
+import io.clusterjar.proxy.predixy.ServerPoolConfig.GroupConfig;
+import io.clusterjar.proxy.predixy.ServerPoolConfig.Seed;
+import io.clusterjar.proxy.predixy.ServerPoolConfig.Source;
 import io.clusterjar.slot.Slots;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class GroupedPool extends ServerPool {
     private final List<PoolServer> sentinels = new ArrayList<>();
 
-    GroupedPool(PredixyConfig config, NodePorts ports, ProxyStats stats) {
+    GroupedPool(PredixyConfig config, NodePorts ports, PredixyStats stats) {
         super(config, ports, stats);
         boolean fixed = config.servers.source == Source.FIXED;
         for (Seed seed : config.servers.seeds) {
             String password = seed.password().isEmpty() ? config.servers.sentinelPassword : seed.password();
-            sentinel(new PoolServer(this, seed.address(), true, password));
+            addSentinel(new PoolServer(this, seed.address(), true, password));
         }
         for (GroupConfig each : config.servers.groups) {
             ServerGroup group = newGroup(each.name());
@@ -38,7 +38,7 @@ final class GroupedPool extends ServerPool {
         }
     }
 
-    private void sentinel(PoolServer server) {
+    private void addSentinel(PoolServer server) {
         server.role = Role.SENTINEL;
         sentinels.add(server);
     }
@@ -49,52 +49,52 @@ final class GroupedPool extends ServerPool {
     }
 
     @Override
-    boolean splits() {
+    boolean isSharded() {
         return groups.size() > 1;
     }
 
     @Override
     @Nullable
-    PoolServer serverFor(ProxyCommand command, byte[] buffer, int keyOffset, int keyLength) {
-        if (command.deed() == ProxyCommand.Deed.ANYWHERE) {
-            return any(servers());
+    PoolServer serverFor(PredixyCommand command, byte[] buffer, int keyOffset, int keyLength) {
+        if (command.kind() == PredixyCommand.Kind.ANYWHERE) {
+            return randomServer(servers());
         }
         ServerGroup group = groups.get(groups.size() == 1 ? 0 : groupOf(buffer, keyOffset, keyLength));
         return command.writes() ? group.master() : group.reader();
     }
 
     private int groupOf(byte[] buffer, int offset, int length) {
-        if (config.servers.distribution == ServersConfig.Distribution.RANDOM) {
+        if (config.servers.distribution == ServerPoolConfig.Distribution.RANDOM) {
             return ports.random().nextInt(groups.size());
         }
         int from = offset;
         int end = offset + length;
         String tag = config.servers.hashTag;
         if (!tag.isEmpty()) {
-            int open = find(buffer, offset, end, tag.charAt(0));
-            int close = find(buffer, open + 1, end, tag.charAt(1));
+            int open = indexOf(buffer, offset, end, tag.charAt(0));
+            int close = indexOf(buffer, open + 1, end, tag.charAt(1));
             if (close > open + 1 && close < end) {
                 from = open + 1;
                 end = close;
             }
         }
-        long hash = config.servers.hash == ServersConfig.Hash.ATOL
-                ? number(buffer, from, end)
+        long hash = config.servers.hash == ServerPoolConfig.Hash.ATOL
+                ? atol(buffer, from, end)
                 : Slots.crc16(buffer, from, end - from);
         return (int) Math.floorMod(hash, (long) groups.size());
     }
 
     /** Returns the first index of the character, or {@code to}. */
-    private static int find(byte[] buffer, int from, int to, char wanted) {
+    private static int indexOf(byte[] buffer, int from, int to, char target) {
         int at = from;
-        while (at < to && buffer[at] != (byte) wanted) {
+        while (at < to && buffer[at] != (byte) target) {
             at++;
         }
         return at;
     }
 
     /** Parses a leading number, or returns 0, like C's {@code atol}. */
-    private static long number(byte[] buffer, int from, int to) {
+    private static long atol(byte[] buffer, int from, int to) {
         boolean negative = from < to && buffer[from] == '-';
         int at = from < to && (negative || buffer[from] == '+') ? from + 1 : from;
         long value = 0;
@@ -104,46 +104,50 @@ final class GroupedPool extends ServerPool {
         return negative ? -value : value;
     }
 
-
     @Override
     void refresh() {
         if (config.servers.source != Source.SENTINEL) {
             return;
         }
         for (ServerGroup group : groups) {
-            ask(any(sentinels), this::learnSentinels, "sentinel", "sentinels", group.name);
-            ask(any(sentinels), reply -> learnMaster(group, reply), "sentinel", "get-master-addr-by-name", group.name);
-            ask(any(sentinels), reply -> learnReplicas(group, reply), "sentinel", "slaves", group.name);
+            query(randomServer(sentinels), this::onSentinels, "sentinel", "sentinels", group.name);
+            query(
+                    randomServer(sentinels),
+                    reply -> onMaster(group, reply),
+                    "sentinel",
+                    "get-master-addr-by-name",
+                    group.name);
+            query(randomServer(sentinels), reply -> onReplicas(group, reply), "sentinel", "slaves", group.name);
         }
     }
 
     @Override
-    void beginAnew() {
-        sentinels.forEach(PoolServer::beginAnew);
-        super.beginAnew();
+    void reset() {
+        sentinels.forEach(PoolServer::reset);
+        super.reset();
     }
 
-    private void learnSentinels(RespValue reply) {
+    private void onSentinels(RespValue reply) {
         for (Address address : addresses(reply)) {
             if (sentinels.stream().noneMatch(known -> known.address.equals(address))) {
-                sentinel(new PoolServer(this, address, false, config.servers.sentinelPassword));
+                addSentinel(new PoolServer(this, address, false, config.servers.sentinelPassword));
             }
         }
     }
 
-    private void learnMaster(ServerGroup group, RespValue reply) {
+    private void onMaster(ServerGroup group, RespValue reply) {
         if (reply instanceof RespValue.Array pair && pair.elements().size() == 2) {
             String host = pair.elements().get(0).asText();
             int port = Integer.parseInt(pair.elements().get(1).asText());
-            learn(group, new Address(host, port), Role.MASTER);
+            updateServer(group, new Address(host, port), Role.MASTER);
         }
     }
 
-    private void learnReplicas(ServerGroup group, RespValue reply) {
-        addresses(reply).forEach(address -> learn(group, address, Role.SLAVE));
+    private void onReplicas(ServerGroup group, RespValue reply) {
+        addresses(reply).forEach(address -> updateServer(group, address, Role.SLAVE));
     }
 
-    private void learn(ServerGroup group, Address address, Role role) {
+    private void updateServer(ServerGroup group, Address address, Role role) {
         PoolServer server = findOrAdd(address, false, "");
         if (server != null) {
             server.online = true;

@@ -30,9 +30,9 @@ final class PoolServer {
     final String center;
 
     private final ServerPool pool;
-    private final @Nullable Line[] shared;
+    private final @Nullable PoolConnection[] shared;
     /** Idle dedicated connections. */
-    private final List<Line> spare = new ArrayList<>();
+    private final List<PoolConnection> idle = new ArrayList<>();
 
     Role role = Role.UNKNOWN;
 
@@ -48,7 +48,7 @@ final class PoolServer {
     private Timers.@Nullable Timer probe;
     private boolean closed;
 
-    final List<Latencies> latencies;
+    final List<PredixyLatencies> latencies;
     /** Pending requests on shared connections. */
     int pending;
 
@@ -65,8 +65,8 @@ final class PoolServer {
         this.isStatic = isStatic;
         this.password = password;
         center = pool.config.centers == null ? "" : pool.config.centers.of(address.toString());
-        shared = new Line[pool.config.servers.databases];
-        latencies = pool.config.monitors.stream().map(Latencies::new).toList();
+        shared = new PoolConnection[pool.config.servers.databases];
+        latencies = pool.config.monitors.stream().map(PredixyLatencies::new).toList();
     }
 
     boolean isFailing() {
@@ -75,66 +75,66 @@ final class PoolServer {
 
     /** Returns the shared connection for a database, or null while the server is failing. */
     @Nullable
-    Line share(int database) {
-        Line line = shared[database];
-        if (line == null || line.hasEnded()) {
-            if (line != null && failing) {
+    PoolConnection sharedConnection(int database) {
+        PoolConnection connection = shared[database];
+        if (connection == null || connection.isClosed()) {
+            if (connection != null && failing) {
                 return null;
             }
-            line = connect(database, false);
-            shared[database] = line;
+            connection = connect(database, false);
+            shared[database] = connection;
         }
-        return failing ? null : line;
+        return failing ? null : connection;
     }
 
     /** Returns a dedicated connection, or null while the server is failing. */
     @Nullable
-    Line reserve(int database) {
+    PoolConnection acquire(int database) {
         if (failing) {
             return null;
         }
-        for (Line line : spare) {
-            if (line.database == database) {
-                spare.remove(line);
-                return line;
+        for (PoolConnection connection : idle) {
+            if (connection.database == database) {
+                idle.remove(connection);
+                return connection;
             }
         }
         return connect(database, true);
     }
 
-    void giveBack(Line line) {
-        if (!line.hasEnded()) {
-            spare.add(line);
+    void release(PoolConnection connection) {
+        if (!connection.isClosed()) {
+            idle.add(connection);
         }
     }
 
-    private Line connect(int database, boolean isPrivate) {
+    private PoolConnection connect(int database, boolean isPrivate) {
         connections++;
         connects++;
-        return new Line(pool, this, database, isPrivate);
+        return new PoolConnection(pool, this, database, isPrivate);
     }
 
     /** Handles a closed connection. {@code serverFault} counts it towards the failure limit. */
-    void ended(Line line, boolean fault) {
+    void onConnectionClosed(PoolConnection connection, boolean serverFault) {
         connections--;
-        spare.remove(line);
-        if (fault && ++failures % pool.config.servers.serverFailureLimit == 0) {
+        idle.remove(connection);
+        if (serverFault && ++failures % pool.config.servers.serverFailureLimit == 0) {
             failing = true;
-            probeLater();
+            scheduleProbe();
         }
     }
 
-    private void probeLater() {
+    private void scheduleProbe() {
         if (probe == null && !closed) {
             long delayMs = Math.max(1, pool.config.servers.serverRetryTimeoutUs / 1000);
             probe = pool.ports.timers().after(delayMs, () -> {
                 probe = null;
                 if (failing) {
-                    Line line = shared[0];
-                    if (line == null || line.hasEnded()) {
+                    PoolConnection connection = shared[0];
+                    if (connection == null || connection.isClosed()) {
                         shared[0] = connect(0, false); // a successful handshake clears the failure
                     }
-                    probeLater();
+                    scheduleProbe();
                 }
             });
         }
@@ -144,18 +144,18 @@ final class PoolServer {
      * Clears the failure state and aborts all connections except those dedicated to a client. Otherwise a late close
      * would count as a failure, or a connection would wait for TCP to retransmit black-holed data.
      */
-    void beginAnew() {
-        alive();
-        List<Line> former = new ArrayList<>(spare);
-        for (Line line : shared) {
-            if (line != null) {
-                former.add(line);
+    void reset() {
+        markHealthy();
+        List<PoolConnection> previous = new ArrayList<>(idle);
+        for (PoolConnection connection : shared) {
+            if (connection != null) {
+                previous.add(connection);
             }
         }
-        former.forEach(Line::abort);
+        previous.forEach(PoolConnection::abort);
     }
 
-    void alive() {
+    void markHealthy() {
         failing = false;
         failures = 0;
     }
@@ -166,7 +166,7 @@ final class PoolServer {
         sentBytes = 0;
         receivedBytes = 0;
         connects = 0;
-        latencies.forEach(Latencies::reset);
+        latencies.forEach(PredixyLatencies::reset);
     }
 
     void close() {
@@ -175,13 +175,13 @@ final class PoolServer {
             probe.cancel();
             probe = null;
         }
-        for (Line line : shared) {
-            if (line != null) {
-                line.close();
+        for (PoolConnection connection : shared) {
+            if (connection != null) {
+                connection.close();
             }
         }
-        spare.forEach(Line::close);
-        spare.clear();
+        idle.forEach(PoolConnection::close);
+        idle.clear();
     }
 
     @Override

@@ -15,7 +15,7 @@ public final class PredixyConfig {
     private static final String DEFAULT_BIND = "0.0.0.0:7617";
 
     /** Defaults of the parameters that have no effect and are only reported by {@code CONFIG}. */
-    private static final Map<String, String> SHOWN = Map.of(
+    private static final Map<String, String> INERT_DEFAULTS = Map.of(
             "Name", "",
             "WorkerThreads", "1",
             "BufSize", "4096",
@@ -34,26 +34,29 @@ public final class PredixyConfig {
     private final String fileName;
     private final List<ConfNode> lines;
     /** Replacements for the server addresses in the file. */
-    private final Map<Address, Address> places;
+    private final Map<Address, Address> addressOverrides;
 
     final Address bind;
     final String localCenter;
     final long clientTimeoutUs;
     final long maxMemoryBytes;
-    final Map<String, String> shown = new HashMap<>(SHOWN);
+    final Map<String, String> inertParameters = new HashMap<>(INERT_DEFAULTS);
     final Authority authority;
     final @Nullable DataCenters centers;
-    final ProxyCommands commands;
-    final List<Latencies.Plan> monitors = new ArrayList<>();
-    final ServersConfig servers;
+    final PredixyCommandTable commands;
+    final List<PredixyLatencies.Spec> monitors = new ArrayList<>();
+    final ServerPoolConfig servers;
 
     private PredixyConfig(
-            String fileName, List<ConfNode> lines, @Nullable Address bindInstead, Map<Address, Address> places) {
+            String fileName,
+            List<ConfNode> lines,
+            @Nullable Address bindOverride,
+            Map<Address, Address> addressOverrides) {
         this.fileName = fileName;
         this.lines = lines;
-        this.places = places;
+        this.addressOverrides = addressOverrides;
         Map<String, ConfNode> single = new HashMap<>();
-        List<ProxyCommand> custom = new ArrayList<>();
+        List<PredixyCommand> custom = new ArrayList<>();
         List<ConfNode> monitored = new ArrayList<>();
         for (ConfNode line : lines) {
             switch (line.key().toLowerCase(Locale.ROOT)) {
@@ -69,38 +72,41 @@ public final class PredixyConfig {
                         "sentinelserverpool",
                         "standaloneserverpool" -> single.put(line.key().toLowerCase(Locale.ROOT), line);
                 case "latencymonitor" -> monitored.add(line);
-                case "customcommand" -> line.scope().forEach(command -> custom.add(ProxyCommand.custom(command)));
-                default -> show(line);
+                case "customcommand" ->
+                    line.requireBlock().forEach(command -> custom.add(PredixyCommand.custom(command)));
+                default -> parseInert(line);
             }
         }
-        ConfNode door = single.get("bind");
-        bind = bindInstead != null ? bindInstead : address(door, door == null ? DEFAULT_BIND : door.value());
+        ConfNode bindLine = single.get("bind");
+        bind = bindOverride != null
+                ? bindOverride
+                : address(bindLine, bindLine == null ? DEFAULT_BIND : bindLine.value());
         localCenter = text(single.get("localdc"));
         ConfNode idle = single.get("clienttimeout");
         clientTimeoutUs = idle == null ? 0 : idle.number(0, Integer.MAX_VALUE) * 1_000_000L;
         ConfNode memory = single.get("maxmemory");
         maxMemoryBytes = memory == null ? 0 : ConfNode.bytes(memory.value());
         if (memory != null && maxMemoryBytes < 0) {
-            throw memory.refusal("is not a size such as 100M or 2G");
+            throw memory.error("is not a size such as 100M or 2G");
         }
         authority = Authority.of(single.get("authority"));
         centers = DataCenters.of(fileName, single.get("datacenter"), localCenter);
-        commands = new ProxyCommands(custom);
-        monitored.forEach(line -> monitors.add(Latencies.Plan.of(line, commands)));
-        servers = ServersConfig.of(fileName, single, places);
+        commands = new PredixyCommandTable(custom);
+        monitored.forEach(line -> monitors.add(PredixyLatencies.Spec.of(line, commands)));
+        servers = ServerPoolConfig.of(fileName, single, addressOverrides);
     }
 
-    private void show(ConfNode line) {
-        for (String name : SHOWN.keySet()) {
+    private void parseInert(ConfNode line) {
+        for (String name : INERT_DEFAULTS.keySet()) {
             if (line.is(name)) {
-                shown.put(name, name.equals("AllowMissLog") ? Boolean.toString(line.flag()) : line.value());
+                inertParameters.put(name, name.equals("AllowMissLog") ? Boolean.toString(line.flag()) : line.value());
                 if (!name.equals("Name") && !name.equals("AllowMissLog")) {
                     line.number(0, Integer.MAX_VALUE);
                 }
                 return;
             }
         }
-        throw line.refusal("is unknown");
+        throw line.error("is unknown");
     }
 
     private static String text(@Nullable ConfNode line) {
@@ -111,11 +117,11 @@ public final class PredixyConfig {
         int colon = value.lastIndexOf(':');
         String port = value.substring(colon + 1);
         if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > Address.MAX_PORT) {
-            String why = value
+            String reason = value
                     + (value.startsWith("/")
                             ? " is a Unix socket; only host:port is supported"
                             : " is not of the form host:port");
-            throw line == null ? new IllegalArgumentException(why) : line.refusal("is not a valid address: " + why);
+            throw line == null ? new IllegalArgumentException(reason) : line.error("is not a valid address: " + reason);
         }
         return new Address(value.substring(0, colon), Integer.parseInt(port));
     }
@@ -126,8 +132,8 @@ public final class PredixyConfig {
     }
 
     /** Returns a copy with another listening address. */
-    public PredixyConfig at(Address door) {
-        return new PredixyConfig(fileName, lines, door, places);
+    public PredixyConfig withBind(Address address) {
+        return new PredixyConfig(fileName, lines, address, addressOverrides);
     }
 
     /**
@@ -137,14 +143,14 @@ public final class PredixyConfig {
      * @param groups the servers of each group
      * @throws IllegalArgumentException if the file has more groups
      */
-    public PredixyConfig before(List<Address> seeds, List<List<Address>> groups) {
+    public PredixyConfig withServers(List<Address> seeds, List<List<Address>> groups) {
         Map<Address, Address> moved = new HashMap<>();
         replace(servers.seeds, seeds, moved);
         for (int i = 0; i < servers.groups.size(); i++) {
-            List<ServersConfig.Seed> named = servers.groups.get(i).seeds();
+            List<ServerPoolConfig.Seed> configured = servers.groups.get(i).seeds();
             if (i < groups.size()) {
-                replace(named, groups.get(i), moved);
-            } else if (!named.isEmpty()) { // the proxy would connect to the addresses in the file
+                replace(configured, groups.get(i), moved);
+            } else if (!configured.isEmpty()) { // the proxy would connect to the addresses in the file
                 throw new IllegalArgumentException(
                         "the pool has " + servers.groups.size() + " groups, but the deployment has " + groups.size()
                                 + " masters. Configure one master per group");
@@ -153,9 +159,10 @@ public final class PredixyConfig {
         return new PredixyConfig(fileName, lines, bind, moved);
     }
 
-    private static void replace(List<ServersConfig.Seed> named, List<Address> others, Map<Address, Address> moved) {
-        for (int i = 0; i < named.size() && !others.isEmpty(); i++) {
-            moved.put(named.get(i).address(), others.get(i % others.size()));
+    private static void replace(
+            List<ServerPoolConfig.Seed> configured, List<Address> others, Map<Address, Address> moved) {
+        for (int i = 0; i < configured.size() && !others.isEmpty(); i++) {
+            moved.put(configured.get(i).address(), others.get(i % others.size()));
         }
     }
 
@@ -165,20 +172,20 @@ public final class PredixyConfig {
         for (ConfNode line : lines) {
             if (line.key().toLowerCase(Locale.ROOT).endsWith("serverpool")) {
                 List<ConfNode> children = new ArrayList<>(line.children());
-                children.add(new ConfNode(line.place(), name, ConfigSource.toByteString(value), List.of()));
-                others.add(new ConfNode(line.place(), line.key(), line.rawValue(), children));
+                children.add(new ConfNode(line.location(), name, ConfigSource.toByteString(value), List.of()));
+                others.add(new ConfNode(line.location(), line.key(), line.rawValue(), children));
             } else {
                 others.add(line);
             }
         }
-        return new PredixyConfig(fileName, others, bind, places);
+        return new PredixyConfig(fileName, others, bind, addressOverrides);
     }
 
     /** Returns a copy with {@code text} appended. */
-    public PredixyConfig and(String text) {
+    public PredixyConfig append(String text) {
         List<ConfNode> all = new ArrayList<>(lines);
         all.addAll(ConfParser.parse(new IncludeStack.File(ConfigSource.of("additional lines", text)), NO_INCLUDES));
-        return new PredixyConfig(fileName, all, bind, places);
+        return new PredixyConfig(fileName, all, bind, addressOverrides);
     }
 
     /**

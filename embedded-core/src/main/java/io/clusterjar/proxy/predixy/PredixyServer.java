@@ -1,22 +1,22 @@
 package io.clusterjar.proxy.predixy;
 
-import io.clusterjar.client.LocalStream;
+import io.clusterjar.client.InProcessStream;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Net;
 import io.clusterjar.node.NodePorts;
-import io.clusterjar.node.Resident;
+import io.clusterjar.node.ServerInstance;
 
 /** A predixy instance in a deployment. Runs on the node's thread. */
-public final class PredixyServer implements Resident {
+public final class PredixyServer implements ServerInstance {
     private static final long IDLE_CHECK_MS = 1000;
 
     private final NodePorts ports;
     private final ServerPool pool;
-    private final Desk desk;
-    private final Net.Listener door;
-    private boolean ended;
+    private final PredixyDispatcher dispatcher;
+    private final Net.Binding listener;
+    private boolean closed;
 
     /**
      * Binds the listener.
@@ -25,18 +25,18 @@ public final class PredixyServer implements Resident {
      */
     public PredixyServer(NodePorts ports, PredixyConfig config) {
         this.ports = ports;
-        pool = ServerPool.of(config, ports, new ProxyStats());
-        desk = new Desk(config, pool);
-        door = ports.net().listen(Door.ofClients(config.bind), desk::accept);
+        pool = ServerPool.of(config, ports, new PredixyStats());
+        dispatcher = new PredixyDispatcher(config, pool);
+        listener = ports.net().listen(Listener.ofClients(config.bind), dispatcher::accept);
     }
 
     @Override
     public Address address() {
-        return door.address();
+        return listener.address();
     }
 
     public String info() {
-        return desk.own().info();
+        return dispatcher.localCommands().info();
     }
 
     @Override
@@ -47,40 +47,40 @@ public final class PredixyServer implements Resident {
 
     /** Disconnects clients that have been idle for longer than {@code ClientTimeout}, if it is set. */
     private void checkIdleClients() {
-        long timeoutNs = desk.own().config().clientTimeoutNs();
+        long timeoutNs = dispatcher.localCommands().config().clientTimeoutNs();
         if (timeoutNs > 0) {
-            long sinceNs = desk.nowNs() - timeoutNs;
-            desk.clients().stream()
+            long sinceNs = dispatcher.nowNs() - timeoutNs;
+            dispatcher.clients().stream()
                     .filter(client -> client.isIdleSince(sinceNs))
-                    .forEach(ProxyClient::end);
+                    .forEach(PredixyClient::closeNow);
         }
-        if (!ended) {
+        if (!closed) {
             ports.timers().after(IDLE_CHECK_MS, this::checkIdleClients);
         }
     }
 
     @Override
-    public void endTurn() {}
+    public void endIteration() {}
 
     @Override
-    public void prepareToEnd() {}
+    public void prepareShutdown() {}
 
     @Override
     public void close() {
-        ended = true;
-        door.close();
-        desk.clients().forEach(ProxyClient::end);
+        closed = true;
+        listener.close();
+        dispatcher.clients().forEach(PredixyClient::closeNow);
         pool.close();
     }
 
     /** Clears failures and refreshes the topology. Statistics and client connections are kept. */
     @Override
-    public void beginAnew(ServerConfig first) {
-        pool.beginAnew();
+    public void reset(ServerConfig initialConfig) {
+        pool.reset();
     }
 
     @Override
-    public LocalStream connectLocally() {
-        return new LocalStream(address(), desk::accept);
+    public InProcessStream connectLocally() {
+        return new InProcessStream(address(), dispatcher::accept);
     }
 }

@@ -25,9 +25,9 @@ final class ServerGroup {
     }
 
     void add(PoolServer server) {
-        ServerGroup former = server.group;
-        if (former != null && former != this) {
-            former.servers.remove(server);
+        ServerGroup previous = server.group;
+        if (previous != null && previous != this) {
+            previous.servers.remove(server);
         }
         server.group = this;
         if (!servers.contains(server)) {
@@ -68,13 +68,13 @@ final class ServerGroup {
         if (centers != null) {
             candidates = nearest(candidates, centers);
         }
-        candidates = best(working(candidates), this::priority);
+        candidates = best(preferHealthy(candidates), this::priority);
         List<PoolServer> idle = best(candidates, server -> -server.pending);
         return idle.isEmpty() ? null : idle.get(pool.ports.random().nextInt(idle.size()));
     }
 
     private int priority(PoolServer server) {
-        ServersConfig config = pool.config.servers;
+        ServerPoolConfig config = pool.config.servers;
         return switch (server.role) {
             case MASTER -> config.masterReadPriority;
             case SLAVE -> server.isStatic ? config.staticReplicaReadPriority : config.dynamicReplicaReadPriority;
@@ -82,31 +82,31 @@ final class ServerGroup {
         };
     }
 
-    private static List<PoolServer> working(List<PoolServer> all) {
-        List<PoolServer> working =
+    private static List<PoolServer> preferHealthy(List<PoolServer> all) {
+        List<PoolServer> healthy =
                 all.stream().filter(server -> !server.isFailing()).toList();
-        return working.isEmpty() ? all : working;
+        return healthy.isEmpty() ? all : healthy;
     }
 
-    private static List<PoolServer> best(List<PoolServer> all, ToIntFunction<PoolServer> measure) {
-        int most = all.stream().mapToInt(measure).max().orElse(0);
-        return all.stream().filter(server -> measure.applyAsInt(server) == most).toList();
+    private static List<PoolServer> best(List<PoolServer> all, ToIntFunction<PoolServer> score) {
+        int max = all.stream().mapToInt(score).max().orElse(0);
+        return all.stream().filter(server -> score.applyAsInt(server) == max).toList();
     }
 
     /** Returns the servers of the data centre with the highest priority. Ties are broken randomly by weight. */
     private List<PoolServer> nearest(List<PoolServer> all, DataCenters centers) {
         List<PoolServer> near = best(
-                working(all.stream()
+                preferHealthy(all.stream()
                         .filter(server -> centers.preference(server.center).priority() > 0)
                         .toList()),
                 server -> centers.preference(server.center).priority());
         Map<String, Preference> choices = new LinkedHashMap<>();
         near.forEach(server -> choices.put(server.center, centers.preference(server.center)));
         int total = choices.values().stream().mapToInt(Preference::weight).sum();
-        int drawn = total == 0 ? 0 : pool.ports.random().nextInt(total);
+        int pick = total == 0 ? 0 : pool.ports.random().nextInt(total);
         for (Map.Entry<String, Preference> choice : choices.entrySet()) {
-            drawn -= choice.getValue().weight();
-            if (drawn < 0) {
+            pick -= choice.getValue().weight();
+            if (pick < 0) {
                 return near.stream()
                         .filter(server -> server.center.equals(choice.getKey()))
                         .toList();

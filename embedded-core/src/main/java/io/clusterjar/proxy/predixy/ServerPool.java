@@ -5,8 +5,8 @@ import io.clusterjar.node.NodePorts;
 import io.clusterjar.protocol.RespReader;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.protocol.RespWriter;
-import io.clusterjar.proxy.Loss;
-import io.clusterjar.proxy.Pending;
+import io.clusterjar.proxy.DisconnectReason;
+import io.clusterjar.proxy.UpstreamRequest;
 import io.clusterjar.time.Timers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,21 +23,21 @@ abstract class ServerPool {
 
     final PredixyConfig config;
     final NodePorts ports;
-    final ProxyStats stats;
+    final PredixyStats stats;
     private final Map<Address, PoolServer> servers = new LinkedHashMap<>();
 
     final List<ServerGroup> groups = new ArrayList<>();
     private Timers.@Nullable Timer nextRefresh;
-    private boolean ended;
+    private boolean closed;
 
-    ServerPool(PredixyConfig config, NodePorts ports, ProxyStats stats) {
+    ServerPool(PredixyConfig config, NodePorts ports, PredixyStats stats) {
         this.config = config;
         this.ports = ports;
         this.stats = stats;
     }
 
-    static ServerPool of(PredixyConfig config, NodePorts ports, ProxyStats stats) {
-        return config.servers.source == ServersConfig.Source.CLUSTER
+    static ServerPool of(PredixyConfig config, NodePorts ports, PredixyStats stats) {
+        return config.servers.source == ServerPoolConfig.Source.CLUSTER
                 ? new ClusterPool(config, ports, stats)
                 : new GroupedPool(config, ports, stats);
     }
@@ -45,10 +45,10 @@ abstract class ServerPool {
     abstract boolean isCluster();
 
     /** Returns true if keys may be on different servers, so that multi-key requests must be split. */
-    abstract boolean splits();
+    abstract boolean isSharded();
 
     /** Returns the server for a key, or null. */
-    abstract @Nullable PoolServer serverFor(ProxyCommand command, byte[] buffer, int keyOffset, int keyLength);
+    abstract @Nullable PoolServer serverFor(PredixyCommand command, byte[] buffer, int keyOffset, int keyLength);
 
     abstract void refresh();
 
@@ -59,33 +59,33 @@ abstract class ServerPool {
     }
 
     private void refreshAfter(long delayUs) {
-        if (config.servers.source != ServersConfig.Source.FIXED && !ended) {
+        if (config.servers.source != ServerPoolConfig.Source.FIXED && !closed) {
             nextRefresh = ports.timers().after(Math.max(1, delayUs / 1000), this::start);
         }
     }
 
     /** Clears all failures and refreshes the topology. */
-    void beginAnew() {
-        servers().forEach(PoolServer::beginAnew);
+    void reset() {
+        servers().forEach(PoolServer::reset);
         refreshSoon();
     }
 
     /** Schedules an immediate refresh. Calls within one iteration are coalesced. */
     final void refreshSoon() {
-        if (nextRefresh != null && !refreshesSoon) {
-            refreshesSoon = true;
+        if (nextRefresh != null && !refreshScheduled) {
+            refreshScheduled = true;
             nextRefresh.cancel();
             nextRefresh = ports.timers().after(0, () -> {
-                refreshesSoon = false;
+                refreshScheduled = false;
                 start();
             });
         }
     }
 
-    private boolean refreshesSoon;
+    private boolean refreshScheduled;
 
     final void close() {
-        ended = true;
+        closed = true;
         if (nextRefresh != null) {
             nextRefresh.cancel();
         }
@@ -96,7 +96,7 @@ abstract class ServerPool {
         return List.copyOf(servers.values());
     }
 
-    final @Nullable PoolServer at(Address address) {
+    final @Nullable PoolServer find(Address address) {
         return servers.get(address);
     }
 
@@ -110,7 +110,7 @@ abstract class ServerPool {
         return known;
     }
 
-    final void forget(PoolServer server) {
+    final void remove(PoolServer server) {
         servers.remove(server.address);
         if (server.group != null) {
             server.group.remove(server);
@@ -125,11 +125,11 @@ abstract class ServerPool {
     }
 
     /** Returns a random online server, preferably one that is not failing, or null. */
-    final @Nullable PoolServer any(List<PoolServer> among) {
+    final @Nullable PoolServer randomServer(List<PoolServer> candidates) {
         PoolServer found = null;
-        int first = among.isEmpty() ? 0 : ports.random().nextInt(among.size());
-        for (int i = 0; i < among.size(); i++) {
-            PoolServer server = among.get((first + i) % among.size());
+        int first = candidates.isEmpty() ? 0 : ports.random().nextInt(candidates.size());
+        for (int i = 0; i < candidates.size(); i++) {
+            PoolServer server = candidates.get((first + i) % candidates.size());
             if (server.online && !server.isFailing()) {
                 return server;
             } else if (server.online) {
@@ -140,25 +140,29 @@ abstract class ServerPool {
     }
 
     /** Sends a topology query. Failures are ignored, because the next refresh retries. */
-    final void ask(@Nullable PoolServer server, Consumer<RespValue> answer, String... words) {
-        ask(server, answer, loss -> {}, words);
+    final void query(@Nullable PoolServer server, Consumer<RespValue> callback, String... args) {
+        query(server, callback, reason -> {}, args);
     }
 
     /** Sends a topology query. {@code onFailure} is called if the connection closes before the reply. */
-    final void ask(@Nullable PoolServer server, Consumer<RespValue> answer, Consumer<Loss> lost, String... words) {
-        Line line = server == null ? null : server.share(0);
-        if (line != null) {
-            line.send(new Question(answer, lost), RespWriter.request(words));
+    final void query(
+            @Nullable PoolServer server,
+            Consumer<RespValue> callback,
+            Consumer<DisconnectReason> onFailure,
+            String... args) {
+        PoolConnection connection = server == null ? null : server.sharedConnection(0);
+        if (connection != null) {
+            connection.send(new Query(callback, onFailure), RespWriter.request(args));
         }
     }
 
-    private static final class Question extends Pending {
-        private final Consumer<RespValue> answer;
-        private final Consumer<Loss> lost;
+    private static final class Query extends UpstreamRequest {
+        private final Consumer<RespValue> callback;
+        private final Consumer<DisconnectReason> onFailure;
 
-        Question(Consumer<RespValue> answer, Consumer<Loss> lost) {
-            this.answer = answer;
-            this.lost = lost;
+        Query(Consumer<RespValue> callback, Consumer<DisconnectReason> onFailure) {
+            this.callback = callback;
+            this.onFailure = onFailure;
         }
 
         @Override
@@ -167,13 +171,13 @@ abstract class ServerPool {
             reader.feed(buffer, offset, length);
             RespValue value = reader.next();
             if (value != null) {
-                answer.accept(value);
+                callback.accept(value);
             }
         }
 
         @Override
-        public void onLost(Loss loss) {
-            lost.accept(loss);
+        public void onDisconnect(DisconnectReason reason) {
+            onFailure.accept(reason);
         }
     }
 }

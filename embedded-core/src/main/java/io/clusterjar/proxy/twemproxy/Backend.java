@@ -2,16 +2,16 @@ package io.clusterjar.proxy.twemproxy;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.base.Fifo;
-import io.clusterjar.proxy.Loss;
-import io.clusterjar.proxy.Pending;
+import io.clusterjar.proxy.DisconnectReason;
 import io.clusterjar.proxy.Upstream;
+import io.clusterjar.proxy.UpstreamRequest;
 
 /** A server of a twemproxy pool, with its connections and statistics. */
 final class Backend implements Upstream.Owner {
     final BackendConfig config;
     final int index;
 
-    private final Pool pool;
+    private final TwemproxyPool pool;
     /** Least recently used first. */
     private final Fifo<Upstream> links = new Fifo<>();
 
@@ -21,7 +21,7 @@ final class Backend implements Upstream.Owner {
     /** End of the ejection, or 0. */
     private long ejectedUntilNs;
 
-    long ends;
+    long eofCount;
     long errors;
     long timeouts;
     long ejectedAtUs;
@@ -30,20 +30,20 @@ final class Backend implements Upstream.Owner {
     long responses;
     long responseBytes;
 
-    Backend(Pool pool, BackendConfig config, int index) {
+    Backend(TwemproxyPool pool, BackendConfig config, int index) {
         this.pool = pool;
         this.config = config;
         this.index = index;
     }
 
     /** Sends a request, round-robin over up to {@code server_connections} connections. */
-    void send(Pending pending, byte[] buffer, int offset, int length) {
+    void send(UpstreamRequest pending, byte[] buffer, int offset, int length) {
         requests++;
         requestBytes += length;
-        link().send(pending, buffer, offset, length);
+        nextLink().send(pending, buffer, offset, length);
     }
 
-    private Upstream link() {
+    private Upstream nextLink() {
         if (links.size() < pool.config.serverConnections) {
             return connect();
         }
@@ -73,12 +73,12 @@ final class Backend implements Upstream.Owner {
     public void onBytes(Upstream link, int count) {}
 
     @Override
-    public boolean takes(Upstream link, byte[] buffer, int offset, int length) {
+    public boolean intercept(Upstream link, byte[] buffer, int offset, int length) {
         if (buffer[offset] == '-' && isFailure(buffer, offset, length)) {
-            link.end(Loss.NONSENSE);
+            link.fail(DisconnectReason.PROTOCOL_ERROR);
             return true;
         }
-        if (!(link.next() instanceof Pool.Unheard)) {
+        if (!(link.oldestPending() instanceof TwemproxyPool.Handshake)) {
             responses++;
             responseBytes += length;
             failures = 0;
@@ -94,12 +94,12 @@ final class Backend implements Upstream.Owner {
     }
 
     @Override
-    public void onEnd(Upstream link, Loss loss) {
-        if (!forget(link)) {
+    public void onDisconnect(Upstream link, DisconnectReason reason) {
+        if (!removeLink(link)) {
             return; // aborted by a reset, so not a server failure
         }
-        switch (loss) {
-            case CLOSED -> ends++;
+        switch (reason) {
+            case CLOSED -> eofCount++;
             case TIMED_OUT -> timeouts++;
             default -> errors++;
         }
@@ -107,11 +107,11 @@ final class Backend implements Upstream.Owner {
             failures = 0;
             ejectedUntilNs = pool.ejectionEndNs();
             ejectedAtUs = pool.ports.clock().nowUs();
-            pool.ejected();
+            pool.onEjected();
         }
     }
 
-    private boolean forget(Upstream link) {
+    private boolean removeLink(Upstream link) {
         boolean found = false;
         for (int i = links.size(); i > 0; i--) {
             Upstream other = links.remove();
@@ -128,7 +128,7 @@ final class Backend implements Upstream.Owner {
      * Clears the failure state and aborts all connections. Otherwise a late close would count as a failure, or a
      * connection would wait for TCP to retransmit black-holed data.
      */
-    void beginAnew() {
+    void reset() {
         failures = 0;
         ejectedUntilNs = 0;
         for (Upstream link = links.poll(); link != null; link = links.poll()) {
@@ -145,7 +145,7 @@ final class Backend implements Upstream.Owner {
     // ---- statistics
 
     /** Returns the number of connections, including those still connecting. */
-    int links() {
+    int linkCount() {
         return links.size();
     }
 
@@ -161,7 +161,7 @@ final class Backend implements Upstream.Owner {
     int queued(boolean sent) {
         int count = 0;
         for (int i = 0; i < links.size(); i++) {
-            count += links.get(i).isOpen() == sent ? links.get(i).owed() : 0;
+            count += links.get(i).isOpen() == sent ? links.get(i).pendingCount() : 0;
         }
         return count;
     }
@@ -169,7 +169,7 @@ final class Backend implements Upstream.Owner {
     long queuedBytes(boolean sent) {
         long bytes = 0;
         for (int i = 0; i < links.size(); i++) {
-            bytes += links.get(i).isOpen() == sent ? links.get(i).owedBytes() : 0;
+            bytes += links.get(i).isOpen() == sent ? links.get(i).pendingBytes() : 0;
         }
         return bytes;
     }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record BackendConfig(Address address, int weight, String name) {
     /** Memcached's default port, which ketama omits from server names. */
-    private static final int NAMELESS_PORT = 11211;
+    private static final int MEMCACHED_PORT = 11211;
 
     private static final Pattern FORM =
             Pattern.compile("(?<host>[^ ]+):(?<port>[^: ]*):(?<weight>[^: ]*)( (?<name>[^ ]+)?)?");
@@ -26,11 +26,11 @@ public record BackendConfig(Address address, int weight, String name) {
             throw new IllegalArgumentException(
                     "servers: " + text + " is not of the form \"hostname:port:weight [name]\"");
         }
-        int port = Directives.number("port of servers: " + text, parts.group("port"), 1, Address.MAX_PORT);
-        int weight = Directives.number("weight of servers: " + text, parts.group("weight"), 1, Integer.MAX_VALUE);
+        int port = PoolDirectives.number("port of servers: " + text, parts.group("port"), 1, Address.MAX_PORT);
+        int weight = PoolDirectives.number("weight of servers: " + text, parts.group("weight"), 1, Integer.MAX_VALUE);
         Address address = new Address(parts.group("host"), port);
         String name = parts.group("name");
         return new BackendConfig(
-                address, weight, name != null ? name : port == NAMELESS_PORT ? address.host() : address.toString());
+                address, weight, name != null ? name : port == MEMCACHED_PORT ? address.host() : address.toString());
     }
 }

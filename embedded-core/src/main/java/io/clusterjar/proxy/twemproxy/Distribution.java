@@ -7,23 +7,23 @@ import java.util.List;
 enum Distribution {
     KETAMA {
         @Override
-        Ring lay(List<Ring.Share> shares, RandomSource random) {
-            return Ring.ketama(shares);
+        HashRing buildRing(List<HashRing.RingEntry> members, RandomSource random) {
+            return HashRing.ketama(members);
         }
     },
     MODULA {
         @Override
-        Ring lay(List<Ring.Share> shares, RandomSource random) {
-            return Ring.modula(shares);
+        HashRing buildRing(List<HashRing.RingEntry> members, RandomSource random) {
+            return HashRing.modula(members);
         }
     },
     RANDOM {
         @Override
-        Ring lay(List<Ring.Share> shares, RandomSource random) {
-            return Ring.random(shares, random);
+        HashRing buildRing(List<HashRing.RingEntry> members, RandomSource random) {
+            return HashRing.random(members, random);
         }
     };
 
     /** Builds the ring for at least one server. */
-    abstract Ring lay(List<Ring.Share> shares, RandomSource random);
+    abstract HashRing buildRing(List<HashRing.RingEntry> members, RandomSource random);
 }

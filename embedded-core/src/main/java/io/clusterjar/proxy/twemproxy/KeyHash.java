@@ -140,14 +140,14 @@ enum KeyHash {
         int of(byte[] buffer, int offset, int length) {
             int hash = 0xdeadbeef * length ^ length;
             int at = offset;
-            int left = length;
-            for (; left >= 4; left -= 4, at += 4) {
+            int remaining = length;
+            for (; remaining >= 4; remaining -= 4, at += 4) {
                 int word = Bytes.intLe(buffer, at) * MURMUR_FACTOR;
                 word ^= word >>> 24;
                 hash = hash * MURMUR_FACTOR ^ word * MURMUR_FACTOR;
             }
-            if (left > 0) {
-                hash = (hash ^ rest(buffer, at, left)) * MURMUR_FACTOR;
+            if (remaining > 0) {
+                hash = (hash ^ readPartialInt(buffer, at, remaining)) * MURMUR_FACTOR;
             }
             hash ^= hash >>> 13;
             hash *= MURMUR_FACTOR;
@@ -157,7 +157,7 @@ enum KeyHash {
     JENKINS {
         @Override
         int of(byte[] buffer, int offset, int length) {
-            return Jenkins.hash(buffer, offset, length);
+            return JenkinsHash.hash(buffer, offset, length);
         }
     };
 
@@ -180,7 +180,7 @@ enum KeyHash {
     }
 
     /** Reads up to four bytes as a little-endian number. */
-    static int rest(byte[] buffer, int at, int count) {
+    static int readPartialInt(byte[] buffer, int at, int count) {
         int word = 0;
         for (int i = 0; i < Math.min(count, 4); i++) {
             word |= (buffer[at + i] & 0xff) << 8 * i;

@@ -14,7 +14,8 @@ public final class NutcrackerFile {
     /**
      * Returns the pools of a file, in their order.
      *
-     * @throws IllegalArgumentException if the file is invalid; the message names the file, the line or key, and the cause
+     * @throws IllegalArgumentException if the file is invalid; the message names the file, the line or key, and the
+     *     cause
      * @throws IllegalStateException if the YAML library is not on the class path
      */
     public static List<PoolConfig> read(ConfigSource source) {

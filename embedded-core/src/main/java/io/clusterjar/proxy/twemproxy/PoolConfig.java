@@ -22,7 +22,7 @@ public final class PoolConfig {
     /** Port 0 selects a free port. */
     final Address listen;
 
-    private final List<BackendConfig> written;
+    private final List<BackendConfig> serversInFileOrder;
     /** In twemproxy's order: by name length, then by name. */
     final List<BackendConfig> servers;
 
@@ -46,36 +46,36 @@ public final class PoolConfig {
     private PoolConfig(String name, Map<String, String> values, List<BackendConfig> servers) {
         this.name = name;
         this.values = values;
-        this.written = servers;
+        this.serversInFileOrder = servers;
         this.servers = servers.stream()
                 .sorted(Comparator.comparingInt((BackendConfig server) -> Bytes.utf8(server.name()).length)
                         .thenComparing(server -> Bytes.utf8(server.name()), Bytes::compare))
                 .toList();
-        Directives from = new Directives(values);
-        listen = from.address(LISTEN);
-        hash = from.choice("hash", KeyHash.FNV1A_64, KeyHash.values());
-        distribution = from.choice("distribution", Distribution.KETAMA, Distribution.values());
-        hashTag = ConfigSource.toByteString(from.text("hash_tag"));
-        timeoutMs = from.number("timeout", -1, 0);
-        redisAuth = from.text("redis_auth");
-        redisDb = from.number("redis_db", 0, 0);
-        preconnect = from.flag("preconnect");
-        autoEjectHosts = from.flag("auto_eject_hosts");
-        serverConnections = from.number("server_connections", 1, 1);
-        serverRetryTimeoutMs = from.number("server_retry_timeout", 30_000, 0);
-        serverFailureLimit = from.number("server_failure_limit", 2, 0);
-        tcpKeepAlive = from.flag("tcpkeepalive");
-        boolean redis = from.flag("redis");
-        from.number("backlog", 512, 0); // ignored: the system default applies
-        from.number("client_connections", 0, 0); // ignored, as in twemproxy
-        from.flag("reuseport"); // ignored: there is only one process
-        from.checkKnown();
+        PoolDirectives directives = new PoolDirectives(values);
+        listen = directives.address(LISTEN);
+        hash = directives.choice("hash", KeyHash.FNV1A_64, KeyHash.values());
+        distribution = directives.choice("distribution", Distribution.KETAMA, Distribution.values());
+        hashTag = ConfigSource.toByteString(directives.text("hash_tag"));
+        timeoutMs = directives.number("timeout", -1, 0);
+        redisAuth = directives.text("redis_auth");
+        redisDb = directives.number("redis_db", 0, 0);
+        preconnect = directives.flag("preconnect");
+        autoEjectHosts = directives.flag("auto_eject_hosts");
+        serverConnections = directives.number("server_connections", 1, 1);
+        serverRetryTimeoutMs = directives.number("server_retry_timeout", 30_000, 0);
+        serverFailureLimit = directives.number("server_failure_limit", 2, 0);
+        tcpKeepAlive = directives.flag("tcpkeepalive");
+        boolean redis = directives.flag("redis");
+        directives.number("backlog", 512, 0); // ignored: the system default applies
+        directives.number("client_connections", 0, 0); // ignored, as in twemproxy
+        directives.flag("reuseport"); // ignored: there is only one process
+        directives.rejectUnknown();
         if (!redis) {
             throw new IllegalArgumentException("redis=false: only pools with \"redis: true\" are supported");
         }
         if (!hashTag.isEmpty() && hashTag.length() != 2) {
             throw new IllegalArgumentException(
-                    "hash_tag=" + from.text("hash_tag") + " is not a valid hash tag string with two characters");
+                    "hash_tag=" + directives.text("hash_tag") + " is not a valid hash tag string with two characters");
         }
         checkServers();
     }
@@ -120,7 +120,7 @@ public final class PoolConfig {
 
     /** Returns the servers in file order. */
     public List<BackendConfig> servers() {
-        return written;
+        return serversInFileOrder;
     }
 
     /** Returns a copy with one directive changed. Null restores the default. */
@@ -131,23 +131,23 @@ public final class PoolConfig {
         } else {
             others.put(directive, value);
         }
-        return new PoolConfig(name, others, written);
+        return new PoolConfig(name, others, serversInFileOrder);
     }
 
     /** Returns a copy with another listening address. */
-    public PoolConfig at(Address door) {
-        return with(LISTEN, door.toString());
+    public PoolConfig withListen(Address address) {
+        return with(LISTEN, address.toString());
     }
 
     /**
      * Returns a copy with other server addresses. The names are kept, so the key distribution does not change.
      *
-     * @param places one address per server, in file order; extra ones are ignored
+     * @param addresses one address per server, in file order; extra ones are ignored
      */
-    public PoolConfig moved(List<Address> places) {
-        List<BackendConfig> others = new ArrayList<>(written.size());
-        for (BackendConfig server : written) {
-            others.add(new BackendConfig(places.get(others.size()), server.weight(), server.name()));
+    public PoolConfig withServerAddresses(List<Address> addresses) {
+        List<BackendConfig> others = new ArrayList<>(serversInFileOrder.size());
+        for (BackendConfig server : serversInFileOrder) {
+            others.add(new BackendConfig(addresses.get(others.size()), server.weight(), server.name()));
         }
         return new PoolConfig(name, values, List.copyOf(others));
     }
@@ -157,12 +157,12 @@ public final class PoolConfig {
         return other instanceof PoolConfig that
                 && name.equals(that.name)
                 && values.equals(that.values)
-                && written.equals(that.written);
+                && serversInFileOrder.equals(that.serversInFileOrder);
     }
 
     @Override
     public int hashCode() {
-        return name.hashCode() * 31 + written.hashCode();
+        return name.hashCode() * 31 + serversInFileOrder.hashCode();
     }
 
     @Override

@@ -72,11 +72,11 @@ final class YamlPools {
         } catch (MarkedYamlEngineException e) {
             String context = e.getContext() == null || e.getContext().isEmpty() ? "" : e.getContext() + ", ";
             String start = e.getContextMark()
-                    .filter(mark -> !place(Optional.of(mark)).equals(place(e.getProblemMark())))
+                    .filter(mark -> !location(Optional.of(mark)).equals(location(e.getProblemMark())))
                     .map(mark -> " (it starts at line " + (mark.getLine() + 1) + ")")
                     .orElse("");
             throw new IllegalArgumentException(
-                    place(e.getProblemMark()) + ": invalid YAML: " + context + e.getProblem() + start, e);
+                    location(e.getProblemMark()) + ": invalid YAML: " + context + e.getProblem() + start, e);
         } catch (ReaderException e) {
             long line = yaml.substring(0, yaml.indexOf(e.getCodePoint()) + 1)
                     .lines()
@@ -99,8 +99,8 @@ final class YamlPools {
             if (event instanceof CollectionEndEvent) {
                 depth--;
             } else if (event instanceof CollectionStartEvent && ++depth > MAX_DEPTH) {
-                throw new IllegalArgumentException(
-                        place(event.getStartMark()) + ": lists and maps are nested more than " + MAX_DEPTH + " deep");
+                throw new IllegalArgumentException(location(event.getStartMark())
+                        + ": lists and maps are nested more than " + MAX_DEPTH + " deep");
             }
         }
     }
@@ -140,21 +140,21 @@ final class YamlPools {
         return entries;
     }
 
-    private String scalar(Node node, Node at, String what) {
+    private String scalar(Node node, Node at, String subject) {
         if (!(node instanceof ScalarNode scalar)) {
-            throw error(at, what + " must be a single value, not a list or map; put brackets and braces in quotes");
+            throw error(at, subject + " must be a single value, not a list or map; put brackets and braces in quotes");
         }
         if (scalar.isPlain() && scalar.getValue().isEmpty()) {
-            throw error(at, what + " has no value");
+            throw error(at, subject + " has no value");
         }
         return scalar.getValue();
     }
 
     private IllegalArgumentException error(Node at, String cause) {
-        return new IllegalArgumentException(place(at.getStartMark()) + ": " + cause);
+        return new IllegalArgumentException(location(at.getStartMark()) + ": " + cause);
     }
 
-    private String place(Optional<Mark> mark) {
+    private String location(Optional<Mark> mark) {
         return file + mark.map(at -> ":" + (at.getLine() + 1)).orElse("");
     }
 }

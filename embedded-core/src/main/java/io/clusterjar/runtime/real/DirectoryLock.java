@@ -61,7 +61,7 @@ final class DirectoryLock implements Closeable {
         try {
             channel.tryLock(position.getValue(), 1, true);
         } catch (OverlappingFileLockException e) {
-            throw refused(channel, directory, new IOException(USED_IN_JVM, e));
+            throw lockFailed(channel, directory, new IOException(USED_IN_JVM, e));
         } catch (IOException e) {
             LOG.log(Level.DEBUG, parent + ": the file system does not support locking this directory", e);
         }
@@ -75,13 +75,13 @@ final class DirectoryLock implements Closeable {
             }
             return channel;
         } catch (OverlappingFileLockException e) {
-            throw refused(channel, directory, new IOException(USED_IN_JVM, e));
+            throw lockFailed(channel, directory, new IOException(USED_IN_JVM, e));
         } catch (IOException e) {
-            throw refused(channel, directory, e);
+            throw lockFailed(channel, directory, e);
         }
     }
 
-    private static UncheckedIOException refused(FileChannel channel, Path directory, IOException cause) {
+    private static UncheckedIOException lockFailed(FileChannel channel, Path directory, IOException cause) {
         closeAfter(cause, channel);
         return FileDisk.failed("locking", directory.toString(), cause);
     }

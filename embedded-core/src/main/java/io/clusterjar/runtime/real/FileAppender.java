@@ -30,8 +30,8 @@ final class FileAppender implements Disk.Appender {
     @Override
     public void write(byte[] bytes, int offset, int length) {
         try {
-            for (int written = 0; written < length; written += FileDisk.MAX_PIECE_BYTES) {
-                file.write(bytes, offset + written, Math.min(FileDisk.MAX_PIECE_BYTES, length - written));
+            for (int written = 0; written < length; written += FileDisk.MAX_IO_BYTES) {
+                file.write(bytes, offset + written, Math.min(FileDisk.MAX_IO_BYTES, length - written));
             }
         } catch (IOException e) {
             throw FileDisk.failed("writing", name, e);

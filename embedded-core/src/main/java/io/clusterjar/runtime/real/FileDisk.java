@@ -1,8 +1,8 @@
 package io.clusterjar.runtime.real;
 
-import io.clusterjar.persistence.Annex;
+import io.clusterjar.persistence.ByteSource;
 import io.clusterjar.persistence.Disk;
-import io.clusterjar.persistence.Source;
+import io.clusterjar.persistence.OffHeapConfig;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
@@ -38,15 +38,15 @@ public final class FileDisk implements Disk {
     private static final int MAX_DEPTH = 2;
 
     /** Limits each system call, because the JDK copies the data to native memory first. */
-    static final int MAX_PIECE_BYTES = 64 * 1024;
+    static final int MAX_IO_BYTES = 64 * 1024;
 
     private final Path directory;
     /** This node's name in a shared directory, or empty if the directory is exclusive. */
-    private final String sharer;
+    private final String shareName;
 
     private final FilePlatform platform;
     private final Closeable lock;
-    private final @Nullable Annex annex;
+    private final @Nullable OffHeapConfig annex;
 
     /**
      * Locks a directory, creating it if necessary.
@@ -58,7 +58,7 @@ public final class FileDisk implements Disk {
     }
 
     /** Locks a directory that also holds an off-heap store, which is closed with this disk. */
-    public FileDisk(Path directory, Annex annex) {
+    public FileDisk(Path directory, OffHeapConfig annex) {
         this(directory, "", annex, FilePlatform.SYSTEM);
     }
 
@@ -66,26 +66,26 @@ public final class FileDisk implements Disk {
      * Opens a directory that other nodes may share, as Redis processes can. Temporary file names include
      * {@code shareName}. All other files need distinct configured names, and may be outside the directory.
      *
-     * @param sharer a relative file name that is unique to this node; the file need not exist
+     * @param shareName a relative file name that is unique to this node; the file need not exist
      * @throws UncheckedIOException if another node uses that name. A read-only directory is used without a lock.
      */
-    public FileDisk(Path directory, String sharer) {
-        this(directory, sharer, null, FilePlatform.SYSTEM);
+    public FileDisk(Path directory, String shareName) {
+        this(directory, shareName, null, FilePlatform.SYSTEM);
     }
 
-    FileDisk(Path directory, String sharer, @Nullable Annex annex, FilePlatform platform) {
+    FileDisk(Path directory, String shareName, @Nullable OffHeapConfig annex, FilePlatform platform) {
         this.platform = platform;
         this.annex = annex;
         this.directory = directory.toAbsolutePath().normalize();
-        Path own = this.directory.resolve(sharer).normalize();
-        this.sharer = sharer.replaceAll("[/\\\\:]", "_");
-        Path locked = sharer.isEmpty()
+        Path namedFile = this.directory.resolve(shareName).normalize();
+        this.shareName = shareName.replaceAll("[/\\\\:]", "_");
+        Path locked = shareName.isEmpty()
                 ? this.directory.resolve(LOCK_NAME)
-                : own.resolveSibling(LOCK_NAME + "-" + own.getFileName());
+                : namedFile.resolveSibling(LOCK_NAME + "-" + namedFile.getFileName());
         try {
             Files.createDirectories(this.directory);
             // Redis starts in a read-only directory and fails only when it has to write.
-            boolean unlocked = !sharer.isEmpty() && platform.isReadOnly(folderOf(locked));
+            boolean unlocked = !shareName.isEmpty() && platform.isReadOnly(folderOf(locked));
             lock = unlocked ? () -> {} : DirectoryLock.acquire(locked, this.directory, platform);
         } catch (IOException e) {
             throw failed("opening", locked.resolveSibling("").toString(), e);
@@ -93,7 +93,7 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public @Nullable Source open(String name) {
+    public @Nullable ByteSource open(String name) {
         try {
             return new FileSource(name, new RandomAccessFile(resolve(name).toFile(), "r"));
         } catch (FileNotFoundException e) {
@@ -174,14 +174,14 @@ public final class FileDisk implements Disk {
 
     @Override
     public void rename(String from, String to) {
-        renameNow(from, to).run();
+        startRename(from, to).run();
     }
 
     @Override
-    public Runnable renameNow(String from, String to) {
+    public Runnable startRename(String from, String to) {
         Path source = resolve(from);
         Path target = resolve(to);
-        return holding(target, "renaming", from, () -> {
+        return unlinkDeferred(target, "renaming", from, () -> {
             Files.move(source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return true;
         });
@@ -189,62 +189,64 @@ public final class FileDisk implements Disk {
 
     private interface Change {
         /** Returns true if anything changed. */
-        boolean make() throws IOException;
+        boolean apply() throws IOException;
     }
 
     /**
      * Applies a change that unlinks {@code file}, but keeps the file open, because freeing a large file is slow. The
      * returned task closes it and syncs the directory.
      */
-    private Runnable holding(Path file, String doing, String name, Change change) {
+    private Runnable unlinkDeferred(Path file, String operation, String name, Change change) {
         try {
             Closeable held = DirectorySync.isPosix(file) && Files.exists(file)
                     ? new RandomAccessFile(file.toFile(), "r")
                     : () -> {};
             boolean changed = false;
             try {
-                changed = change.make();
+                changed = change.apply();
             } finally {
                 if (!changed) {
                     held.close();
                 }
             }
-            return changed ? () -> letGo(held, folderOf(file), doing, name) : () -> {};
+            return changed ? () -> finishUnlink(held, folderOf(file), operation, name) : () -> {};
         } catch (IOException e) {
-            throw failed(doing, name, e);
+            throw failed(operation, name, e);
         }
     }
 
-    private void letGo(Closeable held, Path folder, String doing, String name) {
+    private void finishUnlink(Closeable held, Path folder, String operation, String name) {
         try {
             held.close();
             DirectorySync.sync(folder, platform);
         } catch (IOException e) {
-            throw failed(doing, name, e);
+            throw failed(operation, name, e);
         }
     }
 
     @Override
     public void delete(String name) {
-        deleteNow(name).run();
+        startDelete(name).run();
     }
 
     @Override
-    public Runnable deleteNow(String name) {
+    public Runnable startDelete(String name) {
         Path target = resolve(name);
-        return holding(target, "deleting", name, () -> Files.deleteIfExists(target));
+        return unlinkDeferred(target, "deleting", name, () -> Files.deleteIfExists(target));
     }
 
     @Override
     public List<String> list() {
         return files().stream()
                 .filter(Files::isRegularFile)
-                .filter(file -> !isOurs(file))
+                .filter(file -> !isInternalFile(file))
                 .map(file -> directory.relativize(file).toString().replace('\\', '/'))
-                .filter(name -> sharer.isEmpty() || !name.startsWith(UNFINISHED_PREFIX) || name.startsWith(own("")))
-                .map(name -> sharer.isEmpty() || !name.startsWith(UNFINISHED_PREFIX)
+                .filter(name -> shareName.isEmpty()
+                        || !name.startsWith(UNFINISHED_PREFIX)
+                        || name.startsWith(temporaryName("")))
+                .map(name -> shareName.isEmpty() || !name.startsWith(UNFINISHED_PREFIX)
                         ? name
-                        : UNFINISHED_PREFIX + name.substring(own("").length()))
+                        : UNFINISHED_PREFIX + name.substring(temporaryName("").length()))
                 .sorted()
                 .collect(Collectors.toCollection(ArrayList::new));
     }
@@ -262,13 +264,13 @@ public final class FileDisk implements Disk {
 
                 @Override
                 public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                    return goOn(file, failure);
+                    return skipUnlessRoot(file, failure);
                 }
 
                 @Override
                 public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure)
                         throws IOException {
-                    return goOn(folder, failure);
+                    return skipUnlessRoot(folder, failure);
                 }
             });
         } catch (IOException e) {
@@ -277,8 +279,8 @@ public final class FileDisk implements Disk {
         return files;
     }
 
-    private FileVisitResult goOn(Path after, @Nullable IOException failure) throws IOException {
-        if (failure != null && after.equals(directory)) {
+    private FileVisitResult skipUnlessRoot(Path visited, @Nullable IOException failure) throws IOException {
+        if (failure != null && visited.equals(directory)) {
             throw failure;
         }
         return FileVisitResult.CONTINUE;
@@ -290,7 +292,7 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public @Nullable Annex annex() {
+    public @Nullable OffHeapConfig offHeapConfig() {
         return annex;
     }
 
@@ -307,31 +309,31 @@ public final class FileDisk implements Disk {
         }
     }
 
-    private static boolean isOurs(Path file) {
+    private static boolean isInternalFile(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.startsWith(LOCK_NAME) || name.startsWith(TEMPORARY_PREFIX);
     }
 
     private Path resolve(String name) {
-        boolean shared = !sharer.isEmpty() && name.startsWith(UNFINISHED_PREFIX);
+        boolean shared = !shareName.isEmpty() && name.startsWith(UNFINISHED_PREFIX);
         Path resolved;
         try {
             resolved = directory
-                    .resolve(shared ? own(name.substring(UNFINISHED_PREFIX.length())) : name)
+                    .resolve(shared ? temporaryName(name.substring(UNFINISHED_PREFIX.length())) : name)
                     .normalize();
         } catch (InvalidPathException e) {
             // Windows forbids characters such as ':', and the POSIX locale forbids all that are not ASCII.
             throw failed("opening", name, new IOException(e.getReason(), e));
         }
-        if (!resolved.startsWith(directory) && sharer.isEmpty() || resolved.equals(directory)) {
+        if (!resolved.startsWith(directory) && shareName.isEmpty() || resolved.equals(directory)) {
             throw new IllegalArgumentException("name=" + name + " is outside the node's directory");
         }
         return resolved;
     }
 
     /** Returns this node's name for a temporary file in a shared directory. */
-    private String own(String rest) {
-        return UNFINISHED_PREFIX + sharer + "-" + rest;
+    private String temporaryName(String suffix) {
+        return UNFINISHED_PREFIX + shareName + "-" + suffix;
     }
 
     private Path folderOf(Path file) {
@@ -348,16 +350,16 @@ public final class FileDisk implements Disk {
     }
 
     /** Returns an exception whose message ends with the operating system's reason. */
-    public static UncheckedIOException failed(String doing, String name, IOException cause) {
-        return new UncheckedIOException(doing + " " + name + ": " + reason(cause), cause);
+    public static UncheckedIOException failed(String operation, String name, IOException cause) {
+        return new UncheckedIOException(operation + " " + name + ": " + reason(cause), cause);
     }
 
     /** Extracts the reason. Some exceptions convey it only by their type, others in parentheses after the file name. */
     private static String reason(IOException cause) {
         if (cause instanceof AccessDeniedException) {
             return "Permission denied";
-        } else if (cause instanceof FileSystemException told) {
-            return told.getReason() == null ? told.getClass().getSimpleName() : told.getReason();
+        } else if (cause instanceof FileSystemException fileFailure) {
+            return fileFailure.getReason() == null ? fileFailure.getClass().getSimpleName() : fileFailure.getReason();
         }
         String message = String.valueOf(cause.getMessage());
         int bracket = cause instanceof FileNotFoundException ? message.lastIndexOf('(') : -1;

@@ -1,31 +1,31 @@
 package io.clusterjar.runtime.real;
 
-import io.clusterjar.persistence.Source;
+import io.clusterjar.persistence.ByteSource;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 
 /** Reads a real file sequentially. */
-final class FileSource implements Source {
+final class FileSource implements ByteSource {
     private final String name;
     private final RandomAccessFile file;
     private final long lengthBytes;
-    private long left;
+    private long remaining;
 
     FileSource(String name, RandomAccessFile file) throws IOException {
         this.name = name;
         this.file = file;
         lengthBytes = file.length();
-        left = lengthBytes;
+        remaining = lengthBytes;
     }
 
     @Override
     public int read(byte[] into, int offset, int length) {
-        if (left == 0) {
+        if (remaining == 0) {
             return length == 0 ? 0 : -1;
         }
         try {
-            int count = file.read(into, offset, (int) Math.min(left, Math.min(length, FileDisk.MAX_PIECE_BYTES)));
-            left -= Math.max(0, count);
+            int count = file.read(into, offset, (int) Math.min(remaining, Math.min(length, FileDisk.MAX_IO_BYTES)));
+            remaining -= Math.max(0, count);
             return count;
         } catch (IOException e) {
             throw FileDisk.failed("reading", name, e);
@@ -34,10 +34,10 @@ final class FileSource implements Source {
 
     @Override
     public void skip(long bytes) {
-        long skipped = Math.min(bytes, left);
+        long skipped = Math.min(bytes, remaining);
         try {
             file.seek(file.getFilePointer() + skipped);
-            left -= skipped;
+            remaining -= skipped;
         } catch (IOException e) {
             throw FileDisk.failed("reading", name, e);
         }

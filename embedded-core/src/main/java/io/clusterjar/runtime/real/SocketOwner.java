@@ -1,21 +1,21 @@
 package io.clusterjar.runtime.real;
 
 import io.clusterjar.net.tcp.Poller;
-import io.clusterjar.net.virtual.Party;
+import io.clusterjar.net.virtual.StreamOwner;
 import org.jspecify.annotations.Nullable;
 
 /** A node as seen by its real sockets. Used on its loop or at a safepoint. */
-public interface SocketOwner extends Party {
+public interface SocketOwner extends StreamOwner {
     Poller poller();
 
     /** Returns the endpoint of the node that connects from this source address, or null for a client. */
     @Nullable
-    String speaker(String host);
+    String endpointOfSource(String host);
 
     boolean isAlive();
 
     /** Returns true if the node is paused or asleep. */
-    boolean standsStill();
+    boolean isSuspended();
 
     /** Returns true if the node is asleep, paused or not. Its latest output has then not been sent. */
     boolean isAsleep();
@@ -24,7 +24,7 @@ public interface SocketOwner extends Party {
     boolean isReady();
 
     /** Marks the node as having work at the end of this iteration. */
-    void touch();
+    void markDirty();
 
     /** Terminates the node at the end of the iteration, after an unexpected exception. */
     void fail(Throwable cause);

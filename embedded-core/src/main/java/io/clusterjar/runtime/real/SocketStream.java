@@ -1,21 +1,21 @@
 package io.clusterjar.runtime.real;
 
 import io.clusterjar.base.LazyLogger;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.net.Address;
+import io.clusterjar.net.AddressMapper;
 import io.clusterjar.net.CloseCause;
-import io.clusterjar.net.IpText;
-import io.clusterjar.net.Naming;
+import io.clusterjar.net.IpFormat;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.tcp.TcpConnection;
-import io.clusterjar.net.virtual.Lane;
+import io.clusterjar.net.virtual.AbstractStream;
+import io.clusterjar.net.virtual.BusPacketAssembler;
 import io.clusterjar.net.virtual.LinkId;
+import io.clusterjar.net.virtual.NetworkLoop;
 import io.clusterjar.net.virtual.Pipe;
-import io.clusterjar.net.virtual.StreamSide;
 import io.clusterjar.net.virtual.VirtualNetwork;
-import io.clusterjar.net.virtual.WholePackets;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -32,70 +32,70 @@ import org.jspecify.annotations.Nullable;
  * it goes through one {@link Pipe} per direction. While the link is cut the socket is not read, so the peer's data
  * stays in the kernel.
  */
-public final class SocketStream extends StreamSide implements TcpConnection.Listener {
+public final class SocketStream extends AbstractStream implements TcpConnection.Handler {
     private static final Logger LOG = LazyLogger.of(SocketStream.class);
 
     /** Inbound bytes in flight on a slow link at which reading stops. */
     static final long MAX_INBOUND_BYTES = 1024 * 1024;
 
     private final SocketOwner host;
-    private final Lane loop;
+    private final NetworkLoop loop;
     private final VirtualNetwork network;
-    private final Naming naming;
+    private final AddressMapper addressMapper;
     private final Pipe in;
     private final Pipe out;
     private @Nullable TcpConnection connection;
     private @Nullable StreamHandler handler;
     private boolean open = true;
     /** True after a power loss or timeout. This end then sends nothing. */
-    private boolean vanished;
+    private boolean silenced;
 
-    private final Belief belief;
+    private final SocketLiveness liveness;
     /** Null except on the cluster bus. */
-    private final @Nullable WholePackets packets;
+    private final @Nullable BusPacketAssembler packets;
 
-    private boolean wanted = true;
+    private boolean readEnabled = true;
     private boolean connected;
     /** Null for an accepted stream. */
-    private @Nullable Dial dial;
+    private @Nullable PendingConnect pendingConnect;
 
     private SocketStream(
             SocketOwner host,
             VirtualNetwork network,
-            String other,
+            String peerEndpoint,
             StreamPlane plane,
-            Naming naming,
+            AddressMapper addressMapper,
             Address local,
             Address remote) {
         super(host, plane, local, remote);
         this.host = host;
-        this.loop = host.lane();
+        this.loop = host.eventLoop();
         this.network = network;
-        this.naming = naming;
-        LinkId inbound = new LinkId(other, host.endpoint(), plane);
-        LinkId outbound = new LinkId(host.endpoint(), other, plane);
+        this.addressMapper = addressMapper;
+        LinkId inbound = new LinkId(peerEndpoint, host.endpoint(), plane);
+        LinkId outbound = new LinkId(host.endpoint(), peerEndpoint, plane);
         this.in = network.pipe(inbound, loop, new Inbound());
         this.out = network.pipe(outbound, loop, new Outbound());
-        this.packets = plane == StreamPlane.BUS ? new WholePackets() : null;
-        this.belief = new Belief(in, out, loop, network.times(), () -> host.deliver(this::timedOut));
+        this.packets = plane == StreamPlane.BUS ? new BusPacketAssembler() : null;
+        this.liveness = new SocketLiveness(in, out, loop, network.timeouts(), () -> host.deliver(this::timedOut));
     }
 
     static SocketStream accepted(
             SocketOwner host,
             VirtualNetwork network,
-            String clients,
+            String clientEndpoint,
             StreamPlane plane,
-            Naming naming,
+            AddressMapper addressMapper,
             SocketChannel channel)
             throws IOException {
         Address local = address(channel.getLocalAddress());
         // The client of a Unix socket has no name, so Redis shows the path for both ends.
         Address remote = local.isUnixSocket() ? local : address(channel.getRemoteAddress());
-        SocketStream stream = new SocketStream(host, network, clients, plane, naming, local, remote);
+        SocketStream stream = new SocketStream(host, network, clientEndpoint, plane, addressMapper, local, remote);
         stream.connection = TcpConnection.accepted(host.poller(), channel, stream);
         stream.connected = true;
-        stream.begin();
-        stream.serve();
+        stream.register();
+        stream.updateIo();
         return stream;
     }
 
@@ -103,37 +103,37 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
     public static SocketStream connect(
             SocketOwner host,
             VirtualNetwork network,
-            String other,
+            String peerEndpoint,
             Address local,
             Address to,
             StreamPlane plane,
             StreamHandler handler) {
-        SocketStream stream = new SocketStream(host, network, other, plane, Naming.PLAIN, local, to);
+        SocketStream stream = new SocketStream(host, network, peerEndpoint, plane, AddressMapper.IDENTITY, local, to);
         stream.handler = handler;
-        stream.begin();
-        stream.dial = new Dial(
+        stream.register();
+        stream.pendingConnect = new PendingConnect(
                 stream.loop,
-                network.times().connectPatienceNs(),
-                () -> host.deliver(() -> stream.ended(CloseCause.TIMED_OUT)));
-        stream.loop.hand(stream.loop, stream::dial);
+                network.timeouts().connectTimeoutNs(),
+                () -> host.deliver(() -> stream.terminate(CloseCause.TIMED_OUT)));
+        stream.loop.submit(stream.loop, stream::connectIfLinkUp);
         return stream;
     }
 
     /** Opens the socket once the link is not cut. */
-    private void dial() {
-        if (!open || connection != null || dial == null) {
+    private void connectIfLinkUp() {
+        if (!open || connection != null || pendingConnect == null) {
             return;
         }
         boolean refused = in.isReset() || out.isReset();
         if (!refused && (in.isCut() || out.isCut())) {
             return;
         }
-        connection = refused ? null : dial.begin(host.poller(), remote(), this);
+        connection = refused ? null : pendingConnect.connect(host.poller(), remote(), this);
         if (connection == null) {
-            host.deliver(() -> ended(CloseCause.REFUSED));
+            host.deliver(() -> terminate(CloseCause.REFUSED));
         } else {
-            belief.tell(connection);
-            serve();
+            liveness.applyKeepAlive(connection);
+            updateIo();
         }
     }
 
@@ -142,11 +142,11 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
             return new Address(unix.getPath().toString(), 0);
         }
         InetSocketAddress inet = (InetSocketAddress) socket;
-        return new Address(IpText.of(inet.getAddress()), inet.getPort());
+        return new Address(IpFormat.format(inet.getAddress()), inet.getPort());
     }
 
-    private void begin() {
-        host.adopt(this);
+    private void register() {
+        host.addStream(this);
         network.watch(in);
         network.watch(out);
     }
@@ -160,27 +160,27 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
             handler = acceptor.onAccept(this);
         } catch (OutOfMemoryError e) {
             loop.awaitMemory();
-            cutOff();
-            Warnings.log(LOG, Level.WARNING, "", host.endpoint(), ": out of memory; closed a new connection", e);
+            abort();
+            SafeLog.log(LOG, Level.WARNING, "", host.endpoint(), ": out of memory; closed a new connection", e);
         }
     }
 
     /** Enables reading and writing according to the state of the link and the node. */
     @Override
-    public void serve() {
+    public void updateIo() {
         if (connection != null) {
-            boolean reads = wanted && !host.standsStill() && !in.isCut() && in.queuedBytes() < MAX_INBOUND_BYTES;
+            boolean reads = readEnabled && !host.isSuspended() && !in.isCut() && in.queuedBytes() < MAX_INBOUND_BYTES;
             // Data in the pipe has already left the node, so a pause does not delay it.
-            boolean writes = !host.standsStill() || !out.isClear() && !host.isAsleep();
-            connection.serve(reads, !vanished && writes && !out.isCut());
+            boolean writes = !host.isSuspended() || !out.isClear() && !host.isAsleep();
+            connection.setEnabled(reads, !silenced && writes && !out.isCut());
         }
     }
 
     @Override
-    public void receive(boolean isWanted) {
-        if (wanted != isWanted) {
-            wanted = isWanted;
-            serve();
+    public void setReadEnabled(boolean enabled) {
+        if (readEnabled != enabled) {
+            readEnabled = enabled;
+            updateIo();
         }
     }
 
@@ -190,26 +190,26 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
             return;
         }
         if (connection == null) {
-            if (dial != null) {
-                dial.write(bytes, offset, length);
+            if (pendingConnect != null) {
+                pendingConnect.write(bytes, offset, length);
             }
         } else if (out.isClear()) {
-            out.goPast(bytes, offset, length);
+            out.recordBypass(bytes, offset, length);
             connection.write(bytes, offset, length);
-            flushAtEndOfTurn();
+            scheduleFlush();
         } else {
-            out.enter(bytes, offset, length);
+            out.send(bytes, offset, length);
         }
-        belief.written();
+        liveness.onWrite();
     }
 
     @Override
-    public void takeOver(byte[] bytes, int length) {
+    public void writeOwned(byte[] bytes, int length) {
         if (open && connection != null && out.isClear()) {
-            out.goPast(bytes, 0, length);
-            connection.take(bytes, length);
-            flushAtEndOfTurn();
-            belief.written();
+            out.recordBypass(bytes, 0, length);
+            connection.writeOwned(bytes, length);
+            scheduleFlush();
+            liveness.onWrite();
         } else {
             write(bytes, 0, length);
         }
@@ -224,7 +224,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
 
     @Override
     public void keepAlive(long idleMs, long intervalMs, int probes) {
-        belief.keepAlive(network.keepAlive(idleMs, intervalMs, probes));
+        liveness.setKeepAlive(network.keepAlive(idleMs, intervalMs, probes));
         if (connection != null) {
             connection.keepAlive(idleMs, intervalMs, probes);
         }
@@ -232,7 +232,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
 
     @Override
     public void flush() {
-        flushBegins();
+        clearFlushPending();
         if (connection != null) {
             connection.flush();
         }
@@ -240,8 +240,10 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
 
     @Override
     public long queuedBytes() {
-        long here = connection != null ? connection.pendingBytes() : dial != null ? dial.queuedBytes() : 0;
-        return here + out.queuedBytes();
+        long buffered = connection != null
+                ? connection.pendingBytes()
+                : pendingConnect != null ? pendingConnect.queuedBytes() : 0;
+        return buffered + out.queuedBytes();
     }
 
     @Override
@@ -250,35 +252,35 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
             return;
         }
         if (connection == null) {
-            cutOff();
+            abort();
             return;
         }
         open = false;
         if (out.isClear()) {
             connection.closeWhenSent();
         } else {
-            out.enterEnd();
+            out.sendEnd();
         }
     }
 
     @Override
     public void reset() {
         if (open) {
-            cutOff();
+            abort();
         }
     }
 
     @Override
-    public boolean clearAway() {
-        cutOff();
+    public boolean releaseSocket() {
+        abort();
         return true;
     }
 
     /** Resets the connection, leaving nothing in the kernel. */
-    private void cutOff() {
+    private void abort() {
         open = false;
         if (connection == null) {
-            onGone();
+            onClosed();
         } else {
             connection.reset();
         }
@@ -288,18 +290,18 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
     public void abandon() {
         open = false;
         if (connection == null) {
-            onGone();
+            onClosed();
         } else if (out.isClear()) {
             connection.close();
         } else {
-            out.enterEnd();
+            out.sendEnd();
         }
     }
 
     /** Ends the stream without notifying the peer, which gets a reset when it next sends over a healed link. */
     private void timedOut() {
         if (open && connection != null) {
-            vanish();
+            onPowerLoss();
             if (handler != null) {
                 handler.onClose(this, CloseCause.TIMED_OUT);
             }
@@ -307,20 +309,20 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
     }
 
     @Override
-    public void vanish() {
+    public void onPowerLoss() {
         open = false;
-        vanished = true;
+        silenced = true;
         in.clear();
         out.clear();
         if (connection == null) {
-            onGone();
+            onClosed();
         } else {
-            connection.serve(false, false);
+            connection.setEnabled(false, false);
         }
     }
 
     @Override
-    public String other() {
+    public String peerEndpoint() {
         return in.link().from();
     }
 
@@ -331,12 +333,12 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
 
     @Override
     public Address translate(Address node) {
-        return naming.translate(node);
+        return addressMapper.translate(node);
     }
 
     @Override
-    public Address meant(Address told) {
-        return naming.meant(told);
+    public Address translateBack(Address mapped) {
+        return addressMapper.translateBack(mapped);
     }
 
     public boolean isConnected() {
@@ -347,15 +349,15 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
     public void onConnected() {
         connected = true;
         try {
-            local(address(Objects.requireNonNull(connection).local()));
+            setLocal(address(Objects.requireNonNull(connection).local()));
         } catch (IOException e) {
             onConnectFailed(e);
             return;
         }
-        if (dial != null) {
-            dial.stop();
+        if (pendingConnect != null) {
+            pendingConnect.cancelTimeout();
         }
-        serve();
+        updateIo();
         host.deliver(() -> {
             if (open && handler != null) {
                 handler.onOpen(this);
@@ -365,44 +367,44 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
 
     @Override
     public void onConnectFailed(IOException cause) {
-        CloseCause reason = dial == null ? CloseCause.REFUSED : dial.causeOfFailure();
-        host.deliver(() -> ended(reason));
+        CloseCause reason = pendingConnect == null ? CloseCause.REFUSED : pendingConnect.causeOfFailure();
+        host.deliver(() -> terminate(reason));
     }
 
     @Override
     public void onBytes(byte[] bytes, int lengthBytes) {
-        if (vanished || !host.isAlive()) {
-            cutOff(); // the stream no longer exists, so answer with a reset
+        if (silenced || !host.isAlive()) {
+            abort(); // the stream no longer exists, so answer with a reset
         } else if (packets != null) {
-            packets.accept(bytes, lengthBytes, this::come);
+            packets.accept(bytes, lengthBytes, this::onInbound);
         } else {
-            come(bytes, lengthBytes);
+            onInbound(bytes, lengthBytes);
         }
     }
 
-    private void come(byte[] bytes, int lengthBytes) {
+    private void onInbound(byte[] bytes, int lengthBytes) {
         if (!in.isClear()) {
-            in.enter(bytes, 0, lengthBytes);
+            in.send(bytes, 0, lengthBytes);
             if (in.queuedBytes() >= MAX_INBOUND_BYTES) {
-                serve();
+                updateIo();
             }
             return;
         }
-        in.goPast(bytes, 0, lengthBytes);
+        in.recordBypass(bytes, 0, lengthBytes);
         if (host.isReady()) {
-            host.touch();
+            host.markDirty();
             try {
-                take(bytes, lengthBytes);
+                dispatch(bytes, lengthBytes);
             } catch (Throwable e) {
                 host.fail(e);
             }
         } else {
             byte[] copy = Arrays.copyOf(bytes, lengthBytes);
-            host.deliver(() -> take(copy, lengthBytes));
+            host.deliver(() -> dispatch(copy, lengthBytes));
         }
     }
 
-    private void take(byte[] bytes, int lengthBytes) {
+    private void dispatch(byte[] bytes, int lengthBytes) {
         if (open && handler != null) {
             handler.onData(this, bytes, 0, lengthBytes);
         }
@@ -410,19 +412,19 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
 
     @Override
     public void onEnd(boolean reset) {
-        if (vanished || !host.isAlive()) {
-            cutOff();
+        if (silenced || !host.isAlive()) {
+            abort();
         } else if (reset) {
             in.clear();
-            host.deliver(() -> ended(CloseCause.RESET));
+            host.deliver(() -> terminate(CloseCause.RESET));
         } else if (in.isClear()) {
-            host.deliver(() -> ended(CloseCause.END_OF_STREAM));
+            host.deliver(() -> terminate(CloseCause.END_OF_STREAM));
         } else {
-            in.enterEnd();
+            in.sendEnd();
         }
     }
 
-    private void ended(CloseCause cause) {
+    private void terminate(CloseCause cause) {
         if (!open) {
             if (connection != null) {
                 connection.close();
@@ -431,7 +433,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         }
         open = false;
         if (connection == null) {
-            onGone();
+            onClosed();
         } else {
             connection.close();
         }
@@ -450,27 +452,27 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
     }
 
     @Override
-    public void onGone() {
-        if (dial != null) {
-            dial.stop();
+    public void onClosed() {
+        if (pendingConnect != null) {
+            pendingConnect.cancelTimeout();
         }
-        belief.stop();
+        liveness.stop();
         in.clear();
         out.clear();
-        network.forget(in);
-        network.forget(out);
-        host.release(this);
+        network.unwatch(in);
+        network.unwatch(out);
+        host.removeStream(this);
     }
 
     /** The sink of one direction. Link changes and resets affect the whole stream. */
-    private abstract class End implements Pipe.Sink {
+    private abstract class DirectionSink implements Pipe.Sink {
         @Override
         public void linkChanged() {
-            belief.look(open && connection != null);
+            liveness.onLinkChanged(open && connection != null);
             if (connection == null) {
-                loop.hand(loop, SocketStream.this::dial);
+                loop.submit(loop, SocketStream.this::connectIfLinkUp);
             } else {
-                serve();
+                updateIo();
             }
         }
 
@@ -480,23 +482,23 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
             if (connection != null) {
                 connection.reset();
             }
-            loop.hand(loop, () -> host.deliver(() -> ended(cause)));
+            loop.submit(loop, () -> host.deliver(() -> terminate(cause)));
         }
     }
 
-    private final class Inbound extends End {
+    private final class Inbound extends DirectionSink {
         @Override
         public void arrive(Pipe pipe, byte[] bytes, int lengthBytes) {
             if (lengthBytes < 0) {
-                host.deliver(() -> ended(CloseCause.END_OF_STREAM));
+                host.deliver(() -> terminate(CloseCause.END_OF_STREAM));
             } else {
-                host.deliver(() -> take(bytes, lengthBytes));
+                host.deliver(() -> dispatch(bytes, lengthBytes));
             }
-            serve();
+            updateIo();
         }
     }
 
-    private final class Outbound extends End {
+    private final class Outbound extends DirectionSink {
         @Override
         public void arrive(Pipe pipe, byte[] bytes, int lengthBytes) {
             TcpConnection socket = connection;

@@ -1,12 +1,12 @@
 package io.clusterjar.runtime.real;
 
 import io.clusterjar.base.LazyLogger;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Naming;
+import io.clusterjar.net.AddressMapper;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.StreamPlane;
-import io.clusterjar.net.tcp.TcpDoor;
+import io.clusterjar.net.tcp.TcpListener;
 import io.clusterjar.net.virtual.VirtualNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,39 +24,39 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** A listening Unix domain socket of a node. Used on the node's event loop, or at a safepoint. */
-public final class UnixListener implements Net.Listener, TcpDoor.Guest {
+public final class UnixListener implements Net.Binding, TcpListener.AcceptHandler {
     private static final Logger LOG = LazyLogger.of(UnixListener.class);
     private static final long ACCEPT_RETRY_NS = 1_000_000_000;
     private static final int OWNER_READ_BIT = 0400;
 
     private final VirtualNetwork network;
     private final SocketOwner host;
-    private final String clients;
+    private final String clientEndpoint;
     private final Path file;
     private final Net.StreamAcceptor acceptor;
-    private final TcpDoor door;
+    private final TcpListener listener;
     private boolean closed;
 
     /**
      * Creates the socket file and accepts connections.
      *
-     * @param clients the endpoint of the connecting clients
+     * @param clientEndpoint the endpoint of the connecting clients
      * @param permissions the mode bits of the file, or 0 to leave them to the umask
      * @throws UncheckedIOException if the socket cannot be opened; the message names the file and the reason
      */
     public UnixListener(
             VirtualNetwork network,
             SocketOwner host,
-            String clients,
+            String clientEndpoint,
             Path file,
             int permissions,
             Net.StreamAcceptor acceptor) {
         this.network = network;
         this.host = host;
-        this.clients = clients;
+        this.clientEndpoint = clientEndpoint;
         this.file = file;
         this.acceptor = acceptor;
-        door = TcpDoor.open(host.poller(), bind(file, permissions), this);
+        listener = TcpListener.open(host.poller(), bind(file, permissions), this);
     }
 
     private static ServerSocketChannel bind(Path file, int permissions) {
@@ -69,14 +69,14 @@ public final class UnixListener implements Net.Listener, TcpDoor.Guest {
                 Files.delete(file);
             }
             channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-            channel.bind(UnixDomainSocketAddress.of(file), TcpDoor.BACKLOG);
+            channel.bind(UnixDomainSocketAddress.of(file), TcpListener.BACKLOG);
             if (permissions != 0) {
                 Files.setPosixFilePermissions(file, posixPermissions(permissions));
             }
             return channel;
         } catch (IOException | UnsupportedOperationException e) {
             if (channel != null) {
-                Closing.close(channel);
+                Closeables.close(channel);
             }
             IOException cause = e instanceof IOException failure
                     ? failure
@@ -99,17 +99,18 @@ public final class UnixListener implements Net.Listener, TcpDoor.Guest {
 
     @Override
     public void onAccept(SocketChannel channel) throws IOException {
-        SocketStream stream = SocketStream.accepted(host, network, clients, StreamPlane.CLIENT, Naming.PLAIN, channel);
+        SocketStream stream = SocketStream.accepted(
+                host, network, clientEndpoint, StreamPlane.CLIENT, AddressMapper.IDENTITY, channel);
         host.deliver(() -> stream.accept(acceptor));
     }
 
     @Override
-    public void onTrouble(IOException cause) {
-        Warnings.log(LOG, Level.WARNING, host.endpoint() + ": cannot accept connections on " + file, cause);
-        door.bar(true);
-        host.lane().schedule(host.lane().nowNs() + ACCEPT_RETRY_NS, () -> {
+    public void onAcceptFailed(IOException cause) {
+        SafeLog.log(LOG, Level.WARNING, host.endpoint() + ": cannot accept connections on " + file, cause);
+        listener.setSuspended(true);
+        host.eventLoop().schedule(host.eventLoop().nowNs() + ACCEPT_RETRY_NS, () -> {
             if (!closed) {
-                door.bar(false);
+                listener.setSuspended(false);
             }
         });
     }
@@ -126,11 +127,11 @@ public final class UnixListener implements Net.Listener, TcpDoor.Guest {
             return;
         }
         closed = true;
-        door.close();
+        listener.close();
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            Warnings.log(LOG, Level.WARNING, host.endpoint() + ": cannot delete the socket file " + file, e);
+            SafeLog.log(LOG, Level.WARNING, host.endpoint() + ": cannot delete the socket file " + file, e);
         }
     }
 

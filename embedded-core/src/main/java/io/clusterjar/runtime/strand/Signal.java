@@ -7,45 +7,45 @@ import org.jspecify.annotations.Nullable;
  * An auto-reset event for blocking code in virtual time. Supports one waiter. Used only by the thread that has control.
  */
 public final class Signal {
-    private final Strands strands;
+    private final SimThreads threads;
     private boolean raised;
-    private @Nullable Strand waiting;
+    private @Nullable SimThread waiter;
 
-    Signal(Strands strands) {
-        this.strands = strands;
+    Signal(SimThreads threads) {
+        this.threads = threads;
     }
 
     /** Wakes the current or the next waiter. */
     public void raise() {
         raised = true;
-        if (waiting != null) {
-            waiting.wake();
+        if (waiter != null) {
+            waiter.wake();
         }
     }
 
     /** Waits for the signal and resets it. */
     public void await() {
-        await(Strand.NEVER);
+        await(SimThread.NEVER);
     }
 
     /** Waits for the signal and resets it. Returns false on timeout. */
     public boolean await(Duration max) {
-        return await(strands.untilNs(max));
+        return await(threads.untilNs(max));
     }
 
     boolean await(long untilNs) {
-        Strand strand = strands.current();
-        if (strand == null) {
-            strands.await(() -> raised, untilNs);
+        SimThread thread = threads.current();
+        if (thread == null) {
+            threads.await(() -> raised, untilNs);
         } else if (!raised) {
-            if (waiting != null) {
-                throw new IllegalStateException(waiting + " is already waiting for this signal");
+            if (waiter != null) {
+                throw new IllegalStateException(waiter + " is already waiting for this signal");
             }
-            waiting = strand;
+            waiter = thread;
             try {
-                strand.park(untilNs);
+                thread.park(untilNs);
             } finally {
-                waiting = null;
+                waiter = null;
             }
         }
         boolean was = raised;

@@ -1,7 +1,7 @@
 package io.clusterjar.runtime.strand;
 
 import io.clusterjar.net.Address;
-import io.clusterjar.net.Door;
+import io.clusterjar.net.Listener;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.time.Timers;
@@ -14,16 +14,16 @@ import java.net.Socket;
 public final class VirtualClient {
     private static final String PREFIX = "client:";
 
-    private final StrandWorld world;
-    private final Strands strands;
+    private final SimThreadRuntime runtime;
+    private final SimThreads threads;
     private final String name;
-    private StrandWorld.Host process;
+    private SimThreadRuntime.Host process;
 
-    public VirtualClient(StrandWorld world, Strands strands, String name) {
-        this.world = world;
-        this.strands = strands;
+    public VirtualClient(SimThreadRuntime runtime, SimThreads threads, String name) {
+        this.runtime = runtime;
+        this.threads = threads;
         this.name = name;
-        this.process = world.start(PREFIX + name);
+        this.process = runtime.start(PREFIX + name);
     }
 
     public String name() {
@@ -34,13 +34,13 @@ public final class VirtualClient {
         return PREFIX + name;
     }
 
-    public Strands strands() {
-        return strands;
+    public SimThreads threads() {
+        return threads;
     }
 
     /** Returns the base time. */
     public long nowNs() {
-        return world.nowNs();
+        return runtime.nowNs();
     }
 
     public Timers timers() {
@@ -49,12 +49,12 @@ public final class VirtualClient {
 
     /** Opens a stream to a node. The handler is called in event order, never inside this call. */
     public Stream connect(Address to, StreamHandler handler) {
-        return process().net().connect(Door.ofClients(to), handler);
+        return process().net().connect(Listener.ofClients(to), handler);
     }
 
     /** Runs {@code task} at the current instant, after the work that is already due. */
-    public void later(Runnable task) {
-        process().later(task);
+    public void submit(Runnable task) {
+        process().submit(task);
     }
 
     /** Returns an unconnected {@link VirtualSocket} for blocking code. */
@@ -63,10 +63,10 @@ public final class VirtualClient {
     }
 
     /** Returns the process, restarting it if it has died. */
-    private StrandWorld.Host process() {
-        world.requireOpen();
+    private SimThreadRuntime.Host process() {
+        runtime.requireOpen();
         if (!process.isAlive()) {
-            process = world.start(PREFIX + name);
+            process = runtime.start(PREFIX + name);
         }
         return process;
     }

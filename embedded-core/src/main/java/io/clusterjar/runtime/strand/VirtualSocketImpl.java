@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * slow the link is.
  */
 final class VirtualSocketImpl extends SocketImpl {
-    private static final int FIRST_BUFFER_BYTES = 1024;
+    private static final int INITIAL_BUFFER_BYTES = 1024;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final VirtualClient client;
@@ -33,23 +33,23 @@ final class VirtualSocketImpl extends SocketImpl {
     private final Map<Integer, Object> options = new LinkedHashMap<>();
     private @Nullable Stream stream;
     private boolean open;
-    private @Nullable CloseCause ended;
+    private @Nullable CloseCause closeCause;
     /** True once the socket error has been reported. Like the kernel, this class reports it only once. */
-    private boolean told;
+    private boolean errorReported;
 
     private boolean closed;
     private boolean inputShut;
     private boolean outputShut;
-    private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
+    private byte[] buffer = new byte[INITIAL_BUFFER_BYTES];
     private int from;
     private int end;
 
     VirtualSocketImpl(VirtualClient client) {
         this.client = client;
-        this.changed = client.strands().signal();
+        this.changed = client.threads().signal();
     }
 
-    private final class Ear implements StreamHandler {
+    private final class Handler implements StreamHandler {
         @Override
         public void onOpen(Stream opened) {
             open = true;
@@ -58,31 +58,31 @@ final class VirtualSocketImpl extends SocketImpl {
 
         @Override
         public void onData(Stream from, byte[] bytes, int offset, int length) {
-            keep(bytes, offset, length);
+            append(bytes, offset, length);
             changed.raise();
         }
 
         @Override
         public void onClose(Stream closedStream, CloseCause cause) {
-            ended = cause;
+            closeCause = cause;
             changed.raise();
         }
     }
 
-    private void keep(byte[] bytes, int offset, int length) {
+    private void append(byte[] bytes, int offset, int length) {
         if (from == end) {
             from = 0;
             end = 0;
         }
         if (buffer.length - end < length) {
-            int kept = end - from;
-            byte[] target = kept + length <= buffer.length
+            int unread = end - from;
+            byte[] target = unread + length <= buffer.length
                     ? buffer
-                    : new byte[Math.max(Math.addExact(kept, length), buffer.length * 2)];
-            System.arraycopy(buffer, from, target, 0, kept);
+                    : new byte[Math.max(Math.addExact(unread, length), buffer.length * 2)];
+            System.arraycopy(buffer, from, target, 0, unread);
             buffer = target;
             from = 0;
-            end = kept;
+            end = unread;
         }
         System.arraycopy(bytes, offset, buffer, end, length);
         end += length;
@@ -113,21 +113,21 @@ final class VirtualSocketImpl extends SocketImpl {
         }
         address = target.getAddress();
         port = target.getPort();
-        Stream made = client.connect(new Address(address.getHostAddress(), port), new Ear());
-        stream = made;
-        localport = made.local().port();
+        Stream current = client.connect(new Address(address.getHostAddress(), port), new Handler());
+        stream = current;
+        localport = current.local().port();
         keepAlive();
         long untilNs = untilNs(timeoutMs);
-        while (!open && ended == null && !closed) {
+        while (!open && closeCause == null && !closed) {
             if (!changed.await(untilNs)) {
-                made.reset();
+                current.reset();
                 throw new SocketTimeoutException("Connect timed out");
             }
         }
         if (closed) {
             throw new SocketException("Socket closed");
         }
-        if (ended == CloseCause.TIMED_OUT) {
+        if (closeCause == CloseCause.TIMED_OUT) {
             throw new ConnectException("Connection timed out");
         }
         if (!open) {
@@ -136,18 +136,18 @@ final class VirtualSocketImpl extends SocketImpl {
     }
 
     private long untilNs(long timeoutMs) {
-        return timeoutMs == 0 ? Strand.NEVER : client.nowNs() + timeoutMs * NANOS_PER_MILLI;
+        return timeoutMs == 0 ? SimThread.NEVER : client.nowNs() + timeoutMs * NANOS_PER_MILLI;
     }
 
     @Override
     protected void close() {
         if (!closed) {
             closed = true;
-            Stream made = stream;
-            if (made != null && Integer.valueOf(0).equals(options.get(SO_LINGER))) {
-                made.reset(); // Jedis sets this option; unacknowledged data is not retransmitted
-            } else if (made != null) {
-                made.close();
+            Stream current = stream;
+            if (current != null && Integer.valueOf(0).equals(options.get(SO_LINGER))) {
+                current.reset(); // Jedis sets this option; unacknowledged data is not retransmitted
+            } else if (current != null) {
+                current.close();
             }
             changed.raise();
         }
@@ -164,7 +164,7 @@ final class VirtualSocketImpl extends SocketImpl {
         // The virtual network has no half-close, so inbound data in flight is lost.
         outputShut = true;
         connected().close();
-        ended = ended == null ? CloseCause.END_OF_STREAM : ended;
+        closeCause = closeCause == null ? CloseCause.END_OF_STREAM : closeCause;
         changed.raise();
     }
 
@@ -172,11 +172,11 @@ final class VirtualSocketImpl extends SocketImpl {
         if (closed) {
             throw new SocketException("Socket closed");
         }
-        Stream made = stream;
-        if (made == null) {
+        Stream current = stream;
+        if (current == null) {
             throw new SocketException("Socket is not connected");
         }
-        return made;
+        return current;
     }
 
     // ---- I/O
@@ -193,15 +193,15 @@ final class VirtualSocketImpl extends SocketImpl {
             if (closed) {
                 throw new SocketException("Socket closed");
             }
-            if (inputShut || ended == CloseCause.END_OF_STREAM) {
+            if (inputShut || closeCause == CloseCause.END_OF_STREAM) {
                 return -1;
             }
-            if (ended != null) {
-                if (ended != CloseCause.RESET && told) {
+            if (closeCause != null) {
+                if (closeCause != CloseCause.RESET && errorReported) {
                     return -1;
                 }
-                told = true;
-                throw new SocketException(text(ended));
+                errorReported = true;
+                throw new SocketException(text(closeCause));
             }
             if (!changed.await(untilNs)) {
                 throw new SocketTimeoutException("Read timed out");
@@ -215,19 +215,19 @@ final class VirtualSocketImpl extends SocketImpl {
 
     private void write(byte[] bytes, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, bytes.length);
-        Stream made = connected();
+        Stream current = connected();
         if (outputShut) {
             throw new SocketException("Socket output is shutdown");
         }
-        if (ended != null) {
-            boolean first = !told;
-            told = true;
-            if (first && ended == CloseCause.END_OF_STREAM) {
+        if (closeCause != null) {
+            boolean first = !errorReported;
+            errorReported = true;
+            if (first && closeCause == CloseCause.END_OF_STREAM) {
                 return; // the first write after the peer's close succeeds, as in TCP
             }
-            throw new SocketException(first ? text(ended) : "Broken pipe");
+            throw new SocketException(first ? text(closeCause) : "Broken pipe");
         }
-        made.write(bytes, offset, length);
+        current.write(bytes, offset, length);
     }
 
     private static String text(CloseCause cause) {
@@ -298,14 +298,14 @@ final class VirtualSocketImpl extends SocketImpl {
     }
 
     private void keepAlive() {
-        Stream made = stream;
-        if (made == null) {
+        Stream current = stream;
+        if (current == null) {
             return;
         }
         if (Boolean.TRUE.equals(options.get(SO_KEEPALIVE))) {
-            made.keepAlive(0);
+            current.keepAlive(0);
         } else {
-            made.keepAlive(0, 0, 0);
+            current.keepAlive(0, 0, 0);
         }
     }
 

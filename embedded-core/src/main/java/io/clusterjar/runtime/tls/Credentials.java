@@ -30,10 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     static Credentials read(KeyFiles files) throws IOException, GeneralSecurityException {
-        List<X509Certificate> chain =
-                reading(files.certificate(), () -> Pem.certificates(Path.of(files.certificate())));
-        PrivateKey key = reading(files.key(), () -> Pem.key(Path.of(files.key()), files.password()));
-        if (!areOfEachOther(chain.get(0).getPublicKey(), key)) {
+        List<X509Certificate> chain = load(files.certificate(), () -> Pem.certificates(Path.of(files.certificate())));
+        PrivateKey key = load(files.key(), () -> Pem.key(Path.of(files.key()), files.password()));
+        if (!isKeyPair(chain.get(0).getPublicKey(), key)) {
             throw new KeyManagementException(
                     "Private key " + files.key() + " does not match the certificate " + files.certificate());
         }
@@ -43,15 +42,15 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     /**
      * Completes a lone leaf certificate with its issuers from {@code candidates}, as OpenSSL does from its trust store.
      */
-    Credentials vouchedForBy(Collection<X509Certificate> known) {
+    Credentials withIssuers(Collection<X509Certificate> candidates) {
         if (chain.size() > 1) {
             return this;
         }
         List<X509Certificate> all = new ArrayList<>(chain);
-        X509Certificate next = issuer(all.get(0), known);
+        X509Certificate next = issuer(all.get(0), candidates);
         while (next != null && !all.contains(next)) { // a root is its own issuer
             all.add(next);
-            next = issuer(next, known);
+            next = issuer(next, candidates);
         }
         return new Credentials(key, List.copyOf(all));
     }
@@ -74,8 +73,8 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         return path;
     }
 
-    private static @Nullable X509Certificate issuer(X509Certificate issued, Collection<X509Certificate> known) {
-        for (X509Certificate each : known) {
+    private static @Nullable X509Certificate issuer(X509Certificate issued, Collection<X509Certificate> candidates) {
+        for (X509Certificate each : candidates) {
             if (each.getSubjectX500Principal().equals(issued.getIssuerX500Principal()) && hasSigned(each, issued)) {
                 return each;
             }
@@ -93,8 +92,8 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /** Checks the pair with a test signature. For uncommon algorithms, compares only the algorithm names. */
-    private static boolean areOfEachOther(PublicKey shown, PrivateKey key) throws GeneralSecurityException {
-        if (!key.getAlgorithm().equals(shown.getAlgorithm())) {
+    private static boolean isKeyPair(PublicKey publicKey, PrivateKey key) throws GeneralSecurityException {
+        if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             return false;
         }
         String algorithm =
@@ -110,18 +109,18 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         Signature signature = Signature.getInstance(algorithm);
         signature.initSign(key);
         byte[] signed = signature.sign();
-        signature.initVerify(shown);
+        signature.initVerify(publicKey);
         return signature.verify(signed);
     }
 
-    interface Reading<T> {
+    interface Loader<T> {
         T read() throws IOException, GeneralSecurityException;
     }
 
     /** Runs {@code reader} and adds the file name to any failure. */
-    static <T> T reading(String file, Reading<T> reading) throws IOException, GeneralSecurityException {
+    static <T> T load(String file, Loader<T> reader) throws IOException, GeneralSecurityException {
         try {
-            return reading.read();
+            return reader.read();
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw new IOException(file + ": " + e, e);
         }
@@ -129,7 +128,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
 
     /** Returns a context that presents these credentials and trusts the given CAs. */
     public SSLContext context(Collection<X509Certificate> trusted) {
-        return context(new KeyManager[] {new Shown(this)}, trusted);
+        return context(new KeyManager[] {new SingleKeyManager(this)}, trusted);
     }
 
     /** Returns a context for a client that presents no certificate. */
@@ -166,15 +165,15 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /** Presents the credentials to any peer that supports their key algorithm. */
-    private static final class Shown extends X509ExtendedKeyManager {
+    private static final class SingleKeyManager extends X509ExtendedKeyManager {
         private static final String ALIAS = "own";
 
-        private final Credentials own;
+        private final Credentials credentials;
         private final String algorithm;
 
-        Shown(Credentials own) {
-            this.own = own;
-            algorithm = own.key.getAlgorithm();
+        SingleKeyManager(Credentials credentials) {
+            this.credentials = credentials;
+            algorithm = credentials.key.getAlgorithm();
         }
 
         /** Matches a key type, which may have the signer's algorithm as a suffix, as in {@code EC_RSA}. */
@@ -223,12 +222,12 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
 
         @Override
         public X509Certificate[] getCertificateChain(String alias) {
-            return own.chain.toArray(new X509Certificate[0]);
+            return credentials.chain.toArray(new X509Certificate[0]);
         }
 
         @Override
         public PrivateKey getPrivateKey(String alias) {
-            return own.key;
+            return credentials.key;
         }
     }
 }

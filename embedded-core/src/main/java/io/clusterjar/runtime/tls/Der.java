@@ -63,7 +63,7 @@ final class Der {
         return element(INTEGER, value.toByteArray());
     }
 
-    static byte[] yes() {
+    static byte[] booleanTrue() {
         return element(BOOLEAN, new byte[] {(byte) 0xFF});
     }
 
@@ -101,7 +101,7 @@ final class Der {
     }
 
     /** Encodes an object identifier, such as {@code 2.5.29.17}. */
-    static byte[] id(String dotted) {
+    static byte[] oid(String dotted) {
         String[] numbers = dotted.split("\\.");
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(Integer.parseInt(numbers[0]) * 40 + Integer.parseInt(numbers[1]));

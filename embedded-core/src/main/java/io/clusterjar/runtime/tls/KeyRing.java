@@ -80,8 +80,8 @@ public final class KeyRing {
      * @param hosts the names and addresses at which clients reach the nodes
      * @throws UncheckedIOException if the files cannot be written
      */
-    public static KeyRing make(Collection<String> hosts) {
-        Authority authority = new Authority("clusterjar authority");
+    public static KeyRing generate(Collection<String> hosts) {
+        CertificateAuthority authority = new CertificateAuthority("clusterjar authority");
         Credentials server = authority.issue("clusterjar node", hosts);
         Credentials client = authority.issue("clusterjar client", List.of());
         try {
@@ -145,18 +145,18 @@ public final class KeyRing {
     public Path keyStore() {
         return store("keystore.p12", store -> {
             if (client != null) {
-                X509Certificate[] chain = client.vouchedForBy(trusted).chain().toArray(new X509Certificate[0]);
+                X509Certificate[] chain = client.withIssuers(trusted).chain().toArray(new X509Certificate[0]);
                 store.setKeyEntry("client", client.key(), STORE_PASSWORD.toCharArray(), chain);
             }
         });
     }
 
-    private interface Filling {
-        void fill(KeyStore store) throws GeneralSecurityException;
+    private interface StorePopulator {
+        void populate(KeyStore store) throws GeneralSecurityException;
     }
 
     /** Writes a store atomically, unless it exists. */
-    private synchronized Path store(String name, Filling filling) {
+    private synchronized Path store(String name, StorePopulator populator) {
         Path file = directory.resolve(name);
         if (Files.exists(file)) {
             return file;
@@ -164,12 +164,12 @@ public final class KeyRing {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
-            filling.fill(store);
-            Path draft = Files.createTempFile(directory, name, null);
-            try (OutputStream out = Files.newOutputStream(draft)) {
+            populator.populate(store);
+            Path temporary = Files.createTempFile(directory, name, null);
+            try (OutputStream out = Files.newOutputStream(temporary)) {
                 store.store(out, STORE_PASSWORD.toCharArray());
             }
-            return Files.move(draft, deletedAtExit(file), StandardCopyOption.ATOMIC_MOVE);
+            return Files.move(temporary, deletedAtExit(file), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write the key store: " + e, e);
         } catch (GeneralSecurityException e) {

@@ -84,7 +84,7 @@ public final class Pem {
                     return key(block.bytes);
                 }
                 case "RSA PRIVATE KEY" -> {
-                    return key(wrapped(Der.sequence(Der.id(RSA), Der.element(5)), block.bytes));
+                    return key(toPkcs8(Der.sequence(Der.oid(RSA), Der.element(5)), block.bytes));
                 }
                 case "EC PRIVATE KEY" -> {
                     byte[] content = Objects.requireNonNull(Der.find(block.bytes, Der.SEQUENCE));
@@ -92,10 +92,10 @@ public final class Pem {
                     if (curve == null) {
                         throw new IOException("the EC private key does not specify its curve");
                     }
-                    return key(wrapped(Der.sequence(Der.id(ELLIPTIC), curve), block.bytes));
+                    return key(toPkcs8(Der.sequence(Der.oid(ELLIPTIC), curve), block.bytes));
                 }
                 case "ENCRYPTED PRIVATE KEY" -> {
-                    return key(decrypted(block.bytes, password));
+                    return key(decrypt(block.bytes, password));
                 }
                 default -> {} // certificates, parameters
             }
@@ -104,11 +104,11 @@ public final class Pem {
     }
 
     /** Wraps a PKCS#1 or SEC1 key in PKCS#8. */
-    private static byte[] wrapped(byte[] algorithm, byte[] key) {
+    private static byte[] toPkcs8(byte[] algorithm, byte[] key) {
         return Der.sequence(Der.integer(BigInteger.ZERO), algorithm, Der.octets(key));
     }
 
-    private static byte[] decrypted(byte[] bytes, String password) throws IOException, GeneralSecurityException {
+    private static byte[] decrypt(byte[] bytes, String password) throws IOException, GeneralSecurityException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);
         String named = info.getAlgName();
         // PBES2 names the actual algorithm in its parameters.

@@ -16,7 +16,7 @@ final class TlsBuffers {
     private ByteBuffer encrypted = ByteBuffer.allocate(RECORD_BYTES);
 
     /** Wraps received bytes. Reuses the wrapper, because a loop reads all sockets into one array. */
-    ByteBuffer reading(byte[] bytes, int offset, int length) {
+    ByteBuffer wrap(byte[] bytes, int offset, int length) {
         if (incoming.array() != bytes) {
             incoming = ByteBuffer.wrap(bytes);
         }
@@ -29,7 +29,7 @@ final class TlsBuffers {
         return plain.clear();
     }
 
-    ByteBuffer largerPlain() {
+    ByteBuffer growPlain() {
         plain = ByteBuffer.allocate(plain.capacity() * 2);
         return plain;
     }
@@ -45,11 +45,11 @@ final class TlsBuffers {
     }
 
     /** Returns true if the last wrap produced no output. */
-    boolean saidNothing() {
+    boolean isEncryptedEmpty() {
         return encrypted.position() == 0;
     }
 
-    ByteBuffer largerEncrypted() {
+    ByteBuffer growEncrypted() {
         encrypted = ByteBuffer.allocate(encrypted.capacity() * 2);
         return encrypted;
     }

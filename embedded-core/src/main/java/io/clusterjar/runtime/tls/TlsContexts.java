@@ -26,9 +26,9 @@ public final class TlsContexts {
     private static final List<String> KNOWN_PROTOCOLS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
 
     private final TlsSettings settings;
-    private final List<FileTime> stamps;
-    private final SSLContext accepting;
-    private final SSLContext connecting;
+    private final List<FileTime> modificationTimes;
+    private final SSLContext serverContext;
+    private final SSLContext clientContext;
     private final SSLParameters parameters;
 
     /**
@@ -41,32 +41,33 @@ public final class TlsContexts {
         check(settings);
         try {
             List<X509Certificate> trusted = trusted(settings.caFile(), settings.caDirectory());
-            accepting =
-                    Credentials.read(settings.server()).vouchedForBy(trusted).context(trusted);
+            serverContext =
+                    Credentials.read(settings.server()).withIssuers(trusted).context(trusted);
             KeyFiles client = settings.client();
-            connecting = client.certificate().isEmpty() || client.key().isEmpty()
-                    ? accepting
-                    : Credentials.read(client).vouchedForBy(trusted).context(trusted);
-            stamps = stamps(settings);
+            clientContext = client.certificate().isEmpty() || client.key().isEmpty()
+                    ? serverContext
+                    : Credentials.read(client).withIssuers(trusted).context(trusted);
+            modificationTimes = modificationTimes(settings);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        SSLSessionContext sessions = accepting.getServerSessionContext();
+        SSLSessionContext sessions = serverContext.getServerSessionContext();
         sessions.setSessionCacheSize(settings.sessions().size());
         sessions.setSessionTimeout(settings.sessions().timeoutS());
-        parameters = parameters(settings, accepting.getSupportedSSLParameters(), accepting.getDefaultSSLParameters());
+        parameters = parameters(
+                settings, serverContext.getSupportedSSLParameters(), serverContext.getDefaultSSLParameters());
     }
 
     /** Returns true if the settings are equal and their files have not been modified since loading. */
-    public boolean areOf(TlsSettings wanted) {
+    public boolean isCurrentFor(TlsSettings requested) {
         try {
-            return settings.equals(wanted) && stamps.equals(stamps(wanted));
+            return settings.equals(requested) && modificationTimes.equals(modificationTimes(requested));
         } catch (IOException e) {
             return false; // reloading reports the error
         }
     }
 
-    private static List<FileTime> stamps(TlsSettings settings) throws IOException {
+    private static List<FileTime> modificationTimes(TlsSettings settings) throws IOException {
         List<FileTime> times = new ArrayList<>();
         List<String> files = Stream.of(
                         settings.server().certificate(),
@@ -91,8 +92,10 @@ public final class TlsContexts {
         if (settings.server().key().isEmpty()) {
             throw new IllegalArgumentException("No tls-key-file configured!");
         }
-        boolean asksOthers = settings.clients() != TlsSettings.Clients.UNKNOWN || settings.connects();
-        if (asksOthers && settings.caFile().isEmpty() && settings.caDirectory().isEmpty()) {
+        boolean verifiesPeers = settings.clientAuth() != TlsSettings.ClientAuth.NONE || settings.outgoing();
+        if (verifiesPeers
+                && settings.caFile().isEmpty()
+                && settings.caDirectory().isEmpty()) {
             throw new IllegalArgumentException("Either tls-ca-cert-file or tls-ca-cert-dir must be specified when "
                     + "tls-cluster, tls-replication or tls-auth-clients are enabled!");
         }
@@ -103,10 +106,10 @@ public final class TlsContexts {
             throws IOException, GeneralSecurityException {
         List<X509Certificate> all = new ArrayList<>();
         if (!caFile.isEmpty()) {
-            all.addAll(Credentials.reading(caFile, () -> Pem.certificates(Path.of(caFile))));
+            all.addAll(Credentials.load(caFile, () -> Pem.certificates(Path.of(caFile))));
         }
         if (!caDirectory.isEmpty()) {
-            all.addAll(Credentials.reading(caDirectory, () -> inDirectory(caDirectory)));
+            all.addAll(Credentials.load(caDirectory, () -> inDirectory(caDirectory)));
         }
         return all;
     }
@@ -127,25 +130,27 @@ public final class TlsContexts {
         return all;
     }
 
-    private static SSLParameters parameters(TlsSettings settings, SSLParameters supported, SSLParameters usual) {
-        usual.setProtocols(protocols(settings.protocols().isEmpty() ? PROTOCOLS : settings.protocols()));
+    private static SSLParameters parameters(TlsSettings settings, SSLParameters supported, SSLParameters defaults) {
+        defaults.setProtocols(protocols(settings.protocols().isEmpty() ? PROTOCOLS : settings.protocols()));
         if (!settings.ciphers().isEmpty() || !settings.cipherSuites().isEmpty()) {
-            CipherChoice choice = new CipherChoice(supported.getCipherSuites());
-            CipherChoice byDefault = new CipherChoice(usual.getCipherSuites());
+            CipherSelector choice = new CipherSelector(supported.getCipherSuites());
+            CipherSelector byDefault = new CipherSelector(defaults.getCipherSuites());
             List<String> suites = new ArrayList<>(
-                    settings.cipherSuites().isEmpty() ? byDefault.all(true) : choice.newer(settings.cipherSuites()));
-            suites.addAll(settings.ciphers().isEmpty() ? byDefault.all(false) : choice.older(settings.ciphers()));
-            usual.setCipherSuites(suites.toArray(new String[0]));
+                    settings.cipherSuites().isEmpty()
+                            ? byDefault.all(true)
+                            : choice.selectTls13(settings.cipherSuites()));
+            suites.addAll(settings.ciphers().isEmpty() ? byDefault.all(false) : choice.selectTls12(settings.ciphers()));
+            defaults.setCipherSuites(suites.toArray(new String[0]));
         }
-        usual.setUseCipherSuitesOrder(settings.ownOrder());
-        return usual;
+        defaults.setUseCipherSuitesOrder(settings.preferServerCiphers());
+        return defaults;
     }
 
-    private static String[] protocols(String wanted) {
+    private static String[] protocols(String requested) {
         List<String> chosen = new ArrayList<>();
-        for (String word : wanted.split(" ", -1)) {
+        for (String token : requested.split(" ", -1)) {
             KNOWN_PROTOCOLS.stream()
-                    .filter(known -> known.toLowerCase(Locale.ROOT).equals(word.toLowerCase(Locale.ROOT)))
+                    .filter(known -> known.toLowerCase(Locale.ROOT).equals(token.toLowerCase(Locale.ROOT)))
                     .findFirst()
                     .ifPresentOrElse(chosen::add, () -> {
                         throw new IllegalArgumentException("Invalid tls-protocols specified. Use a combination of "
@@ -155,20 +160,20 @@ public final class TlsContexts {
         return chosen.toArray(new String[0]);
     }
 
-    SSLEngine engineToAccept() {
-        SSLEngine engine = accepting.createSSLEngine();
+    SSLEngine newServerEngine() {
+        SSLEngine engine = serverContext.createSSLEngine();
         engine.setUseClientMode(false);
         engine.setSSLParameters(parameters);
-        if (settings.clients() == TlsSettings.Clients.KNOWN) {
+        if (settings.clientAuth() == TlsSettings.ClientAuth.REQUIRED) {
             engine.setNeedClientAuth(true);
-        } else if (settings.clients() == TlsSettings.Clients.EITHER) {
+        } else if (settings.clientAuth() == TlsSettings.ClientAuth.OPTIONAL) {
             engine.setWantClientAuth(true);
         }
         return engine;
     }
 
-    SSLEngine engineToConnect(String host, int port) {
-        SSLEngine engine = connecting.createSSLEngine(host, port);
+    SSLEngine newClientEngine(String host, int port) {
+        SSLEngine engine = clientContext.createSSLEngine(host, port);
         engine.setUseClientMode(true);
         engine.setSSLParameters(parameters);
         return engine;

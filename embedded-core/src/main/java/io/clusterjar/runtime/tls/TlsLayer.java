@@ -10,31 +10,31 @@ import java.util.function.Function;
 public final class TlsLayer {
     private final TlsContexts contexts;
     private final TlsBuffers buffers = new TlsBuffers();
-    private final Aside aside;
+    private final BackgroundExecutor executor;
 
     /** Creates a layer that runs handshake computations on {@code executor}. */
-    public TlsLayer(TlsContexts contexts, Aside aside) {
+    public TlsLayer(TlsContexts contexts, BackgroundExecutor executor) {
         this.contexts = contexts;
-        this.aside = aside;
+        this.executor = executor;
     }
 
     /** Wraps an accepted stream, and returns the handler for the underlying stream. */
     public StreamHandler accept(Stream stream, Net.StreamAcceptor acceptor) {
-        TlsStream secured = new TlsStream(contexts.engineToAccept(), buffers, aside);
-        secured.over(stream);
-        secured.handledBy(acceptor.onAccept(secured));
+        TlsStream secured = new TlsStream(contexts.newServerEngine(), buffers, executor);
+        secured.setDelegate(stream);
+        secured.setHandler(acceptor.onAccept(secured));
         return secured;
     }
 
     /**
      * Opens a TLS stream.
      *
-     * @param opening opens the underlying stream with the given handler
+     * @param connector opens the underlying stream with the given handler
      */
-    public Stream connect(Address to, StreamHandler handler, Function<StreamHandler, Stream> opening) {
-        TlsStream secured = new TlsStream(contexts.engineToConnect(to.host(), to.port()), buffers, aside);
-        secured.handledBy(handler);
-        secured.over(opening.apply(secured));
+    public Stream connect(Address to, StreamHandler handler, Function<StreamHandler, Stream> connector) {
+        TlsStream secured = new TlsStream(contexts.newClientEngine(to.host(), to.port()), buffers, executor);
+        secured.setHandler(handler);
+        secured.setDelegate(connector.apply(secured));
         return secured;
     }
 }

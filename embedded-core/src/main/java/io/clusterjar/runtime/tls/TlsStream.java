@@ -1,7 +1,7 @@
 package io.clusterjar.runtime.tls;
 
 import io.clusterjar.base.LazyLogger;
-import io.clusterjar.base.Warnings;
+import io.clusterjar.base.SafeLog;
 import io.clusterjar.net.CloseCause;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
@@ -23,41 +23,42 @@ import org.jspecify.annotations.Nullable;
  * <p>While the handshake's delegated tasks run, a background thread owns the engine. Input, output and the end of the
  * stream are deferred until they finish.
  */
-final class TlsStream extends StreamOver implements StreamHandler {
+final class TlsStream extends ForwardingStream implements StreamHandler {
     private static final Logger LOG = LazyLogger.of(TlsStream.class);
     /** The maximum plaintext of one record. */
     private static final int RECORD_CONTENT_BYTES = 16 * 1024;
     /** The only protocol with legitimate post-handshake messages. In older ones they mean renegotiation. */
-    private static final String NEWEST = "TLSv1.3";
+    private static final String TLS_1_3 = "TLSv1.3";
 
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final SSLEngine engine;
     private final TlsBuffers buffers;
-    private final Aside aside;
+    private final BackgroundExecutor executor;
     private @Nullable StreamHandler handler;
 
     /** Received bytes not yet decrypted, in write mode, or null. */
-    private @Nullable ByteBuffer rest;
+    private @Nullable ByteBuffer pendingInput;
     /** Data written before it could be encrypted, or null. */
-    private @Nullable ByteArrayOutputStream early;
+    private @Nullable ByteArrayOutputStream pendingOutput;
 
     private boolean open = true;
     private boolean established;
     /** True while a background thread owns the engine. */
     private boolean busy;
-    private boolean wanted = true;
-    /** The cause, if the underlying stream ended while the engine was busy. */
-    private @Nullable CloseCause ended;
 
-    TlsStream(SSLEngine engine, TlsBuffers buffers, Aside aside) {
+    private boolean readEnabled = true;
+    /** The cause, if the underlying stream ended while the engine was busy. */
+    private @Nullable CloseCause deferredClose;
+
+    TlsStream(SSLEngine engine, TlsBuffers buffers, BackgroundExecutor executor) {
         this.engine = engine;
         this.buffers = buffers;
-        this.aside = aside;
+        this.executor = executor;
     }
 
-    void handledBy(StreamHandler wanted) {
-        handler = wanted;
+    void setHandler(StreamHandler newHandler) {
+        handler = newHandler;
     }
 
     private StreamHandler handler() {
@@ -70,7 +71,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
     public void onOpen(Stream stream) {
         try {
             engine.beginHandshake();
-            advance(NOTHING);
+            advance(EMPTY);
         } catch (SSLException e) {
             fail(e);
         }
@@ -80,24 +81,24 @@ final class TlsStream extends StreamOver implements StreamHandler {
     @Override
     public void onData(Stream stream, byte[] bytes, int offset, int length) {
         try {
-            if (busy || rest != null) {
-                keep(ByteBuffer.wrap(bytes, offset, length));
-                goOn();
+            if (busy || pendingInput != null) {
+                bufferInput(ByteBuffer.wrap(bytes, offset, length));
+                processBufferedInput();
             } else {
-                ByteBuffer in = buffers.reading(bytes, offset, length);
+                ByteBuffer in = buffers.wrap(bytes, offset, length);
                 advance(in);
-                keep(in);
+                bufferInput(in);
             }
         } catch (OutOfMemoryError e) {
-            giveUp(e);
+            abort(e);
         }
     }
 
-    private void keep(ByteBuffer in) {
+    private void bufferInput(ByteBuffer in) {
         if (!open || !in.hasRemaining()) {
             return;
         }
-        ByteBuffer before = rest;
+        ByteBuffer before = pendingInput;
         if (before == null || before.remaining() < in.remaining()) {
             int kept = before == null ? 0 : before.position();
             ByteBuffer larger = ByteBuffer.allocate(Math.max(RECORD_CONTENT_BYTES / 16, (kept + in.remaining()) * 2));
@@ -105,34 +106,34 @@ final class TlsStream extends StreamOver implements StreamHandler {
                 larger.put(before.flip());
             }
             before = larger;
-            rest = larger;
+            pendingInput = larger;
         }
         before.put(in);
     }
 
     /** Processes the buffered input, unless the engine is busy. */
-    private void goOn() {
+    private void processBufferedInput() {
         if (busy || !open) {
             return;
         }
-        ByteBuffer kept = rest;
+        ByteBuffer kept = pendingInput;
         if (kept == null) {
-            advance(NOTHING);
+            advance(EMPTY);
             return;
         }
         kept.flip();
         advance(kept);
-        rest = kept.hasRemaining() && open ? kept.compact() : null;
+        pendingInput = kept.hasRemaining() && open ? kept.compact() : null;
     }
 
     /** Drives the engine until it needs more input. */
     private void advance(ByteBuffer in) {
         try {
-            HandshakeStatus wanted = engine.getHandshakeStatus();
-            while (open && wanted != null) {
-                wanted = switch (wanted) {
-                    case NEED_TASK -> workAside();
-                    case NEED_WRAP -> encrypt(NOTHING);
+            HandshakeStatus status = engine.getHandshakeStatus();
+            while (open && status != null) {
+                status = switch (status) {
+                    case NEED_TASK -> runDelegatedTasks();
+                    case NEED_WRAP -> encrypt(EMPTY);
                     case NEED_UNWRAP_AGAIN -> decrypt(in);
                     default -> in.hasRemaining() ? decrypt(in) : null;
                 };
@@ -142,62 +143,63 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    private @Nullable HandshakeStatus workAside() {
+    private @Nullable HandshakeStatus runDelegatedTasks() {
         busy = true;
-        beneath().receive(false); // so that end of stream is seen only after earlier requests have been answered
-        aside.run(
+        delegate()
+                .setReadEnabled(false); // so that end of stream is seen only after earlier requests have been answered
+        executor.run(
                 () -> {
                     for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
                         task.run();
                     }
                 },
-                this::backFromAside);
+                this::onDelegatedTasksDone);
         return null;
     }
 
-    private void backFromAside(@Nullable Throwable thrown) {
+    private void onDelegatedTasksDone(@Nullable Throwable thrown) {
         busy = false;
         try {
             if (thrown == null) {
-                goOn();
-                sendEarly();
+                processBufferedInput();
+                sendPendingOutput();
             } else {
-                giveUp(thrown);
+                abort(thrown);
             }
             if (!busy && open) {
-                beneath().receive(wanted);
+                delegate().setReadEnabled(readEnabled);
             }
-            if (!busy && ended != null) {
-                onClose(beneath(), ended);
+            if (!busy && deferredClose != null) {
+                onClose(delegate(), deferredClose);
             }
         } catch (OutOfMemoryError e) {
-            giveUp(e);
+            abort(e);
         }
     }
 
     /** Resets the stream after an error that left the engine in an unknown state. */
-    private void giveUp(Throwable cause) {
+    private void abort(Throwable cause) {
         if (open) {
             open = false;
-            rest = null;
-            early = null;
-            beneath().reset();
-            Warnings.log(LOG, Level.WARNING, "", beneath(), ": closed the TLS connection after an error", cause);
+            pendingInput = null;
+            pendingOutput = null;
+            delegate().reset();
+            SafeLog.log(LOG, Level.WARNING, "", delegate(), ": closed the TLS connection after an error", cause);
             handler().onClose(this, CloseCause.RESET);
         }
     }
 
-    private interface Work {
-        SSLEngineResult of(SSLEngine engine, ByteBuffer from, ByteBuffer to) throws SSLException;
+    private interface EngineOperation {
+        SSLEngineResult apply(SSLEngine engine, ByteBuffer from, ByteBuffer to) throws SSLException;
     }
 
     /**
      * Runs an engine operation. The engine rethrows unchecked failures of delegated tasks here; they are wrapped so
      * that they end only the stream.
      */
-    private SSLEngineResult work(Work work, ByteBuffer from, ByteBuffer to) throws SSLException {
+    private SSLEngineResult invoke(EngineOperation operation, ByteBuffer from, ByteBuffer to) throws SSLException {
         try {
-            return work.of(engine, from, to);
+            return operation.apply(engine, from, to);
         } catch (RuntimeException e) {
             throw new SSLException("The TLS engine failed", e);
         }
@@ -208,10 +210,10 @@ final class TlsStream extends StreamOver implements StreamHandler {
      */
     private @Nullable HandshakeStatus decrypt(ByteBuffer in) throws SSLException {
         ByteBuffer plain = buffers.plain();
-        SSLEngineResult result = work(SSLEngine::unwrap, in, plain);
+        SSLEngineResult result = invoke(SSLEngine::unwrap, in, plain);
         while (result.getStatus() == Status.BUFFER_OVERFLOW) {
-            plain = buffers.largerPlain();
-            result = work(SSLEngine::unwrap, in, plain);
+            plain = buffers.growPlain();
+            result = invoke(SSLEngine::unwrap, in, plain);
         }
         if (result.getStatus() == Status.BUFFER_UNDERFLOW) {
             return null;
@@ -224,13 +226,13 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
         if (result.getStatus() == Status.CLOSED) {
             // deferred, so that replies to earlier requests are sent first
-            aside.run(() -> {}, nothing -> endInOrder());
+            executor.run(() -> {}, ignored -> onCloseNotify());
             return null;
         }
         HandshakeStatus next = engine.getHandshakeStatus();
         if (established
                 && next != HandshakeStatus.NOT_HANDSHAKING
-                && !engine.getSession().getProtocol().equals(NEWEST)) {
+                && !engine.getSession().getProtocol().equals(TLS_1_3)) {
             throw new SSLException("TLS renegotiation is not supported");
         }
         return next;
@@ -244,10 +246,10 @@ final class TlsStream extends StreamOver implements StreamHandler {
         if (engine.getUseClientMode()) {
             handler().onOpen(this);
         }
-        sendEarly();
+        sendPendingOutput();
     }
 
-    private void endInOrder() {
+    private void onCloseNotify() {
         if (open) {
             close();
             handler().onClose(this, CloseCause.END_OF_STREAM);
@@ -257,33 +259,33 @@ final class TlsStream extends StreamOver implements StreamHandler {
     /** Closes the stream after a handshake or protocol error. */
     private void fail(SSLException cause) {
         if (open) {
-            end(cause);
+            closeWithAlert(cause);
             handler().onClose(this, CloseCause.RESET);
         }
     }
 
-    private void end(SSLException cause) {
-        LOG.log(Level.DEBUG, beneath() + ": TLS with " + remote() + " failed", cause);
-        sayGoodbye();
+    private void closeWithAlert(SSLException cause) {
+        LOG.log(Level.DEBUG, delegate() + ": TLS with " + remote() + " failed", cause);
+        closeOutbound();
         open = false;
-        rest = null;
-        beneath().close();
+        pendingInput = null;
+        delegate().close();
     }
 
     @Override
     public void onClose(Stream stream, CloseCause cause) {
         if (busy) {
-            ended = cause;
+            deferredClose = cause;
         } else if (open) {
             open = false;
-            rest = null;
+            pendingInput = null;
             handler().onClose(this, cause);
         }
     }
 
     @Override
     public void onDrained(Stream stream) {
-        if (open && early == null) {
+        if (open && pendingOutput == null) {
             handler().onDrained(this);
         }
     }
@@ -295,11 +297,11 @@ final class TlsStream extends StreamOver implements StreamHandler {
         if (!open) {
             return;
         }
-        if (!established || busy || early != null) {
-            if (early == null) {
-                early = new ByteArrayOutputStream(length);
+        if (!established || busy || pendingOutput != null) {
+            if (pendingOutput == null) {
+                pendingOutput = new ByteArrayOutputStream(length);
             }
-            early.write(bytes, offset, length);
+            pendingOutput.write(bytes, offset, length);
             return;
         }
         try {
@@ -311,22 +313,22 @@ final class TlsStream extends StreamOver implements StreamHandler {
                     int before = content.remaining(); // unchanged if the engine sends a key update first
                     if (encrypt(content) != HandshakeStatus.NEED_WRAP
                             && content.remaining() == before
-                            && buffers.saidNothing()) {
+                            && buffers.isEncryptedEmpty()) {
                         throw new SSLException("The TLS engine cannot write in its current state");
                     }
                 }
             }
         } catch (SSLException e) {
-            end(e);
+            closeWithAlert(e);
             // never call the handler from inside write
-            aside.run(() -> {}, nothing -> handler().onClose(this, CloseCause.RESET));
+            executor.run(() -> {}, ignored -> handler().onClose(this, CloseCause.RESET));
         }
     }
 
-    private void sendEarly() {
-        ByteArrayOutputStream waiting = early;
+    private void sendPendingOutput() {
+        ByteArrayOutputStream waiting = pendingOutput;
         if (waiting != null && established && !busy && open) {
-            early = null;
+            pendingOutput = null;
             write(waiting.toByteArray(), 0, waiting.size());
         }
     }
@@ -336,12 +338,12 @@ final class TlsStream extends StreamOver implements StreamHandler {
      */
     private @Nullable HandshakeStatus encrypt(ByteBuffer content) throws SSLException {
         ByteBuffer encrypted = buffers.encrypted();
-        SSLEngineResult result = work(SSLEngine::wrap, content, encrypted);
+        SSLEngineResult result = invoke(SSLEngine::wrap, content, encrypted);
         while (result.getStatus() == Status.BUFFER_OVERFLOW) {
-            encrypted = buffers.largerEncrypted();
-            result = work(SSLEngine::wrap, content, encrypted);
+            encrypted = buffers.growEncrypted();
+            result = invoke(SSLEngine::wrap, content, encrypted);
         }
-        beneath().write(encrypted.array(), 0, encrypted.position());
+        delegate().write(encrypted.array(), 0, encrypted.position());
         if (result.getHandshakeStatus() == HandshakeStatus.FINISHED) {
             establish();
         }
@@ -354,20 +356,20 @@ final class TlsStream extends StreamOver implements StreamHandler {
 
     @Override
     public long queuedBytes() {
-        return beneath().queuedBytes() + (early == null ? 0 : early.size());
+        return delegate().queuedBytes() + (pendingOutput == null ? 0 : pendingOutput.size());
     }
 
     // ---- closing
 
     /** Sends {@code close_notify} or the pending alert. */
-    private void sayGoodbye() {
+    private void closeOutbound() {
         engine.closeOutbound();
         try {
-            while (!engine.isOutboundDone() && encrypt(NOTHING) == HandshakeStatus.NEED_WRAP) {
+            while (!engine.isOutboundDone() && encrypt(EMPTY) == HandshakeStatus.NEED_WRAP) {
                 continue;
             }
         } catch (SSLException | OutOfMemoryError e) {
-            LOG.log(Level.DEBUG, beneath() + ": TLS with " + remote() + " did not shut down cleanly", e);
+            LOG.log(Level.DEBUG, delegate() + ": TLS with " + remote() + " did not shut down cleanly", e);
         }
     }
 
@@ -375,11 +377,11 @@ final class TlsStream extends StreamOver implements StreamHandler {
     public void close() {
         if (open) {
             if (established && !busy) {
-                sayGoodbye();
+                closeOutbound();
             }
             open = false;
-            rest = null;
-            beneath().close();
+            pendingInput = null;
+            delegate().close();
         }
     }
 
@@ -390,13 +392,13 @@ final class TlsStream extends StreamOver implements StreamHandler {
             close();
         }
         open = false;
-        beneath().closeNow();
+        delegate().closeNow();
     }
 
     @Override
     public void reset() {
         open = false;
-        beneath().reset();
+        delegate().reset();
     }
 
     @Override
@@ -405,8 +407,8 @@ final class TlsStream extends StreamOver implements StreamHandler {
     }
 
     @Override
-    public void receive(boolean isWanted) {
-        wanted = isWanted;
-        beneath().receive(wanted && !busy);
+    public void setReadEnabled(boolean enabled) {
+        readEnabled = enabled;
+        delegate().setReadEnabled(readEnabled && !busy);
     }
 }

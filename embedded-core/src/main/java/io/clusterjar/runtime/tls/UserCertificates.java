@@ -29,14 +29,14 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
     public KeyRing read() {
         try {
             List<X509Certificate> authorities = TlsContexts.trusted(caFile, caDirectory);
-            Credentials node = Credentials.read(server).vouchedForBy(authorities);
+            Credentials node = Credentials.read(server).withIssuers(authorities);
             List<X509Certificate> trusted = new ArrayList<>(authorities);
             boolean isNodeTrusted = node.isTrustedBy(authorities);
             if (!isNodeTrusted) { // the configured CAs only sign client certificates
                 trusted.add(node.chain().get(node.chain().size() - 1));
             }
             KeyFiles files = outgoing();
-            Credentials presented = Credentials.read(files).vouchedForBy(authorities);
+            Credentials presented = Credentials.read(files).withIssuers(authorities);
             boolean isAccepted = presented.isTrustedBy(authorities) && allowsClientAuth(presented);
             return KeyRing.of(
                     trusted,

@@ -1,6 +1,6 @@
 package io.clusterjar.sentinel.brain;
 
-import io.clusterjar.base.LiteralAddress;
+import io.clusterjar.base.IpLiterals;
 import java.util.Locale;
 
 /**
@@ -15,20 +15,20 @@ public record InstanceAddress(String hostname, String ip, int port) {
 
     /** Returns true for an IP literal. An IPv6 address may have a {@code %} zone suffix. */
     public static boolean isLiteral(String host) {
-        int way = host.indexOf(':') < 0 ? -1 : host.indexOf('%');
-        return LiteralAddress.isLiteral(way < 0 ? host : host.substring(0, way));
+        int zone = host.indexOf(':') < 0 ? -1 : host.indexOf('%');
+        return IpLiterals.isLiteral(zone < 0 ? host : host.substring(0, zone));
     }
 
-    boolean isAt(InstanceAddress other) {
+    boolean hasSameIpAndPort(InstanceAddress other) {
         return port == other.port && ip.equalsIgnoreCase(other.ip);
     }
 
-    boolean isAtOrNamed(InstanceAddress other) {
+    boolean matchesIpOrHostname(InstanceAddress other) {
         return port == other.port && (ip.equals(other.ip) || hostname.equalsIgnoreCase(other.hostname));
     }
 
     /** Formats {@code host:port}, with brackets around an IPv6 address. */
-    static String text(String host, int port) {
+    static String format(String host, int port) {
         return host.contains(":") ? String.format(Locale.ROOT, "[%s]:%d", host, port) : host + ":" + port;
     }
 }

@@ -9,26 +9,27 @@ import org.jspecify.annotations.Nullable;
  * represent the same sentinel under different masters share a link.
  */
 final class InstanceLink {
-    int users = 1;
+    int refCount = 1;
     /** True if either required connection is missing. */
     boolean disconnected = true;
+
     int pendingCommands;
     /** Pending handshake commands on the Pub/Sub connection. */
-    int pendingGreetings;
+    int pendingHandshakes;
 
     @Nullable
-    Wire commands;
+    SentinelConnection commands;
 
     @Nullable
-    Wire messages;
+    SentinelConnection pubSub;
 
     long commandsSinceMs;
-    long messagesSinceMs;
+    long pubSubSinceMs;
     long lastMessageMs;
     long lastReconnectMs;
 
     /** Time of the oldest ping without a valid reply, or 0. */
-    long unansweredSinceMs;
+    long pingPendingSinceMs;
 
     long lastPingMs;
     long lastValidReplyMs;
@@ -36,73 +37,73 @@ final class InstanceLink {
 
     /** Starts as if a ping were pending, so that a server that is never reached is eventually marked as down. */
     InstanceLink(long nowMs) {
-        beginAnew(nowMs);
+        reset(nowMs);
     }
 
-    void beginAnew(long nowMs) {
-        unansweredSinceMs = nowMs;
+    void reset(long nowMs) {
+        pingPendingSinceMs = nowMs;
         lastPingMs = 0;
         lastValidReplyMs = nowMs;
         lastReplyMs = nowMs;
     }
 
     /** Sends a command. The reply is ignored if {@code instance} has been released meanwhile. */
-    void send(Instance instance, Consumer<RespValue> onReply, String... words) {
-        Wire wire = commands;
-        if (wire == null) {
+    void send(MonitoredInstance instance, Consumer<RespValue> onReply, String... args) {
+        SentinelConnection connection = commands;
+        if (connection == null) {
             throw new IllegalStateException("Not connected to " + instance.name());
         }
         pendingCommands++;
-        wire.send(
+        connection.send(
                 reply -> {
                     pendingCommands--;
-                    if (!instance.isGone) {
+                    if (!instance.released) {
                         onReply.accept(reply);
                     }
                 },
-                words);
+                args);
     }
 
-    void commandsEnded() {
+    void onCommandsClosed() {
         commands = null;
         disconnected = true;
     }
 
-    void messagesEnded() {
-        messages = null;
-        pendingGreetings = 0;
+    void onPubSubClosed() {
+        pubSub = null;
+        pendingHandshakes = 0;
         disconnected = true;
     }
 
     int pending() {
-        return pendingCommands + pendingGreetings;
+        return pendingCommands + pendingHandshakes;
     }
 
     void closeCommands() {
-        Wire wire = commands;
-        if (wire != null) {
+        SentinelConnection connection = commands;
+        if (connection != null) {
             pendingCommands = 0;
-            commandsEnded();
-            wire.close();
+            onCommandsClosed();
+            connection.close();
         }
     }
 
-    void closeMessages() {
-        Wire wire = messages;
-        if (wire != null) {
-            messagesEnded();
-            wire.close();
+    void closePubSub() {
+        SentinelConnection connection = pubSub;
+        if (connection != null) {
+            onPubSubClosed();
+            connection.close();
         }
     }
 
     void close() {
         closeCommands();
-        closeMessages();
+        closePubSub();
     }
 
     /** Releases one reference. The last one closes the link. */
     void release() {
-        if (--users == 0) {
+        if (--refCount == 0) {
             close();
         }
     }

@@ -1,7 +1,7 @@
 package io.clusterjar.sentinel.brain;
 
 /** A replica of a monitored master. */
-public final class KnownReplica extends RedisInstance {
+public final class KnownReplica extends MonitoredServer {
     private final MonitoredMaster master;
     /** True if selected as the new master. */
     boolean promoted;
@@ -35,7 +35,7 @@ public final class KnownReplica extends RedisInstance {
         return announced;
     }
 
-    boolean isOnItsWay() {
+    boolean isReconfiguring() {
         return reconfSent || reconfInProgress;
     }
 

@@ -3,12 +3,12 @@ package io.clusterjar.sentinel.brain;
 import org.jspecify.annotations.Nullable;
 
 /** Another sentinel that monitors the same master. */
-public final class KnownSentinel extends Instance {
+public final class KnownSentinel extends MonitoredInstance {
     private final MonitoredMaster master;
     long lastHelloMs;
-    boolean saysDown;
+    boolean reportsMasterDown;
 
-    long lastAnswerMs;
+    long lastDownReplyMs;
 
     /** The leader that this sentinel voted for. */
     @Nullable
@@ -21,7 +21,7 @@ public final class KnownSentinel extends Instance {
         this.master = master;
         runId = id;
         lastHelloMs = nowMs;
-        lastAnswerMs = nowMs;
+        lastDownReplyMs = nowMs;
     }
 
     @Override

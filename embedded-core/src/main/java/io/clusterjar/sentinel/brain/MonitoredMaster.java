@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A monitored master, with its replicas and the other sentinels that monitor it. */
-public final class MonitoredMaster extends RedisInstance {
-    static final int PRESET_PARALLEL_SYNCS = 1;
+public final class MonitoredMaster extends MonitoredServer {
+    static final int DEFAULT_PARALLEL_SYNCS = 1;
 
     final Map<String, KnownReplica> replicas = new LinkedHashMap<>();
     final Map<String, KnownSentinel> sentinels = new LinkedHashMap<>();
@@ -18,7 +18,7 @@ public final class MonitoredMaster extends RedisInstance {
     // ---- configuration
 
     int quorum;
-    int parallelSyncs = PRESET_PARALLEL_SYNCS;
+    int parallelSyncs = DEFAULT_PARALLEL_SYNCS;
     long failoverTimeoutMs;
     long rebootDownAfterMs;
 
@@ -68,10 +68,10 @@ public final class MonitoredMaster extends RedisInstance {
     @Nullable
     KnownReplica promoted;
 
-    MonitoredMaster(String name, InstanceAddress address, int quorum, SentinelTimes times, long nowMs) {
-        super(name, address, times.of(SentinelTimes.Name.DEFAULT_DOWN_AFTER), nowMs, Role.MASTER);
+    MonitoredMaster(String name, InstanceAddress address, int quorum, SentinelTimings times, long nowMs) {
+        super(name, address, times.of(SentinelTimings.Timing.DEFAULT_DOWN_AFTER), nowMs, Role.MASTER);
         this.quorum = quorum;
-        failoverTimeoutMs = times.of(SentinelTimes.Name.DEFAULT_FAILOVER_TIMEOUT);
+        failoverTimeoutMs = times.of(SentinelTimings.Timing.DEFAULT_FAILOVER_TIMEOUT);
     }
 
     @Override
@@ -122,13 +122,13 @@ public final class MonitoredMaster extends RedisInstance {
     }
 
     /** Sets {@code down-after-milliseconds} for the master, its replicas and its sentinels. */
-    void downAfter(long ms) {
+    void setDownAfter(long ms) {
         downAfterMs = ms;
         replicas.values().forEach(replica -> replica.downAfterMs = ms);
         sentinels.values().forEach(sentinel -> sentinel.downAfterMs = ms);
     }
 
-    void go(FailoverState next, long nowMs) {
+    void setFailoverState(FailoverState next, long nowMs) {
         state = next;
         stateSinceMs = nowMs;
     }
@@ -144,13 +144,13 @@ public final class MonitoredMaster extends RedisInstance {
     /**
      * Clears the replicas, health and failover state. Keeps the leader epoch, so that there is no second vote in it.
      */
-    void beginAnew(boolean forgetSentinels, long nowMs) {
+    void reset(boolean removeSentinels, long nowMs) {
         releaseAll(replicas);
-        if (forgetSentinels) {
+        if (removeSentinels) {
             releaseAll(sentinels);
         }
         link.close();
-        link.beginAnew(nowMs);
+        link.reset(nowMs);
         subjectivelyDown = false;
         objectivelyDown = false;
         scriptKillSent = false;
@@ -168,10 +168,10 @@ public final class MonitoredMaster extends RedisInstance {
         reportedRoleSinceMs = nowMs;
     }
 
-    private static void releaseAll(Map<String, ? extends Instance> instances) {
-        List<Instance> all = new ArrayList<>(instances.values());
+    private static void releaseAll(Map<String, ? extends MonitoredInstance> instances) {
+        List<MonitoredInstance> all = new ArrayList<>(instances.values());
         instances.clear();
-        all.forEach(Instance::release);
+        all.forEach(MonitoredInstance::release);
     }
 
     @Override

@@ -2,15 +2,15 @@ package io.clusterjar.sentinel.brain;
 
 /** A started notification or client reconfiguration script. */
 public interface ScriptProcess {
-    enum End {
-        NOT_YET,
+    enum Status {
+        RUNNING,
         EXITED,
         KILLED
     }
 
     long pid();
 
-    End end();
+    Status status();
 
     /** Returns the exit code, or the signal number if the script was killed. */
     int exitCode();

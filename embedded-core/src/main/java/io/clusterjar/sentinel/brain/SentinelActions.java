@@ -11,9 +11,9 @@ public interface SentinelActions {
     /**
      * Connects to a server.
      *
-     * @param onEnd called if the attempt fails or the connection is lost
+     * @param onClose called if the attempt fails or the connection is lost
      */
-    Wire dial(String ip, int port, Runnable onEnd);
+    SentinelConnection connect(String ip, int port, Runnable onClose);
 
     /** Returns the IP address of a host, or null if it cannot be resolved. */
     @Nullable
@@ -39,7 +39,7 @@ public interface SentinelActions {
     /**
      * Starts a script. A script that cannot be started exits immediately with code 2.
      *
-     * @param words the path and arguments
+     * @param args the path and arguments
      */
-    ScriptProcess run(List<String> words);
+    ScriptProcess run(List<String> args);
 }

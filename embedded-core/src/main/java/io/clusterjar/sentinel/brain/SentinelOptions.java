@@ -12,25 +12,25 @@ public final class SentinelOptions {
             + " Check the deny-scripts-reconfig configuration directive in your Sentinel configuration";
 
     private final SentinelState state;
-    private final Events events;
-    private final SentinelFile file;
+    private final SentinelEvents events;
+    private final SentinelDirectives directives;
 
-    SentinelOptions(SentinelState state, Events events, Roster roster) {
+    SentinelOptions(SentinelState state, SentinelEvents events, InstanceRegistry registry) {
         this.state = state;
         this.events = events;
-        file = new SentinelFile(state, roster);
+        directives = new SentinelDirectives(state, registry);
     }
 
-    public SentinelFile file() {
-        return file;
+    public SentinelDirectives directives() {
+        return directives;
     }
 
     // ---- per-master options
 
-    private static final class Refusal extends RuntimeException {
+    private static final class InvalidOptionException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Refusal(String text) {
+        InvalidOptionException(String text) {
             super(text, null, false, false);
         }
     }
@@ -38,27 +38,27 @@ public final class SentinelOptions {
     /**
      * Sets options in order, without saving the file. Those before an invalid option stay applied.
      *
-     * @param words option names, each followed by its values
+     * @param args option names, each followed by its values
      * @return the error reply, or null on success
      */
-    public @Nullable String set(MonitoredMaster master, List<String> words) {
+    public @Nullable String set(MonitoredMaster master, List<String> args) {
         int at = 0;
-        while (at < words.size()) {
-            String option = words.get(at);
+        while (at < args.size()) {
+            String option = args.get(at);
             int values = option.equalsIgnoreCase("rename-command") ? 2 : 1;
-            if (at + values >= words.size()) {
+            if (at + values >= args.size()) {
                 return unknown(option);
             }
-            List<String> given = words.subList(at + 1, at + 1 + values);
+            List<String> optionValues = args.subList(at + 1, at + 1 + values);
             try {
-                if (!set(master, option, given)) {
+                if (!set(master, option, optionValues)) {
                     return unknown(option);
                 }
-            } catch (Refusal e) {
+            } catch (InvalidOptionException e) {
                 return e.getMessage();
             }
-            String shown = option.equalsIgnoreCase("auth-pass") ? "******" : String.join(" ", given);
-            events.warn("+set", master, events.name(master) + " " + option + " " + shown);
+            String logged = option.equalsIgnoreCase("auth-pass") ? "******" : String.join(" ", optionValues);
+            events.warn("+set", master, events.describe(master) + " " + option + " " + logged);
             at += 1 + values;
         }
         return null;
@@ -71,7 +71,7 @@ public final class SentinelOptions {
     private boolean set(MonitoredMaster master, String option, List<String> values) {
         String value = values.get(0);
         switch (option.toLowerCase(Locale.ROOT)) {
-            case "down-after-milliseconds" -> master.downAfter(number(option, value, 1));
+            case "down-after-milliseconds" -> master.setDownAfter(number(option, value, 1));
             case "failover-timeout" -> master.failoverTimeoutMs = number(option, value, 1);
             case "parallel-syncs" -> master.parallelSyncs = (int) number(option, value, 1);
             case "quorum" -> master.quorum = (int) number(option, value, 1);
@@ -98,38 +98,38 @@ public final class SentinelOptions {
         return value.isEmpty() ? null : value;
     }
 
-    private static long number(String option, String value, long least) {
+    private static long number(String option, String value, long min) {
         byte[] digits = Bytes.latin1(value);
         if (Numbers.isLong(digits, 0, digits.length)) {
             long number = Numbers.parseLong(digits, 0, digits.length);
-            if (number >= least) {
+            if (number >= min) {
                 return number;
             }
         }
         throw invalid(option, value);
     }
 
-    private static Refusal invalid(String option, String value) {
-        return new Refusal("ERR Invalid argument '" + value + "' for SENTINEL SET '" + option + "'");
+    private static InvalidOptionException invalid(String option, String value) {
+        return new InvalidOptionException("ERR Invalid argument '" + value + "' for SENTINEL SET '" + option + "'");
     }
 
-    private @Nullable String script(String path, String what) {
+    private @Nullable String script(String path, String kind) {
         if (state.denyScriptsReconfig) {
-            throw new Refusal(SCRIPTS_DENIED);
+            throw new InvalidOptionException(SCRIPTS_DENIED);
         }
         if (!path.isEmpty() && !state.actions.isExecutable(path)) {
-            throw new Refusal("ERR " + what + " script seems non existing or non executable");
+            throw new InvalidOptionException("ERR " + kind + " script seems non existing or non executable");
         }
         return orNull(path);
     }
 
-    private static void rename(MonitoredMaster master, String option, String before, String after) {
-        if (before.isEmpty() || after.isEmpty()) {
+    private static void rename(MonitoredMaster master, String option, String original, String renamed) {
+        if (original.isEmpty() || renamed.isEmpty()) {
             throw invalid(option, "");
         }
-        master.renamedCommands.remove(before);
-        if (!before.equalsIgnoreCase(after)) {
-            master.renamedCommands.put(before, after);
+        master.renamedCommands.remove(original);
+        if (!original.equalsIgnoreCase(renamed)) {
+            master.renamedCommands.put(original, renamed);
         }
     }
 
@@ -140,7 +140,7 @@ public final class SentinelOptions {
 
     // ---- global options
 
-    public enum Own {
+    public enum GlobalOption {
         RESOLVE_HOSTNAMES,
         ANNOUNCE_HOSTNAMES,
         ANNOUNCE_IP,
@@ -155,7 +155,7 @@ public final class SentinelOptions {
         }
     }
 
-    public String get(Own option) {
+    public String get(GlobalOption option) {
         return switch (option) {
             case RESOLVE_HOSTNAMES -> yesNo(state.resolveHostnames);
             case ANNOUNCE_HOSTNAMES -> yesNo(state.announceHostnames);
@@ -166,7 +166,7 @@ public final class SentinelOptions {
         };
     }
 
-    public static boolean takes(Own option, String value) {
+    public static boolean isValid(GlobalOption option, String value) {
         return switch (option) {
             case RESOLVE_HOSTNAMES, ANNOUNCE_HOSTNAMES -> isYesNo(value);
             case ANNOUNCE_PORT ->
@@ -175,8 +175,8 @@ public final class SentinelOptions {
         };
     }
 
-    /** Sets a value that has passed {@link #takes}. */
-    public void set(Own option, String value) {
+    /** Sets a value that has passed {@link #isValid}. */
+    public void set(GlobalOption option, String value) {
         switch (option) {
             case RESOLVE_HOSTNAMES -> state.resolveHostnames = value.equalsIgnoreCase("yes");
             case ANNOUNCE_HOSTNAMES -> state.announceHostnames = value.equalsIgnoreCase("yes");
@@ -208,7 +208,7 @@ public final class SentinelOptions {
     }
 
     /** Returns the age of the last {@code INFO} reply, or 0 if there is none. */
-    public long ageMs(RedisInstance instance) {
+    public long infoAgeMs(MonitoredServer instance) {
         return instance.infoMs == 0 ? 0 : state.nowMs() - instance.infoMs;
     }
 }

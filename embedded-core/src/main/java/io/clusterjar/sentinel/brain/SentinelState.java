@@ -1,6 +1,6 @@
 package io.clusterjar.sentinel.brain;
 
-import io.clusterjar.config.Flaw;
+import io.clusterjar.config.InjectedBug;
 import io.clusterjar.time.RandomSource;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -23,12 +23,12 @@ final class SentinelState {
 
     final SentinelActions actions;
     final SentinelTrace trace;
-    final SentinelTimes times = new SentinelTimes();
+    final SentinelTimings times = new SentinelTimings();
     final Map<String, MonitoredMaster> masters = new LinkedHashMap<>();
     final Set<SimulatedFailure> simulatedFailures = EnumSet.noneOf(SimulatedFailure.class);
 
     private final RandomSource random;
-    private final Predicate<Flaw> flaws;
+    private final Predicate<InjectedBug> bugs;
 
     /** The persistent ID: 40 hexadecimal digits. */
     String id;
@@ -54,44 +54,44 @@ final class SentinelState {
 
     long tiltSinceMs;
 
-    SentinelState(String id, SentinelActions actions, SentinelTrace trace, RandomSource random, Predicate<Flaw> flaws) {
+    SentinelState(
+            String id, SentinelActions actions, SentinelTrace trace, RandomSource random, Predicate<InjectedBug> bugs) {
         this.id = id;
         this.actions = actions;
         this.trace = trace;
         this.random = random;
-        this.flaws = flaws;
+        this.bugs = bugs;
     }
 
-    boolean has(Flaw flaw) {
-        return flaws.test(flaw);
+    boolean hasBug(InjectedBug bug) {
+        return bugs.test(bug);
     }
 
     long nowMs() {
         return actions.nowMs();
     }
 
-    long time(SentinelTimes.Name name) {
+    long time(SentinelTimings.Timing name) {
         return times.of(name);
     }
 
     /** Returns the current time plus up to one second of jitter, to desynchronise sentinels. */
-    long soonMs() {
+    long jitteredNowMs() {
         return nowMs() + random.nextInt(MAX_DESYNC_MS);
     }
-
 
     /**
      * Resolves an address.
      *
-     * @param unresolved true to accept a name that does not resolve yet, if {@code resolve-hostnames} is enabled
+     * @param allowUnresolved true to accept a name that does not resolve yet, if {@code resolve-hostnames} is enabled
      */
-    InstanceAddress locate(String hostname, int port, boolean unresolved) {
+    InstanceAddress resolveAddress(String hostname, int port, boolean allowUnresolved) {
         if (port < 0 || port > InstanceAddress.MAX_PORT) {
-            throw new RefusedInstance("Invalid port number.");
+            throw new InvalidInstanceException("Invalid port number.");
         }
         String ip = resolve(hostname);
-        if (ip == null && !(resolveHostnames && unresolved)) {
-            throw new RefusedInstance("Can't resolve instance hostname.");
+        if (ip == null && !(resolveHostnames && allowUnresolved)) {
+            throw new InvalidInstanceException("Can't resolve instance hostname.");
         }
         return new InstanceAddress(hostname, ip == null ? "" : ip, port);
     }
@@ -102,7 +102,7 @@ final class SentinelState {
         return resolveHostnames || InstanceAddress.isLiteral(hostname) ? actions.resolve(hostname) : null;
     }
 
-    boolean leadsTo(InstanceAddress address, String hostname) {
+    boolean matchesHost(InstanceAddress address, String hostname) {
         String ip = resolve(hostname);
         return ip != null
                 ? address.ip().equalsIgnoreCase(ip)
@@ -110,14 +110,14 @@ final class SentinelState {
     }
 
     /** Returns the host name or the IP address, depending on {@code announce-hostnames}. */
-    String shown(InstanceAddress address) {
+    String announcedHost(InstanceAddress address) {
         return announceHostnames ? address.hostname() : address.ip();
     }
 
-    String switched(MonitoredMaster master, InstanceAddress before, InstanceAddress next) {
-        return master.name + " " + shown(before) + " " + before.port() + " " + shown(next) + " " + next.port();
+    String switchMasterMessage(MonitoredMaster master, InstanceAddress previous, InstanceAddress next) {
+        return master.name + " " + announcedHost(previous) + " " + previous.port() + " " + announcedHost(next) + " "
+                + next.port();
     }
-
 
     void save() {
         actions.save();

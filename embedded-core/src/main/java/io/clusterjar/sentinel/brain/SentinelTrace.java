@@ -21,10 +21,10 @@ public interface SentinelTrace {
     }
 
     /** Called when the configuration could not be saved. A crash would now lose state. */
-    default void onNotSaved(String logLine) {}
+    default void onSaveFailed(String logLine) {}
 
     /** Called with the path and arguments of a script, even if the environment does not execute scripts. */
-    default void onScript(List<String> words) {}
+    default void onScript(List<String> args) {}
 
     /** Called after a vote for {@code leader} has been saved. */
     default void onLeaderVote(String master, String leader, long epoch) {}

@@ -14,62 +14,63 @@ import org.jspecify.annotations.Nullable;
 
 /** Records one client's commands in the timeline, and those that checkers support in a history. */
 final class HistoryWriter {
-    private static final int SHOWN_CHARS = 80;
+    private static final int MAX_DISPLAY_CHARS = 80;
 
     private final SimulatedClient client;
     private final TimelineClient lane;
-    private final Set<Integer> lanes = new TreeSet<>();
+    private final Set<Integer> usedLanes = new TreeSet<>();
     private @Nullable History history;
 
     /** A command in the form that checkers use. */
-    private record Seen(Kind kind, String key, @Nullable String argument) {}
+    private record Invocation(
+            Kind kind, String key, @Nullable String argument) {}
 
     HistoryWriter(SimulatedClient client) {
         this.client = client;
         this.lane = client.deployment().timeline().client(client.name());
     }
 
-    void in(History target) {
+    void setHistory(History target) {
         history = target;
     }
 
     /** Records the start of a command now, and its outcome on completion. */
-    void follow(PendingCommand command, String... words) {
-        TimelineClient.Operation operation = lane.operation(shown(words));
-        command.onEnd((value, failure) -> {
+    void track(PendingCommand command, String... args) {
+        TimelineClient.Operation operation = lane.operation(abbreviate(args));
+        command.addListener((value, failure) -> {
             if (failure == null) {
-                operation.done(shown(String.valueOf(value)));
+                operation.done(abbreviate(String.valueOf(value)));
             } else if (failure instanceof UnknownOutcomeException) {
-                operation.unknown(shown(String.valueOf(failure.getMessage())));
+                operation.unknown(abbreviate(String.valueOf(failure.getMessage())));
             } else {
-                operation.refused(shown(String.valueOf(failure.getMessage())));
+                operation.refused(abbreviate(String.valueOf(failure.getMessage())));
             }
         });
-        keep(command, words);
+        addToHistory(command, args);
     }
 
-    private static String shown(String... words) {
-        String text = String.join(" ", words);
-        return text.length() <= SHOWN_CHARS ? text : text.substring(0, SHOWN_CHARS) + "...";
+    private static String abbreviate(String... args) {
+        String text = String.join(" ", args);
+        return text.length() <= MAX_DISPLAY_CHARS ? text : text.substring(0, MAX_DISPLAY_CHARS) + "...";
     }
 
-    private void keep(PendingCommand command, String... words) {
+    private void addToHistory(PendingCommand command, String... args) {
         History target = history;
-        Seen seen = target == null ? null : seen(words);
-        if (target == null || seen == null) {
+        Invocation invocation = target == null ? null : parse(args);
+        if (target == null || invocation == null) {
             return;
         }
         int free = 1;
-        while (!lanes.add(free)) {
+        while (!usedLanes.add(free)) {
             free++;
         }
-        int taken = free;
-        String who = taken == 1 ? client.name() : client.name() + "/" + taken;
-        History.Pending pending = target.invoke(who, seen.kind(), seen.key(), seen.argument());
-        command.onEnd((value, failure) -> {
-            lanes.remove(taken);
+        int laneNumber = free;
+        String name = laneNumber == 1 ? client.name() : client.name() + "/" + laneNumber;
+        History.Pending pending = target.invoke(name, invocation.kind(), invocation.key(), invocation.argument());
+        command.addListener((value, failure) -> {
+            usedLanes.remove(laneNumber);
             if (failure == null) {
-                ok(pending, seen.kind(), value, command.target());
+                recordSuccess(pending, invocation.kind(), value, command.target());
             } else if (failure instanceof UnknownOutcomeException) {
                 pending.unknown();
             } else {
@@ -78,19 +79,19 @@ final class HistoryWriter {
         });
     }
 
-    private void ok(History.Pending pending, Kind kind, @Nullable Object value, Address by) {
+    private void recordSuccess(History.Pending pending, Kind kind, @Nullable Object value, Address server) {
         switch (kind) {
-            case MEMBERS, ELEMENTS -> pending.ok(SimulatedClient.texts(value));
+            case MEMBERS, ELEMENTS -> pending.ok(SimulatedClient.toStrings(value));
             case READ, COUNT -> pending.ok((String) value);
-            case WRITE, DELETE, ADD -> acknowledged(pending, null, by);
-            case INCREMENT, APPEND -> acknowledged(pending, String.valueOf(value), by);
+            case WRITE, DELETE, ADD -> recordWithReceipt(pending, null, server);
+            case INCREMENT, APPEND -> recordWithReceipt(pending, String.valueOf(value), server);
         }
     }
 
     /** Records the node's offset at the time of the reply, which is an upper bound for the offset of the write. */
-    private void acknowledged(History.Pending pending, @Nullable String value, Address by) {
+    private void recordWithReceipt(History.Pending pending, @Nullable String value, Address server) {
         for (ClusterNode node : client.deployment().nodes()) {
-            if (node.port() == by.port() && node.host().equals(by.host())) {
+            if (node.port() == server.port() && node.host().equals(server.host())) {
                 pending.ok(value, Receipt.of(node));
                 return;
             }
@@ -98,34 +99,34 @@ final class HistoryWriter {
         pending.ok(value);
     }
 
-    private static @Nullable Seen seen(String... words) {
-        String name = words[0].toUpperCase(Locale.ROOT);
-        return switch (words.length) {
-            case 2 -> one(name, words[1]);
-            case 3 -> two(name, words[1], words[2]);
+    private static @Nullable Invocation parse(String... args) {
+        String name = args[0].toUpperCase(Locale.ROOT);
+        return switch (args.length) {
+            case 2 -> parseKeyOnly(name, args[1]);
+            case 3 -> parseWithArgument(name, args[1], args[2]);
             default ->
-                name.equals("LRANGE") && List.of(words).subList(2, words.length).equals(List.of("0", "-1"))
-                        ? new Seen(Kind.ELEMENTS, words[1], null)
+                name.equals("LRANGE") && List.of(args).subList(2, args.length).equals(List.of("0", "-1"))
+                        ? new Invocation(Kind.ELEMENTS, args[1], null)
                         : null;
         };
     }
 
-    private static @Nullable Seen one(String name, String key) {
+    private static @Nullable Invocation parseKeyOnly(String name, String key) {
         return switch (name) {
-            case "GET" -> new Seen(Kind.READ, key, null);
-            case "DEL" -> new Seen(Kind.DELETE, key, null);
-            case "INCR" -> new Seen(Kind.INCREMENT, key, "1");
-            case "SMEMBERS" -> new Seen(Kind.MEMBERS, key, null);
+            case "GET" -> new Invocation(Kind.READ, key, null);
+            case "DEL" -> new Invocation(Kind.DELETE, key, null);
+            case "INCR" -> new Invocation(Kind.INCREMENT, key, "1");
+            case "SMEMBERS" -> new Invocation(Kind.MEMBERS, key, null);
             default -> null;
         };
     }
 
-    private static @Nullable Seen two(String name, String key, String argument) {
+    private static @Nullable Invocation parseWithArgument(String name, String key, String argument) {
         return switch (name) {
-            case "SET" -> new Seen(Kind.WRITE, key, argument);
-            case "INCRBY" -> new Seen(Kind.INCREMENT, key, argument);
-            case "SADD" -> new Seen(Kind.ADD, key, argument);
-            case "RPUSH" -> new Seen(Kind.APPEND, key, argument);
+            case "SET" -> new Invocation(Kind.WRITE, key, argument);
+            case "INCRBY" -> new Invocation(Kind.INCREMENT, key, argument);
+            case "SADD" -> new Invocation(Kind.ADD, key, argument);
+            case "RPUSH" -> new Invocation(Kind.APPEND, key, argument);
             default -> null;
         };
     }

@@ -1,7 +1,7 @@
 package io.clusterjar.simulation.client;
 
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.client.JavaReply;
+import io.clusterjar.client.JavaReplyDecoder;
 import io.clusterjar.client.RespLink;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.CloseCause;
@@ -25,34 +25,34 @@ import org.jspecify.annotations.Nullable;
 final class PendingCommand implements RespLink.Request {
     private static final int MAX_REDIRECTS = 16;
     /** Delay before retrying unreachable nodes, and after TRYAGAIN. */
-    private static final long PAUSE_MS = 100;
+    private static final long RETRY_DELAY_MS = 100;
 
     private static final byte[] ASKING = {'A', 'S', 'K', 'I', 'N', 'G'};
 
     /** A listener that is notified before the command's future completes. */
-    interface Ending {
+    interface CompletionListener {
         /** Called with the command's value or failure. */
-        void ended(@Nullable Object value, @Nullable RuntimeException failure);
+        void onComplete(@Nullable Object value, @Nullable RuntimeException failure);
     }
 
     private final SimulatedClient client;
-    private final byte[][] words;
-    private final List<Ending> listeners = new ArrayList<>();
+    private final byte[][] args;
+    private final List<CompletionListener> listeners = new ArrayList<>();
     private final CompletableFuture<@Nullable Object> future = new CompletableFuture<>();
     private final Set<Address> unreachable = new LinkedHashSet<>();
     private Address target;
     private @Nullable RespLink link;
     private Timers.@Nullable Timer deadline;
-    private long limitMs;
+    private long timeoutMs;
     private boolean asking;
     private boolean sent;
     private int redirects;
-    private String trouble = "";
+    private String lastError = "";
 
-    PendingCommand(SimulatedClient client, byte[]... words) {
+    PendingCommand(SimulatedClient client, byte[]... args) {
         this.client = client;
-        this.words = words;
-        this.target = client.known().ownerOf(client.slotOf(words));
+        this.args = args;
+        this.target = client.topology().ownerOf(client.slotOf(args));
     }
 
     CompletableFuture<@Nullable Object> future() {
@@ -64,45 +64,45 @@ final class PendingCommand implements RespLink.Request {
         return target;
     }
 
-    void onEnd(Ending listener) {
+    void addListener(CompletionListener listener) {
         listeners.add(listener);
     }
 
     /** Sets the node to try first. */
-    void aimAt(Address node) {
+    void setTarget(Address node) {
         target = node;
     }
 
-    void start(Duration limit) {
-        limitMs = limit.toMillis();
-        deadline = client.after(limitMs, this::onDeadline);
-        go();
+    void start(Duration timeout) {
+        timeoutMs = timeout.toMillis();
+        deadline = client.after(timeoutMs, this::onDeadline);
+        send();
     }
 
-    private void go() {
+    private void send() {
         if (future.isDone()) {
             return;
         }
         if (unreachable.contains(target)) {
-            Address other = client.known().nextAfter(target, unreachable);
+            Address other = client.topology().nextAfter(target, unreachable);
             if (other == null) {
                 unreachable.clear();
-                again();
+                retryLater();
                 return;
             }
             asking = false;
             target = other;
         }
-        RespLink at = client.linkTo(target);
-        link = at;
-        at.submit(this);
+        RespLink connection = client.linkTo(target);
+        link = connection;
+        connection.submit(this);
     }
 
     /** Retries after a delay. */
-    private void again() {
+    private void retryLater() {
         link = null;
         sent = false;
-        client.after(PAUSE_MS, this::go);
+        client.after(RETRY_DELAY_MS, this::send);
     }
 
     // ---- connection callbacks
@@ -117,9 +117,9 @@ final class PendingCommand implements RespLink.Request {
             out.array(1);
             out.bulk(ASKING);
         }
-        out.array(words.length);
-        for (byte[] word : words) {
-            out.bulk(word);
+        out.array(args.length);
+        for (byte[] arg : args) {
+            out.bulk(arg);
         }
     }
 
@@ -132,32 +132,32 @@ final class PendingCommand implements RespLink.Request {
     }
 
     @Override
-    public void onReply(RespValue reply, int missing) {
-        if (missing > 0 || future.isDone()) {
+    public void onReply(RespValue reply, int remaining) {
+        if (remaining > 0 || future.isDone()) {
             return;
         }
         if (reply instanceof RespValue.ErrorReply error) {
             onError(error);
             return;
         }
-        finish(JavaReply.of(reply, RedisErrorException::new), null);
+        finish(JavaReplyDecoder.of(reply, RedisErrorException::new), null);
     }
 
     private void onError(RespValue.ErrorReply error) {
         switch (error.code()) {
             case "MOVED", "ASK" -> redirect(error);
             case "TRYAGAIN" -> {
-                trouble = error.text();
-                again();
+                lastError = error.text();
+                retryLater();
             }
-            default -> refused(error);
+            default -> failWith(error);
         }
     }
 
     private void redirect(RespValue.ErrorReply error) {
-        trouble = error.text();
+        lastError = error.text();
         if (++redirects > MAX_REDIRECTS && unreachable.isEmpty()) {
-            refused(error);
+            failWith(error);
             return;
         }
         String[] parts = error.text().split(" ");
@@ -167,25 +167,25 @@ final class PendingCommand implements RespLink.Request {
         target = new Address(last.substring(0, colon), Integer.parseInt(last.substring(colon + 1)));
         sent = false;
         if (!asking) {
-            client.known().learn(Integer.parseInt(parts[1]), target);
+            client.topology().setOwner(Integer.parseInt(parts[1]), target);
         }
         if (unreachable.contains(target)) {
             unreachable.clear();
-            again();
+            retryLater();
         } else {
-            go();
+            send();
         }
     }
 
-    private void refused(RespValue.ErrorReply error) {
+    private void failWith(RespValue.ErrorReply error) {
         finish(null, new RedisErrorException(error.text()));
     }
 
     @Override
     public void onNotSent(CloseCause cause) {
-        trouble = "the connection to " + client.known().nameOf(target) + " " + words(cause);
+        lastError = "the connection to " + client.topology().nameOf(target) + " " + describe(cause);
         unreachable.add(target);
-        go();
+        send();
     }
 
     @Override
@@ -194,11 +194,11 @@ final class PendingCommand implements RespLink.Request {
             finish(
                     null,
                     new UnknownOutcomeException(this + " was sent to "
-                            + client.known().nameOf(target) + ", and then the connection " + words(cause)));
+                            + client.topology().nameOf(target) + ", and then the connection " + describe(cause)));
         }
     }
 
-    private static String words(CloseCause cause) {
+    private static String describe(CloseCause cause) {
         return switch (cause) {
             case END_OF_STREAM -> "was closed";
             case RESET -> "was reset";
@@ -211,18 +211,18 @@ final class PendingCommand implements RespLink.Request {
         if (future.isDone()) {
             return;
         }
-        String within = " within " + Durations.formatMs(limitMs);
+        String within = " within " + Durations.formatMs(timeoutMs);
         if (sent && link != null) {
             finish(
                     null,
                     new UnknownOutcomeException(this + " was sent to "
-                            + client.known().nameOf(target) + ", but no reply arrived" + within));
-            link.end(CloseCause.TIMED_OUT); // a late reply must not be matched to a later command
+                            + client.topology().nameOf(target) + ", but no reply arrived" + within));
+            link.abort(CloseCause.TIMED_OUT); // a late reply must not be matched to a later command
         } else {
             finish(
                     null,
                     new NotReachedException(
-                            this + " reached no node" + within + (trouble.isEmpty() ? "" : ": " + trouble)));
+                            this + " reached no node" + within + (lastError.isEmpty() ? "" : ": " + lastError)));
         }
     }
 
@@ -231,8 +231,8 @@ final class PendingCommand implements RespLink.Request {
             deadline.cancel();
             deadline = null;
         }
-        for (Ending listener : listeners) {
-            listener.ended(value, failure);
+        for (CompletionListener listener : listeners) {
+            listener.onComplete(value, failure);
         }
         if (failure == null) {
             future.complete(value);
@@ -245,8 +245,8 @@ final class PendingCommand implements RespLink.Request {
     @Override
     public String toString() {
         StringBuilder out = new StringBuilder(client.name()).append(": ");
-        for (int i = 0; i < Math.min(2, words.length); i++) {
-            out.append(i == 0 ? "" : " ").append(new String(words[i], StandardCharsets.UTF_8));
+        for (int i = 0; i < Math.min(2, args.length); i++) {
+            out.append(i == 0 ? "" : " ").append(new String(args[i], StandardCharsets.UTF_8));
         }
         return out.toString();
     }

@@ -6,17 +6,17 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.check.History;
+import io.clusterjar.client.EvalArgs;
+import io.clusterjar.client.RequestArgs;
 import io.clusterjar.client.RespLink;
-import io.clusterjar.client.ScriptCall;
-import io.clusterjar.client.Words;
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.launch.Member;
-import io.clusterjar.launch.Place;
-import io.clusterjar.launch.Requests;
+import io.clusterjar.launch.ManagedNode;
+import io.clusterjar.launch.NodeDefinition;
+import io.clusterjar.launch.RequestClassifier;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.CloseCause;
-import io.clusterjar.protocol.ProtocolError;
-import io.clusterjar.runtime.SteppedWorld;
+import io.clusterjar.protocol.RespProtocolException;
+import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.strand.Signal;
 import io.clusterjar.runtime.strand.VirtualClient;
 import io.clusterjar.slot.Slots;
@@ -66,11 +66,11 @@ public final class SimulatedClient {
     /** The default command timeout, which includes connecting and redirects. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final long MOST_CONNECT_MS = 1_000;
-    private static final Duration FUTURES_LIMIT = Duration.ofHours(1);
+    private static final long MAX_CONNECT_MS = 1_000;
+    private static final Duration FUTURE_TIMEOUT = Duration.ofHours(1);
 
     /** The error message suffix for a blocking call made where blocking is not allowed. */
-    private static final String HERE =
+    private static final String CANNOT_BLOCK_HINT =
             " here: scheduled tasks, callbacks, conditions and invariants must not block; use "
                     + "executeAsync(..).thenAccept(..) or run.thread(name, body)";
 
@@ -82,9 +82,9 @@ public final class SimulatedClient {
     private final Set<Address> written = new LinkedHashSet<>();
 
     /** Key positions and flags of commands; null until a running node provides its command table. */
-    private @Nullable Requests requests;
+    private @Nullable RequestClassifier classifier;
 
-    private final KnownNodes known;
+    private final ClientTopology topology;
     private final HistoryWriter writer;
     private Duration timeout = DEFAULT_TIMEOUT;
     private @Nullable ClusterNode neighbour;
@@ -92,10 +92,11 @@ public final class SimulatedClient {
     SimulatedClient(RedisDeployment deployment, String name) {
         this.deployment = deployment;
         this.view = deployment.clientView(name);
-        this.process = SteppedWorld.of(Backstage.of(deployment, Launcher.class).world())
+        this.process = VirtualTimeRuntime.of(
+                        Backstage.of(deployment, Launcher.class).runtime())
                 .client(name);
         this.writer = new HistoryWriter(this);
-        this.known = new KnownNodes(deployment);
+        this.topology = new ClientTopology(deployment);
     }
 
     /**
@@ -174,7 +175,7 @@ public final class SimulatedClient {
      * use them on recorded keys, because checkers would reach wrong verdicts.
      */
     public SimulatedClient recordIn(History history) {
-        writer.in(history);
+        writer.setHistory(history);
         return this;
     }
 
@@ -187,14 +188,14 @@ public final class SimulatedClient {
      *     or null
      */
     public @Nullable Object execute(String... words) {
-        if (!process.strands().mayWait()) {
-            throw new IllegalStateException(name() + " cannot wait for " + words(words) + HERE);
+        if (!process.threads().canWait()) {
+            throw new IllegalStateException(name() + " cannot wait for " + commandName(words) + CANNOT_BLOCK_HINT);
         }
         return await(executeAsync(words));
     }
 
-    private static String words(String... words) {
-        return words.length == 0 ? "a command" : words[0];
+    private static String commandName(String... args) {
+        return args.length == 0 ? "a command" : args[0];
     }
 
     /**
@@ -202,55 +203,56 @@ public final class SimulatedClient {
      * it with {@link #await}: its own {@code get} and {@code join} would stall the simulation.
      */
     public CompletableFuture<@Nullable Object> executeAsync(String... words) {
-        return begin(null, words);
+        return send(null, words);
     }
 
     /** Sends a command like {@link #executeAsync(String...)}, but tries {@code first} regardless of the key. */
     public CompletableFuture<@Nullable Object> executeAsync(ClusterNode first, String... words) {
-        return begin(new Address(first.host(), first.port()), words);
+        return send(new Address(first.host(), first.port()), words);
     }
 
-    private CompletableFuture<@Nullable Object> begin(@Nullable Address first, String... words) {
-        byte[][] bytes = Words.utf8(words);
+    private CompletableFuture<@Nullable Object> send(@Nullable Address first, String... args) {
+        byte[][] bytes = RequestArgs.utf8(args);
         PendingCommand command = new PendingCommand(this, bytes);
         if (first != null) {
-            command.aimAt(first);
+            command.setTarget(first);
         }
-        command.onEnd((value, failure) -> {
+        command.addListener((value, failure) -> {
             if (failure == null && mayWrite(bytes)) {
                 written.add(command.target());
             }
         });
-        writer.follow(command, words);
+        writer.track(command, args);
         command.start(timeout);
         return command.future();
     }
 
     /** Returns true if the request can modify data. */
-    private boolean mayWrite(byte[]... words) {
-        Requests table = look(words);
+    private boolean mayWrite(byte[]... args) {
+        RequestClassifier table = classify(args);
         return table != null && table.mayWrite();
     }
 
     /** Returns the slot of the request's first key, or -1 if it has no key. */
-    int slotOf(byte[]... words) {
-        Requests table = words.length == 0 ? null : look(words);
-        return table == null ? -1 : table.slotOf(words);
+    int slotOf(byte[]... args) {
+        RequestClassifier table = args.length == 0 ? null : classify(args);
+        return table == null ? -1 : table.slotOf(args);
     }
 
     /** Looks up a request in the nodes' command table. Returns null if no node has been available yet. */
-    private @Nullable Requests look(byte[]... words) {
-        if (requests == null) {
-            requests = Backstage.of(deployment, Launcher.class).members().stream()
-                    .filter(member -> member.kind() != Place.Kind.SENTINEL && member.state() != Member.State.DOWN)
+    private @Nullable RequestClassifier classify(byte[]... args) {
+        if (classifier == null) {
+            classifier = Backstage.of(deployment, Launcher.class).nodes().stream()
+                    .filter(node ->
+                            node.kind() != NodeDefinition.Kind.SENTINEL && node.state() != ManagedNode.State.DOWN)
                     .findFirst()
-                    .map(member -> new Requests(member.commands().get()))
+                    .map(node -> new RequestClassifier(node.commands().get()))
                     .orElse(null);
         }
-        if (requests != null) {
-            requests.look(words);
+        if (classifier != null) {
+            classifier.classify(args);
         }
-        return requests;
+        return classifier;
     }
 
     /**
@@ -260,14 +262,14 @@ public final class SimulatedClient {
      */
     public <T extends @Nullable Object> T await(CompletableFuture<T> future) {
         if (!future.isDone()) {
-            if (!process.strands().mayWait()) {
-                throw new IllegalStateException(name() + " cannot wait for a future" + HERE);
+            if (!process.threads().canWait()) {
+                throw new IllegalStateException(name() + " cannot wait for a future" + CANNOT_BLOCK_HINT);
             }
-            Signal done = process.strands().signal();
+            Signal done = process.threads().signal();
             var unused = future.whenComplete((value, failure) -> done.raise());
-            if (!done.await(FUTURES_LIMIT) && !future.isDone()) {
+            if (!done.await(FUTURE_TIMEOUT) && !future.isDone()) {
                 throw new IllegalStateException(
-                        "The future did not complete within " + Durations.format(FUTURES_LIMIT) + " of virtual time");
+                        "The future did not complete within " + Durations.format(FUTURE_TIMEOUT) + " of virtual time");
             }
         }
         try {
@@ -292,42 +294,42 @@ public final class SimulatedClient {
 
     /** Executes {@code DEL} and returns true if the key existed. */
     public boolean del(String key) {
-        return number("DEL", key) == 1;
+        return executeForLong("DEL", key) == 1;
     }
 
     /** Executes {@code INCR} and returns the new value. */
     public long incr(String key) {
-        return number("INCR", key);
+        return executeForLong("INCR", key);
     }
 
     /** Executes {@code INCRBY} and returns the new value. */
     public long incrBy(String key, long amount) {
-        return number("INCRBY", key, Long.toString(amount));
+        return executeForLong("INCRBY", key, Long.toString(amount));
     }
 
     /** Executes {@code SADD} and returns true if the member is new. */
     public boolean sadd(String key, String member) {
-        return number("SADD", key, member) == 1;
+        return executeForLong("SADD", key, member) == 1;
     }
 
     /** Executes {@code SMEMBERS} and returns the members. */
     public List<String> smembers(String key) {
-        return texts(execute("SMEMBERS", key));
+        return toStrings(execute("SMEMBERS", key));
     }
 
     /** Executes {@code RPUSH} and returns the new length. */
     public long rpush(String key, String element) {
-        return number("RPUSH", key, element);
+        return executeForLong("RPUSH", key, element);
     }
 
     /** Executes {@code LRANGE key 0 -1} and returns the elements. */
     public List<String> elements(String key) {
-        return texts(execute("LRANGE", key, "0", "-1"));
+        return toStrings(execute("LRANGE", key, "0", "-1"));
     }
 
     /** Executes {@code EVAL} on the node that serves the first key, and returns the reply like {@link #execute}. */
     public @Nullable Object eval(String script, List<String> keys, String... arguments) {
-        return execute(ScriptCall.words(script, keys, arguments));
+        return execute(EvalArgs.of(script, keys, arguments));
     }
 
     /**
@@ -337,37 +339,37 @@ public final class SimulatedClient {
      * @throws UnknownOutcomeException if the client has not written over the current connection, or no reply arrives
      */
     public long waitFor(String key, int replicas, Duration limit) {
-        if (!process.strands().mayWait()) {
-            throw new IllegalStateException(name() + " cannot wait for WAIT" + HERE);
+        if (!process.threads().canWait()) {
+            throw new IllegalStateException(name() + " cannot wait for WAIT" + CANNOT_BLOCK_HINT);
         }
-        Address master = known.ownerOf(Slots.slotOf(Bytes.utf8(key)));
+        Address master = topology.ownerOf(Slots.slotOf(Bytes.utf8(key)));
         if (!written.contains(master)) {
             throw new UnknownOutcomeException(name() + ": WAIT covers only writes on the current connection, and "
-                    + "there are none to " + known.nameOf(master) + "; write again first");
+                    + "there are none to " + topology.nameOf(master) + "; write again first");
         }
         PendingCommand wait = new PendingCommand(
                 this,
                 Bytes.utf8("WAIT"),
                 Bytes.utf8(Integer.toString(replicas)),
                 Bytes.utf8(Long.toString(limit.toMillis())));
-        wait.aimAt(master);
+        wait.setTarget(master);
         wait.start(timeout.plus(limit));
         return (Long) Objects.requireNonNull(await(wait.future()));
     }
 
-    private long number(String... words) {
-        if (execute(words) instanceof Long value) {
+    private long executeForLong(String... args) {
+        if (execute(args) instanceof Long value) {
             return value;
         }
-        throw new IllegalStateException(words[0] + " did not return an integer");
+        throw new IllegalStateException(args[0] + " did not return an integer");
     }
 
-    static List<String> texts(@Nullable Object reply) {
-        List<String> texts = new ArrayList<>();
+    static List<String> toStrings(@Nullable Object reply) {
+        List<String> strings = new ArrayList<>();
         if (reply instanceof Iterable<?> elements) {
-            elements.forEach(element -> texts.add(String.valueOf(element)));
+            elements.forEach(element -> strings.add(String.valueOf(element)));
         }
-        return texts;
+        return strings;
     }
 
     /**
@@ -375,7 +377,7 @@ public final class SimulatedClient {
      * reconnects.
      */
     public void disconnect() {
-        new ArrayList<>(links.values()).forEach(link -> link.end(CloseCause.RESET));
+        new ArrayList<>(links.values()).forEach(link -> link.abort(CloseCause.RESET));
     }
 
     // ---- used by PendingCommand
@@ -384,8 +386,8 @@ public final class SimulatedClient {
         return process.timers().after(delayMs, task);
     }
 
-    KnownNodes known() {
-        return known;
+    ClientTopology topology() {
+        return topology;
     }
 
     /** Removes a connection when it closes. */
@@ -403,7 +405,7 @@ public final class SimulatedClient {
         }
 
         @Override
-        public void onNonsense(ProtocolError error) {
+        public void onProtocolError(RespProtocolException error) {
             throw error; // a protocol error fails the run
         }
     }
@@ -411,12 +413,12 @@ public final class SimulatedClient {
     RespLink linkTo(Address address) {
         RespLink link = links.get(address);
         if (link == null) {
-            long connectMs = Math.min(MOST_CONNECT_MS, Math.max(1, timeout.toMillis() / 2));
+            long connectMs = Math.min(MAX_CONNECT_MS, Math.max(1, timeout.toMillis() / 2));
             link = new RespLink(handler -> process.connect(address, handler), new LinkOwner(address))
                     .connectWithin(process.timers(), connectMs);
             links.put(address, link);
             if (!deployment.password().isEmpty()) {
-                link.submit(new Login(deployment.password()));
+                link.submit(new AuthRequest(deployment.password()));
             }
         }
         return link;

@@ -30,7 +30,7 @@ public final class FaultMix implements FaultSource {
 
     private static final double STANDARD_PER_MINUTE = 6;
 
-    private static final String PACE = "perMinute";
+    private static final String RATE_OPTION = "perMinute";
     private static final int MAX_WEIGHT = 1_000_000;
 
     /** A kind of generated fault. A kind with weight 4 occurs twice as often as one with weight 2. */
@@ -137,21 +137,21 @@ public final class FaultMix implements FaultSource {
      */
     public static FaultMix parse(String text) {
         Objects.requireNonNull(text, "text");
-        String[] words = text.trim().split("\\s+");
-        if (!words[0].equals(STANDARD)) {
+        String[] tokens = text.trim().split("\\s+");
+        if (!tokens[0].equals(STANDARD)) {
             throw new IllegalArgumentException("mix=" + text + " must start with " + STANDARD);
         }
         FaultMix mix = standard();
-        for (String word : Arrays.asList(words).subList(1, words.length)) {
-            int equals = word.indexOf('=');
+        for (String token : Arrays.asList(tokens).subList(1, tokens.length)) {
+            int equals = token.indexOf('=');
             try {
-                String name = equals < 0 ? word : word.substring(0, equals);
-                String number = word.substring(equals + 1);
-                mix = name.equals(PACE)
+                String name = equals < 0 ? token : token.substring(0, equals);
+                String number = token.substring(equals + 1);
+                mix = name.equals(RATE_OPTION)
                         ? mix.perMinute(Double.parseDouble(number))
                         : mix.weight(kind(name), Integer.parseInt(number));
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("mix=" + text + ": " + word + " must have the form name=number", e);
+                throw new IllegalArgumentException("mix=" + text + ": " + token + " must have the form name=number", e);
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("mix=" + text + ": " + e.getMessage(), e);
             }
@@ -166,7 +166,7 @@ public final class FaultMix implements FaultSource {
             }
         }
         throw new IllegalArgumentException(
-                "kind=" + name + " must be " + PACE + " or one of " + Arrays.toString(Kind.values()));
+                "kind=" + name + " must be " + RATE_OPTION + " or one of " + Arrays.toString(Kind.values()));
     }
 
     /**
@@ -207,7 +207,7 @@ public final class FaultMix implements FaultSource {
 
     @Override
     public FaultPlan plan(long seed, Topology topology, Duration duration) {
-        return new PlanDraw(this, seed, topology, duration.toMillis()).plan();
+        return new FaultPlanGenerator(this, seed, topology, duration.toMillis()).generate();
     }
 
     @Override
@@ -224,7 +224,7 @@ public final class FaultMix implements FaultSource {
     public String toString() {
         StringBuilder text = new StringBuilder(STANDARD);
         if (perMinute != STANDARD_PER_MINUTE) {
-            text.append(' ').append(PACE).append('=').append(perMinute);
+            text.append(' ').append(RATE_OPTION).append('=').append(perMinute);
         }
         weights.forEach((kind, weight) -> {
             if (weight != kind.standardWeight()) {

@@ -78,8 +78,8 @@ public final class FaultPlan implements FaultSource {
     public void check(Topology topology) {
         Objects.requireNonNull(topology, "topology");
         for (FaultStep step : steps) {
-            step.fault().trouble(topology).ifPresent(why -> {
-                throw new IllegalArgumentException("step=" + step + ": " + why);
+            step.fault().trouble(topology).ifPresent(reason -> {
+                throw new IllegalArgumentException("step=" + step + ": " + reason);
             });
         }
     }
@@ -107,18 +107,18 @@ public final class FaultPlan implements FaultSource {
     /** Returns this plan without the nodes and steps that do not apply to the topology. */
     public FaultPlan within(Topology topology) {
         Objects.requireNonNull(topology, "topology");
-        List<FaultStep> left = new ArrayList<>();
+        List<FaultStep> remaining = new ArrayList<>();
         for (FaultStep step : steps) {
-            if (Sides.of(step.fault()).stream()
+            if (FaultSelectors.of(step.fault()).stream()
                     .allMatch(side -> side.within(topology).isPresent())) {
-                FaultSpec fault =
-                        Sides.map(step.fault(), side -> side.within(topology).orElseThrow());
+                FaultSpec fault = FaultSelectors.map(
+                        step.fault(), side -> side.within(topology).orElseThrow());
                 if (fault.trouble(topology).isEmpty()) {
-                    left.add(new FaultStep(step.at(), step.lasting(), fault));
+                    remaining.add(new FaultStep(step.at(), step.lasting(), fault));
                 }
             }
         }
-        return of(left);
+        return of(remaining);
     }
 
     /** Returns a 64-bit hash of the text form. */

@@ -53,17 +53,17 @@ public sealed interface FaultSpec
 
     /** Returns the names of the clients that the fault targets. */
     default List<String> clientNames() {
-        return Sides.of(this).stream()
+        return FaultSelectors.of(this).stream()
                 .flatMap(side -> side.clientNames().stream())
                 .toList();
     }
 
     /** Returns the reason why the fault can never have an effect in the topology, or empty if it can. */
     default Optional<String> trouble(Topology topology) {
-        return Sides.trouble(this, topology);
+        return FaultSelectors.validate(this, topology);
     }
 
-    private static <E extends Enum<E>> Set<E> some(String name, Set<E> values) {
+    private static <E extends Enum<E>> Set<E> nonEmptyCopy(String name, Set<E> values) {
         if (values.isEmpty()) {
             throw new IllegalArgumentException(name + "=[] must not be empty");
         }
@@ -85,8 +85,8 @@ public sealed interface FaultSpec
             Objects.requireNonNull(b, "b");
             Objects.requireNonNull(mode, "mode");
             Objects.requireNonNull(planes, "planes");
-            a = Sides.first("cut", a);
-            planes = some("planes", planes);
+            a = FaultSelectors.requireFirstSide("cut", a);
+            planes = nonEmptyCopy("planes", planes);
         }
 
         /** Creates a two-way {@link CutMode#BLACKHOLE} partition on all planes. */
@@ -99,13 +99,13 @@ public sealed interface FaultSpec
             List<Endpoint> left = a.bind(deployment);
             if (b == Selector.rest()) {
                 return left.isEmpty()
-                        ? Faults.nothing(this)
+                        ? FaultCombinators.inactive(this)
                         : deployment.network().isolate(left, cut());
             }
             List<Endpoint> right = new ArrayList<>(b.bind(deployment));
             right.removeAll(left);
             return left.isEmpty() || right.isEmpty()
-                    ? Faults.nothing(this)
+                    ? FaultCombinators.inactive(this)
                     : deployment.network().partition(left, right, cut());
         }
 
@@ -127,17 +127,17 @@ public sealed interface FaultSpec
      * @param nodes the nodes on the ring; fewer than four have no effect
      */
     record MajoritiesRing(Selector nodes) implements FaultSpec {
-        static final int LEAST_SERVERS = 4;
+        static final int MIN_SERVERS = 4;
 
         /** Validates that the selector contains only nodes. */
         public MajoritiesRing {
             Objects.requireNonNull(nodes, "nodes");
-            nodes = Sides.nodes("ring", nodes);
+            nodes = FaultSelectors.requireNodes("ring", nodes);
         }
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            List<ServerNode> ring = Sides.servers(nodes, deployment);
+            List<ServerNode> ring = FaultSelectors.resolveServers(nodes, deployment);
             int size = ring.size();
             int reach = (size / 2 + 1) / 2; // neighbours per side; a majority including the node itself
             List<Fault> cuts = new ArrayList<>();
@@ -149,15 +149,16 @@ public sealed interface FaultSpec
                     }
                 }
             }
-            return Faults.together(this, cuts);
+            return FaultCombinators.combine(this, cuts);
         }
 
         @Override
         public Optional<String> trouble(Topology topology) {
-            int most = nodes instanceof Selector.Nodes named ? named.indices().size() : topology.servers();
-            return Sides.trouble(this, topology)
-                    .or(() -> most < LEAST_SERVERS
-                            ? Optional.of(this + " has no effect: a ring needs at least " + LEAST_SERVERS + " nodes")
+            int maxServers =
+                    nodes instanceof Selector.Nodes named ? named.indices().size() : topology.servers();
+            return FaultSelectors.validate(this, topology)
+                    .or(() -> maxServers < MIN_SERVERS
+                            ? Optional.of(this + " has no effect: a ring needs at least " + MIN_SERVERS + " nodes")
                             : Optional.empty());
         }
 
@@ -177,7 +178,7 @@ public sealed interface FaultSpec
         /** Validates the sides. */
         public Bridge {
             Objects.requireNonNull(b, "b");
-            a = Sides.first("bridge", a);
+            a = FaultSelectors.requireFirstSide("bridge", a);
         }
 
         @Override
@@ -205,8 +206,8 @@ public sealed interface FaultSpec
             Objects.requireNonNull(b, "b");
             Objects.requireNonNull(planes, "planes");
             Objects.requireNonNull(weakness, "weakness");
-            a = Sides.first(weakness.verb(), a);
-            planes = some("planes", planes);
+            a = FaultSelectors.requireFirstSide(weakness.verb(), a);
+            planes = nonEmptyCopy("planes", planes);
         }
 
         /** Creates a fault that degrades all planes. */
@@ -222,7 +223,7 @@ public sealed interface FaultSpec
             }
             List<Endpoint> left = a.bind(deployment);
             if (b == Selector.rest()) {
-                return left.isEmpty() ? Faults.nothing(this) : weakness.apply(on(network.linksOf(left)));
+                return left.isEmpty() ? FaultCombinators.inactive(this) : weakness.apply(on(network.linksOf(left)));
             }
             List<Endpoint> right = b.bind(deployment);
             List<Fault> links = new ArrayList<>();
@@ -235,7 +236,7 @@ public sealed interface FaultSpec
                     }
                 }
             }
-            return Faults.together(this, links);
+            return FaultCombinators.combine(this, links);
         }
 
         private Network.Link on(Network.Link links) {
@@ -260,16 +261,16 @@ public sealed interface FaultSpec
         public Crash {
             Objects.requireNonNull(mode, "mode");
             Objects.requireNonNull(nodes, "nodes");
-            nodes = Sides.nodes("crash", nodes);
+            nodes = FaultSelectors.requireNodes("crash", nodes);
         }
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            return Faults.ofEach(this, nodes, deployment, Faults::isUp, node -> {
+            return FaultCombinators.injectEach(this, nodes, deployment, FaultCombinators::isUp, node -> {
                 Fault crash = node.crash(mode);
-                return Faults.healedBy(crash.description(), () -> {
+                return FaultCombinators.healedBy(crash.description(), () -> {
                     if (crash.isActive()) { // otherwise the node has already been restarted
-                        Faults.restart(node);
+                        FaultCombinators.restart(node);
                     }
                 });
             });
@@ -290,12 +291,12 @@ public sealed interface FaultSpec
         /** Validates that the selector contains only nodes. */
         public Pause {
             Objects.requireNonNull(nodes, "nodes");
-            nodes = Sides.nodes("pause", nodes);
+            nodes = FaultSelectors.requireNodes("pause", nodes);
         }
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            return Faults.ofEach(this, nodes, deployment, ServerNode::isRunning, ServerNode::pause);
+            return FaultCombinators.injectEach(this, nodes, deployment, ServerNode::isRunning, ServerNode::pause);
         }
 
         @Override
@@ -315,14 +316,14 @@ public sealed interface FaultSpec
         public Skew {
             Objects.requireNonNull(difference, "difference");
             Objects.requireNonNull(nodes, "nodes");
-            nodes = Sides.nodes("skew", nodes);
+            nodes = FaultSelectors.requireNodes("skew", nodes);
             difference = Duration.ofMillis(
-                    TimeLimits.checkSize("difference", difference).toMillis());
+                    TimeLimits.checkMagnitude("difference", difference).toMillis());
         }
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            return Faults.ofEach(
+            return FaultCombinators.injectEach(
                     this, nodes, deployment, node -> true, node -> node.clock().skew(difference));
         }
 
@@ -342,7 +343,7 @@ public sealed interface FaultSpec
         /** Validates the selector and the rate. */
         public Drift {
             Objects.requireNonNull(nodes, "nodes");
-            nodes = Sides.nodes("drift", nodes);
+            nodes = FaultSelectors.requireNodes("drift", nodes);
             if (!(rate > 0 && rate <= 100)) {
                 throw new IllegalArgumentException("rate=" + rate + " must be greater than 0 and at most 100");
             }
@@ -350,7 +351,7 @@ public sealed interface FaultSpec
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            return Faults.ofEach(
+            return FaultCombinators.injectEach(
                     this, nodes, deployment, node -> true, node -> node.clock().drift(rate));
         }
 
@@ -385,17 +386,17 @@ public sealed interface FaultSpec
             Objects.requireNonNull(from, "from");
             Objects.requireNonNull(to, "to");
             Objects.requireNonNull(types, "types");
-            from = Sides.nodes("messages", from);
-            to = Sides.nodes("messages", to);
-            types = some("types", types);
+            from = FaultSelectors.requireNodes("messages", from);
+            to = FaultSelectors.requireNodes("messages", to);
+            types = nonEmptyCopy("types", types);
         }
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            List<ClusterNode> senders = Sides.bind(from, deployment);
-            List<ClusterNode> receivers = Sides.bind(to, deployment);
+            List<ClusterNode> senders = FaultSelectors.resolveNodes(from, deployment);
+            List<ClusterNode> receivers = FaultSelectors.resolveNodes(to, deployment);
             if (senders.isEmpty() || receivers.isEmpty()) {
-                return Faults.nothing(this);
+                return FaultCombinators.inactive(this);
             }
             io.clusterjar.Messages messages = deployment
                     .network()
@@ -411,7 +412,7 @@ public sealed interface FaultSpec
 
         @Override
         public Optional<String> trouble(Topology topology) {
-            return Sides.troubleWithoutCluster(this, topology).or(() -> Sides.trouble(this, topology));
+            return FaultSelectors.validateCluster(this, topology).or(() -> FaultSelectors.validate(this, topology));
         }
 
         @Override
@@ -443,7 +444,7 @@ public sealed interface FaultSpec
             Objects.requireNonNull(delay, "delay");
             Objects.requireNonNull(kind, "kind");
             Objects.requireNonNull(nodes, "nodes");
-            nodes = Sides.nodes("disk", nodes);
+            nodes = FaultSelectors.requireNodes("disk", nodes);
             delay = Duration.ofMillis(TimeLimits.check("delay", delay).toMillis());
             if ((kind == Kind.SLOW) == delay.isZero()) {
                 throw new IllegalArgumentException("delay=" + Durations.format(delay)
@@ -453,17 +454,17 @@ public sealed interface FaultSpec
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            return Faults.ofEach(this, nodes, deployment, node -> true, node -> {
-                Fault trouble =
+            return FaultCombinators.injectEach(this, nodes, deployment, node -> true, node -> {
+                Fault fault =
                         switch (kind) {
                             case FAIL_FSYNC -> node.disk().failFsync();
                             case FULL -> node.disk().full();
                             case SLOW -> node.disk().slow(delay);
                         };
-                return Faults.healedBy(trouble.description(), () -> {
-                    trouble.close();
+                return FaultCombinators.healedBy(fault.description(), () -> {
+                    fault.close();
                     if (Backstage.endedByItself(node)) {
-                        Faults.restart(node);
+                        FaultCombinators.restart(node);
                     }
                 });
             });

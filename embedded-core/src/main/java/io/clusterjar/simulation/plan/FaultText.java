@@ -95,68 +95,69 @@ public final class FaultText {
      */
     public static FaultSpec parse(String text) {
         Objects.requireNonNull(text, "text");
-        Words words = new Words(text);
-        FaultSpec read = Verb.of(words).reader.apply(words);
-        words.checkAllTaken();
-        return read;
+        Tokens tokens = new Tokens(text);
+        FaultSpec spec = Verb.of(tokens).parser.apply(tokens);
+        tokens.checkAllUsed();
+        return spec;
     }
 
     /** The verbs and their parsers. */
     private enum Verb {
-        CUT(words -> new FaultSpec.Partition(
-                words.selector(0),
-                words.selector(1),
-                words.planes(),
-                words.oneWay(),
-                words.oneOf(CutMode.class, "mode", CutMode.BLACKHOLE))),
-        RING(words -> new FaultSpec.MajoritiesRing(words.selector(0))),
-        BRIDGE(words -> new FaultSpec.Bridge(words.selector(0), words.selector(1))),
-        SLOW(words -> words.link(new Weakness.Slow(
-                Duration.of(words.number("latency"), ChronoUnit.MICROS),
-                Duration.of(words.numberOr("jitter", 0), ChronoUnit.MICROS)))),
-        LOSSY(words -> words.link(new Weakness.Lossy(words.fraction("probability")))),
-        FLAKY(words -> words.link(
-                new Weakness.Flaky(Duration.ofMillis(words.number("up")), Duration.ofMillis(words.number("down"))))),
-        NARROW(words -> words.link(new Weakness.Narrow(words.number("bytes")))),
-        CRASH(words -> new FaultSpec.Crash(words.selector(0), words.oneOf(CrashMode.class, "mode", CrashMode.PROCESS))),
-        PAUSE(words -> new FaultSpec.Pause(words.selector(0))),
-        SKEW(words -> new FaultSpec.Skew(words.selector(0), Duration.ofMillis(words.number("by")))),
-        DRIFT(words -> new FaultSpec.Drift(words.selector(0), words.fraction("rate"))),
-        MESSAGES(words -> new FaultSpec.Messages(
-                words.types(),
-                words.selector(0),
-                words.selector(1),
-                words.oneOf(FaultSpec.Messages.Action.class, "action", null))),
-        DISK(words -> new FaultSpec.DiskTrouble(
-                words.selector(0),
-                words.oneOf(FaultSpec.DiskTrouble.Kind.class, "kind", null),
-                Duration.ofMillis(words.numberOr("by", 0)))),
-        REQUESTS(words -> new RequestTrouble(
-                words.selector(0),
-                words.word("command", ""),
-                words.word("key", ""),
-                words.numberOr("nth", 0),
-                words.happening())),
-        FAILOVER(words -> new Order.Failover(
-                words.selector(0), words.oneOf(Order.Failover.Mode.class, "mode", Order.Failover.Mode.AGREED))),
-        CONFIG(Words::setting),
-        MOVE(words -> new Order.Move(words.selector(0), words.integer("from"))),
-        WIPE(words -> new Order.Wipe(words.selector(0)));
+        CUT(tokens -> new FaultSpec.Partition(
+                tokens.selector(0),
+                tokens.selector(1),
+                tokens.planes(),
+                tokens.oneWay(),
+                tokens.enumOption(CutMode.class, "mode", CutMode.BLACKHOLE))),
+        RING(tokens -> new FaultSpec.MajoritiesRing(tokens.selector(0))),
+        BRIDGE(tokens -> new FaultSpec.Bridge(tokens.selector(0), tokens.selector(1))),
+        SLOW(tokens -> tokens.link(new Weakness.Slow(
+                Duration.of(tokens.number("latency"), ChronoUnit.MICROS),
+                Duration.of(tokens.numberOr("jitter", 0), ChronoUnit.MICROS)))),
+        LOSSY(tokens -> tokens.link(new Weakness.Lossy(tokens.decimal("probability")))),
+        FLAKY(tokens -> tokens.link(
+                new Weakness.Flaky(Duration.ofMillis(tokens.number("up")), Duration.ofMillis(tokens.number("down"))))),
+        NARROW(tokens -> tokens.link(new Weakness.Narrow(tokens.number("bytes")))),
+        CRASH(tokens ->
+                new FaultSpec.Crash(tokens.selector(0), tokens.enumOption(CrashMode.class, "mode", CrashMode.PROCESS))),
+        PAUSE(tokens -> new FaultSpec.Pause(tokens.selector(0))),
+        SKEW(tokens -> new FaultSpec.Skew(tokens.selector(0), Duration.ofMillis(tokens.number("by")))),
+        DRIFT(tokens -> new FaultSpec.Drift(tokens.selector(0), tokens.decimal("rate"))),
+        MESSAGES(tokens -> new FaultSpec.Messages(
+                tokens.types(),
+                tokens.selector(0),
+                tokens.selector(1),
+                tokens.enumOption(FaultSpec.Messages.Action.class, "action", null))),
+        DISK(tokens -> new FaultSpec.DiskTrouble(
+                tokens.selector(0),
+                tokens.enumOption(FaultSpec.DiskTrouble.Kind.class, "kind", null),
+                Duration.ofMillis(tokens.numberOr("by", 0)))),
+        REQUESTS(tokens -> new RequestTrouble(
+                tokens.selector(0),
+                tokens.option("command", ""),
+                tokens.option("key", ""),
+                tokens.numberOr("nth", 0),
+                tokens.requestAction())),
+        FAILOVER(tokens -> new Order.Failover(
+                tokens.selector(0), tokens.enumOption(Order.Failover.Mode.class, "mode", Order.Failover.Mode.AGREED))),
+        CONFIG(Tokens::setting),
+        MOVE(tokens -> new Order.Move(tokens.selector(0), tokens.integer("from"))),
+        WIPE(tokens -> new Order.Wipe(tokens.selector(0)));
 
-        private final Function<Words, FaultSpec> reader;
+        private final Function<Tokens, FaultSpec> parser;
 
-        Verb(Function<Words, FaultSpec> reader) {
-            this.reader = reader;
+        Verb(Function<Tokens, FaultSpec> parser) {
+            this.parser = parser;
         }
 
-        static Verb of(Words words) {
+        static Verb of(Tokens tokens) {
             for (Verb verb : values()) {
-                if (verb.toString().equals(words.verb)) {
+                if (verb.toString().equals(tokens.verb)) {
                     return verb;
                 }
             }
             throw new IllegalArgumentException(
-                    "fault=" + words.text + ": unknown verb; use one of " + Arrays.toString(values()));
+                    "fault=" + tokens.text + ": unknown verb; use one of " + Arrays.toString(values()));
         }
 
         @Override
@@ -166,23 +167,23 @@ public final class FaultText {
     }
 
     /** The tokens of one fault. */
-    private static final class Words {
+    private static final class Tokens {
         private final String text;
         private final String verb;
         private final List<String> selectors = new ArrayList<>();
         private final Map<String, String> values = new LinkedHashMap<>();
-        private int selectorsTaken;
+        private int selectorsUsed;
 
-        Words(String text) {
+        Tokens(String text) {
             this.text = text;
-            String[] words = text.trim().replaceAll(",\\s+", ",").split("\\s+");
-            verb = words[0].toLowerCase(Locale.ROOT);
-            for (int i = 1; i < words.length; i++) {
-                int equals = words[i].indexOf('=');
-                if (equals < 0 || words[i].contains("(")) {
-                    selectors.add(words[i]);
+            String[] parts = text.trim().replaceAll(",\\s+", ",").split("\\s+");
+            verb = parts[0].toLowerCase(Locale.ROOT);
+            for (int i = 1; i < parts.length; i++) {
+                int equals = parts[i].indexOf('=');
+                if (equals < 0 || parts[i].contains("(")) {
+                    selectors.add(parts[i]);
                 } else {
-                    values.put(words[i].substring(0, equals), words[i].substring(equals + 1));
+                    values.put(parts[i].substring(0, equals), parts[i].substring(equals + 1));
                 }
             }
         }
@@ -191,21 +192,21 @@ public final class FaultText {
             if (index >= selectors.size()) {
                 throw new IllegalArgumentException("fault=" + text + ": a selector is missing");
             }
-            selectorsTaken = Math.max(selectorsTaken, index + 1);
+            selectorsUsed = Math.max(selectorsUsed, index + 1);
             return Selector.parse(selectors.get(index));
         }
 
-        String word(String name, @Nullable String preset) {
+        String option(String name, @Nullable String defaultValue) {
             String value = values.remove(name);
-            if (value == null && preset == null) {
+            if (value == null && defaultValue == null) {
                 throw new IllegalArgumentException("fault=" + text + ": " + name + "= is missing");
             }
-            return value == null ? Objects.requireNonNull(preset) : value;
+            return value == null ? Objects.requireNonNull(defaultValue) : value;
         }
 
         long number(String name) {
             try {
-                return Long.parseLong(word(name, null));
+                return Long.parseLong(option(name, null));
             } catch (NumberFormatException e) {
                 throw new IllegalArgumentException("fault=" + text + ": " + name + "= must be a number", e);
             }
@@ -219,20 +220,20 @@ public final class FaultText {
             return (int) value;
         }
 
-        long numberOr(String name, long preset) {
-            return values.containsKey(name) ? number(name) : preset;
+        long numberOr(String name, long defaultValue) {
+            return values.containsKey(name) ? number(name) : defaultValue;
         }
 
-        double fraction(String name) {
+        double decimal(String name) {
             try {
-                return Double.parseDouble(word(name, null));
+                return Double.parseDouble(option(name, null));
             } catch (NumberFormatException e) {
                 throw new IllegalArgumentException("fault=" + text + ": " + name + "= must be a number", e);
             }
         }
 
         boolean oneWay() {
-            String way = word("way", "both");
+            String way = option("way", "both");
             if (!way.equals("one") && !way.equals("both")) {
                 throw new IllegalArgumentException("fault=" + text + ": way=" + way + " must be one of [one, both]");
             }
@@ -240,23 +241,23 @@ public final class FaultText {
         }
 
         Set<Plane> planes() {
-            return values.containsKey("planes") ? listed(Plane.class, "planes") : EnumSet.allOf(Plane.class);
+            return values.containsKey("planes") ? enumSetOption(Plane.class, "planes") : EnumSet.allOf(Plane.class);
         }
 
         Set<BusMessageType> types() {
-            return listed(BusMessageType.class, "types");
+            return enumSetOption(BusMessageType.class, "types");
         }
 
-        <E extends Enum<E>> E oneOf(Class<E> kind, String name, @Nullable E preset) {
-            return constant(kind, name, word(name, preset == null ? null : preset.name()));
+        <E extends Enum<E>> E enumOption(Class<E> kind, String name, @Nullable E defaultValue) {
+            return constant(kind, name, option(name, defaultValue == null ? null : defaultValue.name()));
         }
 
-        private <E extends Enum<E>> Set<E> listed(Class<E> kind, String name) {
-            EnumSet<E> listed = EnumSet.noneOf(kind);
-            for (String value : word(name, null).split(",")) {
-                listed.add(constant(kind, name, value));
+        private <E extends Enum<E>> Set<E> enumSetOption(Class<E> kind, String name) {
+            EnumSet<E> constants = EnumSet.noneOf(kind);
+            for (String value : option(name, null).split(",")) {
+                constants.add(constant(kind, name, value));
             }
-            return listed;
+            return constants;
         }
 
         private <E extends Enum<E>> E constant(Class<E> kind, String name, String value) {
@@ -273,15 +274,15 @@ public final class FaultText {
             return new FaultSpec.WeakLink(selector(0), selector(1), planes(), weakness);
         }
 
-        RequestTrouble.Happening happening() {
+        RequestTrouble.Happening requestAction() {
             if (values.containsKey("error")) {
-                return new RequestTrouble.Happening.Refusal(oneOf(RedisError.class, "error", null));
+                return new RequestTrouble.Happening.Refusal(enumOption(RedisError.class, "error", null));
             } else if (values.containsKey("delay")) {
                 return new RequestTrouble.Happening.Delay(Duration.ofMillis(number("delay")));
             } else if (values.containsKey("drop")) {
-                return new RequestTrouble.Happening.Drop(oneOf(Moment.class, "drop", null));
+                return new RequestTrouble.Happening.Drop(enumOption(Moment.class, "drop", null));
             } else if (values.containsKey("crash")) {
-                return new RequestTrouble.Happening.Crash(oneOf(Moment.class, "crash", null));
+                return new RequestTrouble.Happening.Crash(enumOption(Moment.class, "crash", null));
             }
             throw new IllegalArgumentException(
                     "fault=" + text + ": one of error=, delay=, drop= or crash= is required");
@@ -292,14 +293,14 @@ public final class FaultText {
                 throw new IllegalArgumentException("fault=" + text + ": exactly one name=value is required");
             }
             String name = values.keySet().iterator().next();
-            return new Order.Setting(selector(0), name, word(name, null));
+            return new Order.Setting(selector(0), name, option(name, null));
         }
 
-        void checkAllTaken() {
-            if (selectorsTaken < selectors.size() || !values.isEmpty()) {
-                List<String> left = new ArrayList<>(selectors.subList(selectorsTaken, selectors.size()));
-                left.addAll(values.keySet());
-                throw new IllegalArgumentException("fault=" + text + ": unexpected arguments " + left);
+        void checkAllUsed() {
+            if (selectorsUsed < selectors.size() || !values.isEmpty()) {
+                List<String> unused = new ArrayList<>(selectors.subList(selectorsUsed, selectors.size()));
+                unused.addAll(values.keySet());
+                throw new IllegalArgumentException("fault=" + text + ": unexpected arguments " + unused);
             }
         }
     }

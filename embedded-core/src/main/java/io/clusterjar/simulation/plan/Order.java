@@ -39,28 +39,29 @@ public sealed interface Order extends FaultSpec {
         public Failover {
             Objects.requireNonNull(mode, "mode");
             Objects.requireNonNull(nodes, "nodes");
-            nodes = Sides.replicas("failover", nodes);
+            nodes = FaultSelectors.requireReplicas("failover", nodes);
         }
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            return Faults.ofEachNode(
+            return FaultCombinators.injectEachNode(
                     this,
                     nodes,
                     deployment,
-                    node -> node.isRunning() && !node.isMaster() && isOrdered(node),
-                    node -> Faults.healedBy("failover to " + node.name(), () -> {}));
+                    node -> node.isRunning() && !node.isMaster() && requestFailover(node),
+                    node -> FaultCombinators.healedBy("failover to " + node.name(), () -> {}));
         }
 
-        private boolean isOrdered(ClusterNode replica) {
+        private boolean requestFailover(ClusterNode replica) {
             return mode == Mode.AGREED
-                    ? Errand.orders(replica, "CLUSTER", "FAILOVER")
-                    : Errand.orders(replica, "CLUSTER", "FAILOVER", mode.name());
+                    ? RetryingRepair.tryCommand(replica, "CLUSTER", "FAILOVER")
+                    : RetryingRepair.tryCommand(replica, "CLUSTER", "FAILOVER", mode.name());
         }
 
         @Override
         public Optional<String> trouble(Topology topology) {
-            return Sides.troubleWithoutCluster(this, topology).or(() -> Sides.troubleWithReplicas(this, topology));
+            return FaultSelectors.validateCluster(this, topology)
+                    .or(() -> FaultSelectors.validateReplicas(this, topology));
         }
 
         @Override
@@ -77,42 +78,43 @@ public sealed interface Order extends FaultSpec {
      * @param value the value, without whitespace, {@code ;} or {@code (}
      */
     record Setting(Selector nodes, String name, String value) implements Order {
-        private static final Set<String> ADDRESS = Set.of("port", "tls-port", "bind");
+        private static final Set<String> ADDRESS_PARAMETERS = Set.of("port", "tls-port", "bind");
 
         /** Validates that {@code CONFIG SET} accepts the parameter and value. */
         public Setting {
             Objects.requireNonNull(name, "name");
             Objects.requireNonNull(nodes, "nodes");
             Objects.requireNonNull(value, "value");
-            nodes = Sides.nodes("config", nodes);
+            nodes = FaultSelectors.requireNodes("config", nodes);
             name = name.toLowerCase(Locale.ROOT);
-            if (ADDRESS.contains(name)) {
+            if (ADDRESS_PARAMETERS.contains(name)) {
                 throw new IllegalArgumentException(
                         name + "=" + value + ": a fault plan cannot change a node's address");
             }
             if (value.matches(".*[\\s;(].*")) {
                 throw new IllegalArgumentException("value=" + value + " must not contain whitespace, ; or (");
             }
-            String refusal = new ServerConfig().setAll(List.of(name, value), false);
-            if (refusal != null) {
-                throw new IllegalArgumentException(name + "=" + value + ": " + refusal);
+            String error = new ServerConfig().setAll(List.of(name, value), false);
+            if (error != null) {
+                throw new IllegalArgumentException(name + "=" + value + ": " + error);
             }
         }
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            return Faults.ofEachNode(
+            return FaultCombinators.injectEachNode(
                     this,
                     nodes,
                     deployment,
-                    node -> node.isRunning() && Errand.orders(node, "CONFIG", "SET", name, value),
-                    node -> new Errand(deployment, name + " of " + node.name(), () -> isBack(node)));
+                    node -> node.isRunning() && RetryingRepair.tryCommand(node, "CONFIG", "SET", name, value),
+                    node -> new RetryingRepair(deployment, name + " of " + node.name(), () -> tryRestore(node)));
         }
 
-        private boolean isBack(ClusterNode node) {
-            return !Faults.isUp(node)
+        private boolean tryRestore(ClusterNode node) {
+            return !FaultCombinators.isUp(node)
                     || node.isRunning()
-                            && Errand.orders(node, "CONFIG", "SET", name, Backstage.firstParameter(node, name));
+                            && RetryingRepair.tryCommand(
+                                    node, "CONFIG", "SET", name, Backstage.firstParameter(node, name));
         }
 
         @Override
@@ -131,7 +133,7 @@ public sealed interface Order extends FaultSpec {
         /** Validates the selector and the slot. */
         public Move {
             Objects.requireNonNull(to, "to");
-            to = Sides.nodes("move", to);
+            to = FaultSelectors.requireNodes("move", to);
             if (from < 0 || from >= Slots.COUNT) {
                 throw new IllegalArgumentException("from=" + from + " must be between 0 and " + (Slots.COUNT - 1));
             }
@@ -139,25 +141,26 @@ public sealed interface Order extends FaultSpec {
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            Optional<ClusterNode> target = Sides.bind(to, deployment).stream()
+            Optional<ClusterNode> target = FaultSelectors.resolveNodes(to, deployment).stream()
                     .filter(node -> node.isRunning() && node.isMaster())
                     .findFirst();
             for (int i = 0; i < Slots.COUNT && target.isPresent(); i++) {
                 int slot = (from + i) % Slots.COUNT;
                 for (ClusterNode owner : deployment.masters()) {
                     if (owner != target.get() && Backstage.mayLeave(owner, slot)) {
-                        return Faults.together(this, List.of(new SlotMove(deployment, slot, owner, target.get())));
+                        return FaultCombinators.combine(
+                                this, List.of(new SlotMigrationFault(deployment, slot, owner, target.get())));
                     }
                 }
             }
-            return Faults.nothing(this);
+            return FaultCombinators.inactive(this);
         }
 
         @Override
         public Optional<String> trouble(Topology topology) {
-            return Sides.troubleWithoutCluster(this, topology)
+            return FaultSelectors.validateCluster(this, topology)
                     .or(() -> topology.masters() > 1
-                            ? Sides.trouble(this, topology)
+                            ? FaultSelectors.validate(this, topology)
                             : Optional.of(this + " needs at least two masters"));
         }
 
@@ -177,21 +180,22 @@ public sealed interface Order extends FaultSpec {
         /** Validates that the selector can match replicas. */
         public Wipe {
             Objects.requireNonNull(nodes, "nodes");
-            nodes = Sides.replicas("wipe", nodes);
+            nodes = FaultSelectors.requireReplicas("wipe", nodes);
         }
 
         @Override
         public Fault inject(RedisDeployment deployment) {
-            return Faults.ofEachNode(this, nodes, deployment, node -> Faults.isUp(node) && !node.isMaster(), node -> {
-                Replacement replacement = new Replacement(deployment, node);
-                var unused = node.crash();
-                return new Errand(deployment, "loss of " + node.name(), replacement::isDone);
-            });
+            return FaultCombinators.injectEachNode(
+                    this, nodes, deployment, node -> FaultCombinators.isUp(node) && !node.isMaster(), node -> {
+                        ReplicaReplacement replacement = new ReplicaReplacement(deployment, node);
+                        var unused = node.crash();
+                        return new RetryingRepair(deployment, "loss of " + node.name(), replacement::advance);
+                    });
         }
 
         @Override
         public Optional<String> trouble(Topology topology) {
-            return Sides.troubleWithReplicas(this, topology);
+            return FaultSelectors.validateReplicas(this, topology);
         }
 
         @Override

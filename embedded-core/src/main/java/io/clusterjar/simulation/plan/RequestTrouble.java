@@ -34,7 +34,7 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(nodes, "nodes");
         Objects.requireNonNull(what, "what");
-        nodes = Sides.nodes("requests", nodes);
+        nodes = FaultSelectors.requireNodes("requests", nodes);
         if (!command.matches("[A-Za-z0-9_.|-]*")) {
             throw new IllegalArgumentException(
                     "command=" + command + " is not a command name; write a subcommand as CONFIG|GET");
@@ -135,18 +135,18 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
 
     @Override
     public Fault inject(RedisDeployment deployment) {
-        List<ClusterNode> bound = Sides.bind(nodes, deployment);
+        List<ClusterNode> bound = FaultSelectors.resolveNodes(nodes, deployment);
         if (bound.isEmpty()) {
-            return Faults.nothing(this);
+            return FaultCombinators.inactive(this);
         }
         RequestPattern pattern =
                 command.isEmpty() ? RequestPattern.anyRequest() : RequestPattern.command(command.replace('|', ' '));
         pattern = key.isEmpty() ? pattern : pattern.key(key);
         pattern = nth == 0 ? pattern : pattern.nth(nth);
-        RequestFault planned = what.plan(deployment.when(pattern.on(bound.toArray(ClusterNode[]::new))));
-        return Faults.healedBy(planned.description(), () -> {
-            planned.close();
-            bound.stream().filter(node -> Backstage.hasKilled(planned, node)).forEach(Faults::restart);
+        RequestFault fault = what.plan(deployment.when(pattern.on(bound.toArray(ClusterNode[]::new))));
+        return FaultCombinators.healedBy(fault.description(), () -> {
+            fault.close();
+            bound.stream().filter(node -> Backstage.hasKilled(fault, node)).forEach(FaultCombinators::restart);
         });
     }
 

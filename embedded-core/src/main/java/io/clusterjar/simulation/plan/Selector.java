@@ -161,22 +161,22 @@ public sealed interface Selector {
             return indices.stream()
                     .filter(index -> index >= topology.nodes())
                     .findFirst()
-                    .map(index -> SelectorText.nameOf(index) + " does not exist; the deployment has "
+                    .map(index -> SelectorText.nodeName(index) + " does not exist; the deployment has "
                             + (topology.nodes() == 1
                                     ? "only node-1"
-                                    : "node-1 to " + SelectorText.nameOf(topology.nodes() - 1)));
+                                    : "node-1 to " + SelectorText.nodeName(topology.nodes() - 1)));
         }
 
         @Override
         public Optional<Selector> within(Topology topology) {
-            List<Integer> left =
+            List<Integer> remaining =
                     indices.stream().filter(index -> index < topology.nodes()).toList();
-            return left.isEmpty() ? Optional.empty() : Optional.of(new Nodes(left));
+            return remaining.isEmpty() ? Optional.empty() : Optional.of(new Nodes(remaining));
         }
 
         @Override
         public String toString() {
-            return indices.stream().map(SelectorText::nameOf).collect(Collectors.joining(","));
+            return indices.stream().map(SelectorText::nodeName).collect(Collectors.joining(","));
         }
     }
 
@@ -213,21 +213,21 @@ public sealed interface Selector {
             return indices.stream()
                     .filter(index -> index >= topology.sentinels())
                     .findFirst()
-                    .map(index -> SelectorText.sentinelOf(index) + " does not exist; the number of sentinels is "
+                    .map(index -> SelectorText.sentinelName(index) + " does not exist; the number of sentinels is "
                             + topology.sentinels());
         }
 
         @Override
         public Optional<Selector> within(Topology topology) {
-            List<Integer> left = indices.stream()
+            List<Integer> remaining = indices.stream()
                     .filter(index -> index < topology.sentinels())
                     .toList();
-            return left.isEmpty() ? Optional.empty() : Optional.of(new Sentinels(left));
+            return remaining.isEmpty() ? Optional.empty() : Optional.of(new Sentinels(remaining));
         }
 
         @Override
         public String toString() {
-            return indices.stream().map(SelectorText::sentinelOf).collect(Collectors.joining(","));
+            return indices.stream().map(SelectorText::sentinelName).collect(Collectors.joining(","));
         }
     }
 
@@ -280,7 +280,9 @@ public sealed interface Selector {
 
         @Override
         public List<Endpoint> bind(RedisDeployment deployment) {
-            return KeyMaster.of(deployment, key).<List<Endpoint>>map(List::of).orElse(List.of());
+            return MasterLookup.find(deployment, key)
+                    .<List<Endpoint>>map(List::of)
+                    .orElse(List.of());
         }
 
         @Override
@@ -308,8 +310,9 @@ public sealed interface Selector {
 
         @Override
         public List<Endpoint> bind(RedisDeployment deployment) {
-            List<ClusterNode> replicas =
-                    KeyMaster.of(deployment, key).map(deployment::replicasOf).orElse(List.of());
+            List<ClusterNode> replicas = MasterLookup.find(deployment, key)
+                    .map(deployment::replicasOf)
+                    .orElse(List.of());
             return replicas.isEmpty() ? List.of() : List.of(replicas.get(0));
         }
 
@@ -317,7 +320,8 @@ public sealed interface Selector {
         public Optional<String> trouble(Topology topology) {
             return Group.REPLICAS
                     .trouble(topology)
-                    .map(why -> this + why.substring(Group.REPLICAS.toString().length()));
+                    .map(reason ->
+                            this + reason.substring(Group.REPLICAS.toString().length()));
         }
 
         @Override
@@ -335,7 +339,7 @@ public sealed interface Selector {
         /** Validates the parts and sorts them into their canonical order. */
         public Several {
             Objects.requireNonNull(parts, "parts");
-            List<Selector> ordered = SelectorText.inOrder(parts);
+            List<Selector> ordered = SelectorText.canonicalOrder(parts);
             if (ordered.size() < 2 || ordered.contains(Group.REST)) {
                 throw new IllegalArgumentException("parts=" + parts
                         + " must be two or more selectors other than rest; all named nodes count as one");
@@ -345,7 +349,7 @@ public sealed interface Selector {
 
         /** Returns the union of the parts. */
         static Selector of(List<Selector> parts) {
-            List<Selector> all = SelectorText.inOrder(parts);
+            List<Selector> all = SelectorText.canonicalOrder(parts);
             return all.size() == 1 ? all.get(0) : new Several(all);
         }
 
@@ -365,10 +369,10 @@ public sealed interface Selector {
 
         @Override
         public Optional<Selector> within(Topology topology) {
-            List<Selector> left = parts.stream()
+            List<Selector> remaining = parts.stream()
                     .flatMap(part -> part.within(topology).stream())
                     .toList();
-            return left.isEmpty() ? Optional.empty() : Optional.of(of(left));
+            return remaining.isEmpty() ? Optional.empty() : Optional.of(of(remaining));
         }
 
         @Override
@@ -397,7 +401,7 @@ public sealed interface Selector {
         /** Everything outside the first side, including clients. */
         REST;
 
-        private static final int LEAST_MASTERS_WITH_A_MINORITY = 3;
+        private static final int MIN_MASTERS_FOR_MINORITY = 3;
 
         @Override
         public List<Endpoint> bind(RedisDeployment deployment) {
@@ -428,8 +432,8 @@ public sealed interface Selector {
             if (this == SENTINELS && topology.sentinels() == 0) {
                 return Optional.of(this + " matches nothing: the deployment has no sentinels");
             }
-            if (this == MINORITY && topology.masters() < LEAST_MASTERS_WITH_A_MINORITY) {
-                return Optional.of(this + " matches nothing: it needs at least " + LEAST_MASTERS_WITH_A_MINORITY
+            if (this == MINORITY && topology.masters() < MIN_MASTERS_FOR_MINORITY) {
+                return Optional.of(this + " matches nothing: it needs at least " + MIN_MASTERS_FOR_MINORITY
                         + " masters, but the deployment has " + topology.masters());
             }
             return Optional.empty();

@@ -15,11 +15,11 @@ final class SelectorText {
 
     private SelectorText() {}
 
-    static String nameOf(int index) {
+    static String nodeName(int index) {
         return "node-" + (index + 1);
     }
 
-    static String sentinelOf(int index) {
+    static String sentinelName(int index) {
         return "sentinel-" + (index + 1);
     }
 
@@ -41,13 +41,13 @@ final class SelectorText {
     static Selector parse(String text) {
         List<Selector> parts = new ArrayList<>();
         for (String part : split(text)) {
-            parts.add(one(text, part));
+            parts.add(parsePart(text, part));
         }
         return Selector.Several.of(parts);
     }
 
     /** Sorts parts into canonical order: named nodes, named sentinels, then the others. */
-    static List<Selector> inOrder(List<Selector> parts) {
+    static List<Selector> canonicalOrder(List<Selector> parts) {
         List<Integer> nodes = new ArrayList<>();
         List<Integer> sentinels = new ArrayList<>();
         Set<Selector> others = new LinkedHashSet<>();
@@ -76,12 +76,12 @@ final class SelectorText {
     private static List<String> split(String text) {
         List<String> parts = new ArrayList<>();
         int from = 0;
-        boolean inside = false;
+        boolean inParentheses = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '(' || c == ')') {
-                inside = c == '(';
-            } else if (c == ',' && !inside) {
+                inParentheses = c == '(';
+            } else if (c == ',' && !inParentheses) {
                 parts.add(text.substring(from, i));
                 from = i + 1;
             }
@@ -90,7 +90,7 @@ final class SelectorText {
         return parts;
     }
 
-    private static Selector one(String text, String part) {
+    private static Selector parsePart(String text, String part) {
         for (Selector.Group group : Selector.Group.values()) {
             if (group.toString().equals(part)) {
                 return group;
@@ -105,7 +105,7 @@ final class SelectorText {
         }
         if (NUMBER.matcher(part).matches()) {
             throw new IllegalArgumentException("selector=" + text + ": select nodes by name, starting at node-1;"
-                    + " the node at index " + part + " is " + nameOf(Integer.parseInt(part)));
+                    + " the node at index " + part + " is " + nodeName(Integer.parseInt(part)));
         }
         int open = part.indexOf('(');
         if (open > 0 && part.endsWith(")")) {

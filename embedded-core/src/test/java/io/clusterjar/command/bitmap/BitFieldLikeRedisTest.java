@@ -1,6 +1,6 @@
 package io.clusterjar.command.bitmap;
 
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.command.list.ListCommands;
 import io.clusterjar.command.string.StringCommands;
@@ -17,14 +17,14 @@ class BitFieldLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameAsRedis.table(
+    private void compare(String table) {
+        ReplyComparison.table(
                 redis, table, new BitmapCommands(), new StringCommands(), new GenericCommands(), new ListCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenFieldsAreReadAndWritten() {
-        same("""
+        compare("""
                 BITFIELD k SET u8 0 255 GET u8 0 GET i8 0 GET u4 4 GET i5 6
                 BITFIELD k SET i5 7 -3 GET i5 7
                 GET k
@@ -78,8 +78,8 @@ class BitFieldLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenFieldsMakeNoSense() {
-        same("""
+    void shouldReplyAsRedisWhenArgumentsAreInvalid() {
+        compare("""
                 SET n 12345
                 BITFIELD_RO n SET u8 0 1
                 BITFIELD_RO n GET u8 0 INCRBY u8 0 1

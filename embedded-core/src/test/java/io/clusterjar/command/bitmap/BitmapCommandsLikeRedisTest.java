@@ -1,9 +1,9 @@
 package io.clusterjar.command.bitmap;
 
 import io.clusterjar.command.CallFixture;
-import io.clusterjar.command.RowsLikeRedis;
-import io.clusterjar.command.SameAsRedis;
-import io.clusterjar.command.SameEffects;
+import io.clusterjar.command.CommandInfoComparison;
+import io.clusterjar.command.EffectComparison;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.command.list.ListCommands;
 import io.clusterjar.command.string.StringCommands;
@@ -12,7 +12,7 @@ import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
 /** Compares the bitmap commands, including options, errors and effects, with redis-server. */
-@BesideRedis(SameEffects.OPTIONS)
+@BesideRedis(EffectComparison.OPTIONS)
 class BitmapCommandsLikeRedisTest {
     private final RealRedis redis;
 
@@ -20,27 +20,27 @@ class BitmapCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private static CallFixture ours() {
+    private static CallFixture newFixture() {
         return new CallFixture(new BitmapCommands(), new StringCommands(), new GenericCommands(), new ListCommands());
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, BitmapCommandsLikeRedisTest::ours);
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, BitmapCommandsLikeRedisTest::newFixture);
     }
 
-    private void sameEffects(String table) {
-        SameEffects.table(
+    private void compareEffects(String table) {
+        EffectComparison.table(
                 redis, table, new BitmapCommands(), new StringCommands(), new GenericCommands(), new ListCommands());
     }
 
     @Test
     void shouldDescribeCommandsAsRedisDoes() {
-        RowsLikeRedis.check(redis, new BitmapCommands());
+        CommandInfoComparison.check(redis, new BitmapCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenSingleBitsAreReadAndSet() {
-        same("""
+        compare("""
                 SETBIT k 7 1
                 SETBIT k 7 1
                 SETBIT k 7 0
@@ -110,7 +110,7 @@ class BitmapCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenBitsAreCounted() {
-        same("""
+        compare("""
                 SET k foobar
                 BITCOUNT k
                 BITCOUNT k 0 0
@@ -170,7 +170,7 @@ class BitmapCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenBitsAreSought() {
-        same("""
+        compare("""
                 SET k "\\xff\\xf0\\x00"
                 BITPOS k 0
                 BITPOS k 1
@@ -256,7 +256,7 @@ class BitmapCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenBitmapsAreCombined() {
-        same("""
+        compare("""
                 SET a "\\x01\\x02\\xff"
                 SET b "\\xff\\xff"
                 SET n 12345678901234567
@@ -315,9 +315,9 @@ class BitmapCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenStringsMayNotBeLong() {
+    void shouldReplyAsRedisWhenBulkLengthIsLimited() {
         try (RealRedis strict = RealRedis.start("--proto-max-bulk-len", "1048576")) {
-            SameAsRedis.table(strict, """
+            ReplyComparison.table(strict, """
                     SETBIT k 8388607 1
                     SETBIT k 8388608 1
                     GETBIT k 8388607
@@ -330,16 +330,16 @@ class BitmapCommandsLikeRedisTest {
                     BITFIELD k SET u8 8388607 255
                     STRLEN k
                     """, () -> {
-                CallFixture ours = ours();
-                ours.config().set("proto-max-bulk-len", "1048576");
-                return ours;
+                CallFixture fixture = newFixture();
+                fixture.config().set("proto-max-bulk-len", "1048576");
+                return fixture;
             });
         }
     }
 
     @Test
     void shouldHaveTheEffectsOfRedisWhenBitmapChanges() {
-        sameEffects("""
+        compareEffects("""
                 SETBIT k 7 1
                 SETBIT k 7 1
                 SETBIT k 7 0

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class DumpTest {
     @Test
-    void shouldCompressLongStringsUnlessItIsToldNotTo() {
+    void shouldCompressLongStringsUnlessDisabled() {
         CallFixture node = new CallFixture(new DumpCommands(), new StringCommands());
         node.run("SET k " + "v".repeat(50));
         assertThat(node.run("DUMP k")).doesNotContain("v".repeat(50));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.command.CallFixture;
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.command.string.StringCommands;
 import io.clusterjar.testing.BesideRedis;
@@ -40,13 +40,13 @@ class RestoreLikeRedisTest {
         }
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table.replace("PAYLOAD", payload()), new DumpCommands(), new StringCommands());
+    private void compare(String table) {
+        ReplyComparison.table(redis, table.replace("PAYLOAD", payload()), new DumpCommands(), new StringCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenRestoring() {
-        same("""
+        compare("""
                 DUMP none
                 RESTORE k 0 PAYLOAD
                 GET k
@@ -75,7 +75,7 @@ class RestoreLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenOptionsAreWrong() {
-        same("""
+        compare("""
                 RESTORE k abc PAYLOAD FOO
                 RESTORE k 0 PAYLOAD IDLETIME
                 RESTORE k 0 PAYLOAD IDLETIME abc
@@ -113,7 +113,7 @@ class RestoreLikeRedisTest {
         fixture.run("SET k 5");
         byte[] reply = fixture.run(Bytes.latin1("DUMP"), Bytes.latin1("k"));
         byte[] payload = Arrays.copyOfRange(reply, 5, reply.length - 2);
-        fixture.forget();
+        fixture.clearEffects();
         String words = RespText.line(Bytes.latin1("RESTORE"), Bytes.latin1("k"), Bytes.latin1("%s"), payload);
         fixture.run(String.format(words, 500) + " REPLACE");
         fixture.run(String.format(words, 0) + " REPLACE");

@@ -1,6 +1,6 @@
 package io.clusterjar.command.generic;
 
-import io.clusterjar.command.SameEffects;
+import io.clusterjar.command.EffectComparison;
 import io.clusterjar.command.hash.HashCommands;
 import io.clusterjar.command.string.StringCommands;
 import io.clusterjar.testing.BesideRedis;
@@ -8,7 +8,7 @@ import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
 /** Compares the notifications and propagation of string, hash and generic commands with redis-server. */
-@BesideRedis(SameEffects.OPTIONS)
+@BesideRedis(EffectComparison.OPTIONS)
 class EffectsLikeRedisTest {
     private final RealRedis redis;
 
@@ -16,13 +16,13 @@ class EffectsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameEffects.table(redis, table, new GenericCommands(), new StringCommands(), new HashCommands());
+    private void compare(String table) {
+        EffectComparison.table(redis, table, new GenericCommands(), new StringCommands(), new HashCommands());
     }
 
     @Test
     void shouldPropagateAsRedisWhenStringsChange() {
-        same("""
+        compare("""
                 set k v
                 GET k
                 GET none
@@ -81,7 +81,7 @@ class EffectsLikeRedisTest {
 
     @Test
     void shouldPropagateAsRedisWhenHashesChange() {
-        same("""
+        compare("""
                 hset h f v
                 hset h f v
                 hset h f v g w
@@ -104,7 +104,7 @@ class EffectsLikeRedisTest {
 
     @Test
     void shouldPropagateAsRedisWhenKeysChange() {
-        same("""
+        compare("""
                 set a 1
                 expire a 100
                 expire a 100 NX

@@ -1,6 +1,6 @@
 package io.clusterjar.command.generic;
 
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.hash.HashCommands;
 import io.clusterjar.command.string.StringCommands;
 import io.clusterjar.testing.BesideRedis;
@@ -16,13 +16,13 @@ class GenericCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, new GenericCommands(), new StringCommands(), new HashCommands());
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, new GenericCommands(), new StringCommands(), new HashCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenKeysAreCountedAndDeleted() {
-        same("""
+        compare("""
                 DEL a
                 UNLINK a
                 EXISTS a
@@ -68,7 +68,7 @@ class GenericCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenKeysAreRenamed() {
-        same("""
+        compare("""
                 RENAME a b
                 RENAME a a
                 RENAMENX a b
@@ -101,7 +101,7 @@ class GenericCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenKeysAreCopiedAndMoved() {
-        same("""
+        compare("""
                 COPY a b
                 SET a 1 EX 100
                 COPY a b
@@ -195,7 +195,7 @@ class GenericCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenKeysAreScanned() {
-        same("""
+        compare("""
                 SCAN 0
                 SCAN a
                 SCAN -
@@ -226,7 +226,7 @@ class GenericCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenObjectsAreInspected() {
-        same("""
+        compare("""
                 OBJECT ENCODING none
                 OBJECT FREQ none
                 OBJECT IDLETIME none

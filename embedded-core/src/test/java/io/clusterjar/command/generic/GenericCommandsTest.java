@@ -13,12 +13,12 @@ class GenericCommandsTest {
     private final CallFixture node = new CallFixture(new GenericCommands(), new StringCommands(), new HashCommands());
 
     @Test
-    void shouldKeepAKeyToTheVeryMillisecondOfItsEnd() {
+    void shouldKeepKeyThroughItsExpiryMillisecond() {
         node.run("SET k v PX 1000");
-        pass(1000);
+        advance(1000);
         assertThat(node.run("GET k")).isEqualTo("$1\\r\\nv\\r\\n");
         assertThat(node.run("PTTL k")).isEqualTo(":0\\r\\n");
-        pass(1);
+        advance(1);
         assertThat(node.run("PTTL k")).isEqualTo(":-2\\r\\n");
         assertThat(node.events()).containsExactly("set k", "expire k", "expired k");
     }
@@ -27,7 +27,7 @@ class GenericCommandsTest {
     void shouldRoundSecondsOfATimeToLive() {
         node.run("SET k v PX 2500");
         assertThat(node.run("TTL k")).isEqualTo(":3\\r\\n");
-        pass(1);
+        advance(1);
         assertThat(node.run("TTL k")).isEqualTo(":2\\r\\n");
     }
 
@@ -58,7 +58,7 @@ class GenericCommandsTest {
     }
 
     @Test
-    void shouldGiveAShortValueAnotherKeyWhenItsOwnFillsAPage() {
+    void shouldRenameAndMoveWhenKeyFillsAPage() {
         String longKey = "k".repeat(20_000);
         node.run("SET " + longKey + " v");
         assertThat(node.run("RENAME " + longKey + " k")).isEqualTo("+OK\\r\\n");
@@ -70,10 +70,10 @@ class GenericCommandsTest {
     @Test
     void shouldCountIdleTimeFromTheLastUse() {
         node.run("SET k v");
-        pass(20_000);
-        for (String look : new String[] {"TTL k", "TYPE k", "EXISTS k", "OBJECT ENCODING k", "KEYS *", "SCAN 0"}) {
-            node.run(look);
-            assertThat(node.run("OBJECT IDLETIME k")).as(look).isEqualTo(":20\\r\\n");
+        advance(20_000);
+        for (String command : new String[] {"TTL k", "TYPE k", "EXISTS k", "OBJECT ENCODING k", "KEYS *", "SCAN 0"}) {
+            node.run(command);
+            assertThat(node.run("OBJECT IDLETIME k")).as(command).isEqualTo(":20\\r\\n");
         }
         node.run("TOUCH k");
         assertThat(node.run("OBJECT IDLETIME k")).isEqualTo(":0\\r\\n");
@@ -96,13 +96,13 @@ class GenericCommandsTest {
     void shouldPropagateUnlinkWhenExpiryIsLazy() {
         node.config().set(ConfigKey.LAZYFREE_LAZY_EXPIRE, true);
         node.run("SET k v");
-        node.forget();
+        node.clearEffects();
         node.run("EXPIRE k -1");
         assertThat(node.propagated()).containsExactly("UNLINK k");
     }
 
     @Test
-    void shouldSpeakOfFrequencyOnlyWhenThePolicyCountsIt() {
+    void shouldRejectIdletimeWhenPolicyIsLfu() {
         node.run("SET k v");
         node.config().set(ConfigKey.MAXMEMORY_POLICY, "allkeys-lfu");
         assertThat(node.run("OBJECT IDLETIME k")).startsWith("-ERR An LFU maxmemory policy is selected, idle time not");
@@ -110,7 +110,7 @@ class GenericCommandsTest {
     }
 
     @Test
-    void shouldShareSmallIntegersUnlessThePolicyLooksAtSingleKeys() {
+    void shouldShareSmallIntegersUnlessEvictingByAccess() {
         node.run("SET k 5");
         node.config().set(ConfigKey.MAXMEMORY_POLICY, "allkeys-lru");
         assertThat(node.run("OBJECT REFCOUNT k")).isEqualTo(":2147483647\\r\\n");
@@ -123,11 +123,11 @@ class GenericCommandsTest {
     private void expiredKey() {
         node.flushAll();
         node.run("SET k v PX 5");
-        pass(6);
-        node.forget();
+        advance(6);
+        node.clearEffects();
     }
 
-    private void pass(long ms) {
+    private void advance(long ms) {
         node.nowMs(node.nowMs() + ms);
     }
 }

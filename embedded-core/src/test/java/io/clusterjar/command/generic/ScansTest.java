@@ -31,9 +31,9 @@ class ScansTest {
         for (int i = 0; i < 300; i++) {
             node.run("SET stays" + i + " v");
         }
-        Set<String> seen = scan("SCAN ", "COUNT 7", turn -> {
-            for (int i = 0; turn < 30 && i < 100; i++) { // from 300 to 3,300 keys, so the table doubles three times
-                node.run("SET comes" + turn + "-" + i + " v");
+        Set<String> seen = scan("SCAN ", "COUNT 7", page -> {
+            for (int i = 0; page < 30 && i < 100; i++) { // from 300 to 3,300 keys, so the table doubles three times
+                node.run("SET comes" + page + "-" + i + " v");
             }
         });
         assertThat(seen).containsAll(names("stays", 300));
@@ -48,7 +48,7 @@ class ScansTest {
             node.run("SET stays" + i + " v");
         }
         SplittableRandom random = new SplittableRandom(3);
-        Set<String> seen = scan("SCAN ", "COUNT 5", turn -> {
+        Set<String> seen = scan("SCAN ", "COUNT 5", page -> {
             for (int i = 0; i < 200; i++) {
                 node.run("DEL goes" + random.nextInt(4000));
             }
@@ -62,22 +62,22 @@ class ScansTest {
         for (int i = 0; i < 200; i++) {
             node.run("HSET h stays" + i + " v");
         }
-        Set<String> seen = scan("HSCAN h ", "COUNT 3 MATCH stays*", turn -> {
-            node.run("HSET h comes" + turn + " v");
-            node.run("HDEL h comes" + (turn - 5));
+        Set<String> seen = scan("HSCAN h ", "COUNT 3 MATCH stays*", page -> {
+            node.run("HSET h comes" + page + " v");
+            node.run("HDEL h comes" + (page - 5));
         });
         seen.remove("v");
         assertThat(seen).containsExactlyInAnyOrderElementsOf(names("stays", 200));
     }
 
     @Test
-    void shouldGoOnWithTheCursorWhenNothingOfThePageMatches() {
+    void shouldAdvanceCursorWhenPageHasNoMatch() {
         for (int i = 0; i < 100; i++) {
             node.run("SET s" + i + " v");
         }
         node.run("HSET h f v");
-        assertThat(scan("SCAN ", "COUNT 10 TYPE hash", turn -> {})).containsExactly("h");
-        assertThat(scan("SCAN ", "COUNT 10 MATCH s55", turn -> {})).containsExactly("s55");
+        assertThat(scan("SCAN ", "COUNT 10 TYPE hash", page -> {})).containsExactly("h");
+        assertThat(scan("SCAN ", "COUNT 10 MATCH s55", page -> {})).containsExactly("s55");
         assertThat(node.run("SCAN 0 COUNT 10 MATCH none")).doesNotStartWith("*2\\r\\n$1\\r\\n0");
     }
 
@@ -85,9 +85,9 @@ class ScansTest {
     void shouldNeitherShowNorKeepExpiredKeysWhenScanned() {
         node.run("SET a v PX 10");
         node.run("SET b v");
-        node.forget();
+        node.clearEffects();
         node.nowMs(node.nowMs() + 11);
-        assertThat(scan("SCAN ", "COUNT 100", turn -> {})).containsExactly("b");
+        assertThat(scan("SCAN ", "COUNT 100", page -> {})).containsExactly("b");
         assertThat(node.run("DBSIZE")).isEqualTo(":1\\r\\n");
         assertThat(node.events()).containsExactly("expired a");
         assertThat(node.propagated()).containsExactly("DEL a");
@@ -113,7 +113,7 @@ class ScansTest {
             node.run(write.formatted(i));
         }
         int[] pages = {1};
-        Set<String> seen = scan(command + " ", "COUNT " + count, turn -> pages[0]++);
+        Set<String> seen = scan(command + " ", "COUNT " + count, page -> pages[0]++);
         assertThat(pages[0]).isBetween(minPages, maxPages);
         assertThat(seen).hasSizeGreaterThanOrEqualTo(size);
     }
@@ -129,9 +129,9 @@ class ScansTest {
     private Set<String> scan(String command, String options, Consumer<Integer> betweenPages) {
         Set<String> seen = new LinkedHashSet<>();
         String cursor = "0";
-        for (int turn = 0; turn < 10_000; turn++) {
-            byte[] reply = node.run(RespText.words(command + cursor + " " + options));
-            byte[][] words = RespText.wordsOf(reply);
+        for (int page = 0; page < 10_000; page++) {
+            byte[] reply = node.run(RespText.splitArgs(command + cursor + " " + options));
+            byte[][] words = RespText.bulkStrings(reply);
             for (int i = 1; i < words.length; i++) {
                 seen.add(new String(words[i], StandardCharsets.ISO_8859_1));
             }
@@ -139,7 +139,7 @@ class ScansTest {
             if (cursor.equals("0")) {
                 return seen;
             }
-            betweenPages.accept(turn);
+            betweenPages.accept(page);
         }
         throw new AssertionError("the scan does not end, cursor=" + cursor);
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.command.CallFixture;
 import io.clusterjar.command.CommandGroup;
-import io.clusterjar.command.SameAsRedis;
-import io.clusterjar.command.SameEffects;
+import io.clusterjar.command.EffectComparison;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.hash.HashCommands;
 import io.clusterjar.command.list.ListCommands;
 import io.clusterjar.command.set.SetCommands;
@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Compares {@code SORT}, including options and errors, with redis-server. */
-@BesideRedis(SameEffects.OPTIONS)
+@BesideRedis(EffectComparison.OPTIONS)
 class SortLikeRedisTest {
     private static final String KEYS = """
             RPUSH numbers 3 -1 10 2 2.5 inf -inf 1e2
@@ -51,8 +51,8 @@ class SortLikeRedisTest {
         };
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, KEYS + table, groups());
+    private void compare(String table) {
+        ReplyComparison.table(redis, KEYS + table, groups());
     }
 
     /** The order of ties depends on Redis' sorting algorithm. */
@@ -73,12 +73,12 @@ class SortLikeRedisTest {
                 table.append("SORT l BY w* LIMIT " + limit + "\n");
             }
         }
-        same("MSET w1 a w2 b w3 a w919 a w838 c w757 b w676 a w595 c\n" + table);
+        compare("MSET w1 a w2 b w3 a w919 a w838 c w757 b w676 a w595 c\n" + table);
     }
 
     @Test
     void shouldSortAsRedisWhenElementsAreTheirOwnWeight() {
-        same("""
+        compare("""
                 SORT none
                 SORT numbers
                 SORT numbers DESC
@@ -116,8 +116,8 @@ class SortLikeRedisTest {
     }
 
     @Test
-    void shouldCutAsRedisWhenThereIsALimit() {
-        same("""
+    void shouldApplyLimitAsRedisDoes() {
+        compare("""
                 SORT ids LIMIT 0 2
                 SORT ids LIMIT 1 2
                 SORT ids LIMIT 3 2
@@ -162,7 +162,7 @@ class SortLikeRedisTest {
 
     @Test
     void shouldFollowPatternsAsRedisWhenGivenByOrGet() {
-        same("""
+        compare("""
                 SORT ids BY w*
                 SORT ids BY w* DESC
                 SORT ids BY w* GET #
@@ -197,7 +197,7 @@ class SortLikeRedisTest {
 
     @Test
     void shouldStoreAsRedisWhenAskedTo() {
-        same("""
+        compare("""
                 SORT ids STORE result
                 LRANGE result 0 -1
                 TYPE result
@@ -239,12 +239,12 @@ class SortLikeRedisTest {
         for (String elements : new String[] {integers.toString(), " a".repeat(2726), " a".repeat(2727)}) {
             table.append("DEL l\nRPUSH l" + elements + "\nSORT l ALPHA STORE result\nOBJECT ENCODING result\n");
         }
-        same(table.toString());
+        compare(table.toString());
     }
 
     @Test
-    void shouldRefuseAsRedisWhenWordsMakeNoSense() {
-        same("""
+    void shouldReplyAsRedisWhenArgumentsAreInvalid() {
+        compare("""
                 SORT
                 SORT_RO
                 SORT string
@@ -258,7 +258,7 @@ class SortLikeRedisTest {
 
     @Test
     void shouldPropagateAndNotifyAsRedisWhenStoring() {
-        SameEffects.table(redis, KEYS.replaceAll("(?m)^", "? ") + """
+        EffectComparison.table(redis, KEYS.replaceAll("(?m)^", "? ") + """
                 SORT ids
                 SORT ids STORE result
                 SORT ids LIMIT 0 1 STORE result
@@ -270,20 +270,20 @@ class SortLikeRedisTest {
 
     @Test
     void shouldRefuseToStoreMoreThanAListHolds() {
-        CallFixture ours = new CallFixture(groups());
-        ours.run("RPUSH l" + " x".repeat(65_536));
-        assertThat(ours.run("SORT l BY nosort" + " GET #".repeat(32_768) + " STORE d"))
+        CallFixture fixture = new CallFixture(groups());
+        fixture.run("RPUSH l" + " x".repeat(65_536));
+        assertThat(fixture.run("SORT l BY nosort" + " GET #".repeat(32_768) + " STORE d"))
                 .isEqualTo("-OOM command not allowed when used memory > 'maxmemory'.\\r\\n");
     }
 
     @Test
     void shouldDenyPatternsOfKeysWhenInClusterMode() {
-        CallFixture ours = new CallFixture(groups());
-        ours.clusterEnabled(true);
-        ours.run("RPUSH ids 2 1");
-        assertThat(ours.run("SORT ids BY w*")).isEqualTo("-ERR BY option of SORT denied in Cluster mode.\\r\\n");
-        assertThat(ours.run("SORT ids GET w*")).isEqualTo("-ERR GET option of SORT denied in Cluster mode.\\r\\n");
-        assertThat(ours.run("SORT ids GET #")).isEqualTo("-ERR GET option of SORT denied in Cluster mode.\\r\\n");
-        assertThat(ours.run("SORT ids BY nosort")).isEqualTo("*2\\r\\n$1\\r\\n2\\r\\n$1\\r\\n1\\r\\n");
+        CallFixture fixture = new CallFixture(groups());
+        fixture.clusterEnabled(true);
+        fixture.run("RPUSH ids 2 1");
+        assertThat(fixture.run("SORT ids BY w*")).isEqualTo("-ERR BY option of SORT denied in Cluster mode.\\r\\n");
+        assertThat(fixture.run("SORT ids GET w*")).isEqualTo("-ERR GET option of SORT denied in Cluster mode.\\r\\n");
+        assertThat(fixture.run("SORT ids GET #")).isEqualTo("-ERR GET option of SORT denied in Cluster mode.\\r\\n");
+        assertThat(fixture.run("SORT ids BY nosort")).isEqualTo("*2\\r\\n$1\\r\\n2\\r\\n$1\\r\\n1\\r\\n");
     }
 }

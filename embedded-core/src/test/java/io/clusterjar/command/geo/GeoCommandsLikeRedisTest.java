@@ -1,9 +1,9 @@
 package io.clusterjar.command.geo;
 
 import io.clusterjar.command.CallFixture;
-import io.clusterjar.command.RowsLikeRedis;
-import io.clusterjar.command.SameAsRedis;
-import io.clusterjar.command.SameEffects;
+import io.clusterjar.command.CommandInfoComparison;
+import io.clusterjar.command.EffectComparison;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.command.string.StringCommands;
 import io.clusterjar.command.zset.SortedSetCommands;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * <p>Redis 7.2 rounds distances after scaling, while older versions round the decimal digits. Both give the same result
  * for the distances used here.
  */
-@BesideRedis(SameEffects.OPTIONS)
+@BesideRedis(EffectComparison.OPTIONS)
 class GeoCommandsLikeRedisTest {
     private static final String CITIES = """
             GEOADD g 13.361389 38.115556 Palermo 15.087269 37.502669 Catania
@@ -33,22 +33,22 @@ class GeoCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private static CallFixture ours() {
+    private static CallFixture newFixture() {
         return new CallFixture(new GeoCommands(), new SortedSetCommands(), new GenericCommands(), new StringCommands());
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, GeoCommandsLikeRedisTest::ours);
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, GeoCommandsLikeRedisTest::newFixture);
     }
 
     @Test
     void shouldDescribeCommandsAsRedisDoes() {
-        RowsLikeRedis.check(redis, new GeoCommands());
+        CommandInfoComparison.check(redis, new GeoCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenPlacesAreAdded() {
-        same("""
+        compare("""
                 GEOADD g 13.361389 38.115556 Palermo 15.087269 37.502669 Catania
                 GEOADD g 13.361389 38.115556 Palermo
                 GEOADD g 13.5 38 Palermo
@@ -95,8 +95,8 @@ class GeoCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenPlacesAreAskedFor() {
-        same(CITIES + """
+    void shouldReplyAsRedisWhenPositionsAreQueried() {
+        compare(CITIES + """
                 GEOPOS g Palermo Catania none "New York" east west north south zero
                 GEOPOS g
                 GEOPOS none
@@ -138,7 +138,7 @@ class GeoCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenSearching() {
-        same(CITIES + """
+        compare(CITIES + """
                 GEOSEARCH g FROMLONLAT 15 37 BYRADIUS 200 km
                 GEOSEARCH g FROMLONLAT 15 37 BYRADIUS 200 km ASC
                 GEOSEARCH g FROMLONLAT 15 37 BYRADIUS 200 km DESC WITHDIST
@@ -181,8 +181,8 @@ class GeoCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenSearchMakesNoSense() {
-        same(CITIES + """
+    void shouldReplyAsRedisWhenSearchIsInvalid() {
+        compare(CITIES + """
                 SET s x
                 GEOSEARCH s FROMMEMBER a BYRADIUS 1 km
                 GEOSEARCH s x x x x x
@@ -234,7 +234,7 @@ class GeoCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenOlderCommandsSearch() {
-        same(CITIES + """
+        compare(CITIES + """
                 SET s x
                 GEORADIUS g 15 37 200 km
                 GEORADIUS g 15 37 200 km WITHDIST
@@ -294,7 +294,7 @@ class GeoCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenSearchIsStored() {
-        same(CITIES + """
+        compare(CITIES + """
                 GEOSEARCHSTORE d g FROMMEMBER Palermo BYRADIUS 2000 km
                 ZRANGE d 0 -1 WITHSCORES
                 OBJECT ENCODING d
@@ -320,7 +320,7 @@ class GeoCommandsLikeRedisTest {
 
     @Test
     void shouldHaveTheEffectsOfRedisWhenPlacesChange() {
-        SameEffects.table(redis, """
+        EffectComparison.table(redis, """
                 GEOADD g 13.361389 38.115556 Palermo 15.087269 37.502669 Catania
                 GEOADD g 13.361389 38.115556 Palermo
                 GEOADD g CH 13.5 38 Palermo 1 1 new

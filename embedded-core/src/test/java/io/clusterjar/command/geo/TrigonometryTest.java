@@ -39,13 +39,14 @@ class TrigonometryTest {
         return new BigDecimal(near).add(off.divide(series(near, 0), DIGITS)).doubleValue();
     }
 
-    private static int wrong(DoubleUnaryOperator ours, DoubleUnaryOperator exact, double from, double to) {
+    private static int countMisrounded(
+            DoubleUnaryOperator function, DoubleUnaryOperator exact, double from, double to) {
         SplittableRandom random = new SplittableRandom(1);
         int wrong = 0;
         for (int i = 0; i < SAMPLES; i++) {
             double x = from + random.nextDouble() * (to - from);
             double expected = exact.applyAsDouble(x);
-            double actual = ours.applyAsDouble(x);
+            double actual = function.applyAsDouble(x);
             assertThat(actual).as("x=%s", x).isBetween(Math.nextDown(expected), Math.nextUp(expected));
             wrong += actual == expected ? 0 : 1;
         }
@@ -54,30 +55,38 @@ class TrigonometryTest {
 
     @Test
     void shouldRoundSinesRight() {
-        assertThat(wrong(Trigonometry::sin, TrigonometryTest::sin, -3.2, 3.2)).isLessThanOrEqualTo(1);
-        assertThat(wrong(Trigonometry::sin, TrigonometryTest::sin, -0.01, 0.01)).isLessThanOrEqualTo(1);
-        assertThat(wrong(Trigonometry::sin, TrigonometryTest::sin, -1e-9, 1e-9)).isLessThanOrEqualTo(1);
-        assertThat(wrong(Trigonometry::sin, TrigonometryTest::sin, 3.14159, 3.141593))
+        assertThat(countMisrounded(Trigonometry::sin, TrigonometryTest::sin, -3.2, 3.2))
+                .isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::sin, TrigonometryTest::sin, -0.01, 0.01))
+                .isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::sin, TrigonometryTest::sin, -1e-9, 1e-9))
+                .isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::sin, TrigonometryTest::sin, 3.14159, 3.141593))
                 .isLessThanOrEqualTo(1);
     }
 
     @Test
     void shouldRoundCosinesRight() {
-        assertThat(wrong(Trigonometry::cos, TrigonometryTest::cos, -7, 7)).isLessThanOrEqualTo(1);
-        assertThat(wrong(Trigonometry::cos, TrigonometryTest::cos, -0.01, 0.01)).isLessThanOrEqualTo(1);
-        assertThat(wrong(Trigonometry::cos, TrigonometryTest::cos, 1.5707, 1.5709))
+        assertThat(countMisrounded(Trigonometry::cos, TrigonometryTest::cos, -7, 7))
+                .isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::cos, TrigonometryTest::cos, -0.01, 0.01))
+                .isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::cos, TrigonometryTest::cos, 1.5707, 1.5709))
                 .isLessThanOrEqualTo(1);
     }
 
     @Test
     void shouldRoundArcsinesRight() {
-        assertThat(wrong(Trigonometry::asin, TrigonometryTest::asin, 0, 1)).isLessThanOrEqualTo(1);
-        assertThat(wrong(Trigonometry::asin, TrigonometryTest::asin, 0, 1e-4)).isLessThanOrEqualTo(1);
-        assertThat(wrong(Trigonometry::asin, TrigonometryTest::asin, 0.999, 1)).isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::asin, TrigonometryTest::asin, 0, 1))
+                .isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::asin, TrigonometryTest::asin, 0, 1e-4))
+                .isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::asin, TrigonometryTest::asin, 0.999, 1))
+                .isLessThanOrEqualTo(1);
     }
 
     @Test
-    void shouldBeRightAtTheEnds() {
+    void shouldHandleBoundaryValues() {
         assertThat(Trigonometry.sin(0)).isZero();
         assertThat(Trigonometry.cos(0)).isEqualTo(1);
         assertThat(Trigonometry.asin(0)).isZero();

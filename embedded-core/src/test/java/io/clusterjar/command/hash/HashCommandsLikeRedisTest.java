@@ -1,6 +1,6 @@
 package io.clusterjar.command.hash;
 
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.string.StringCommands;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
@@ -15,13 +15,13 @@ class HashCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, new HashCommands(), new StringCommands());
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, new HashCommands(), new StringCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenFieldsAreSetReadAndRemoved() {
-        same("""
+        compare("""
                 HGET h f
                 HGETALL h
                 HKEYS h
@@ -89,8 +89,8 @@ class HashCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenFieldsAreCounted() {
-        same("""
+    void shouldReplyAsRedisWhenFieldsAreIncremented() {
+        compare("""
                 HINCRBY h f 5
                 HINCRBY h f -7
                 HINCRBY h f 0
@@ -141,8 +141,8 @@ class HashCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenFieldsAreDrawn() {
-        same("""
+    void shouldReplyAsRedisWhenFieldsAreSampled() {
+        compare("""
                 HRANDFIELD h
                 HRANDFIELD h 5
                 HRANDFIELD h -5
@@ -175,7 +175,7 @@ class HashCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenHashesAreScanned() {
-        same("""
+        compare("""
                 HSCAN h 0
                 HSCAN h 5
                 HSCAN h 0 COUNT 0
@@ -211,7 +211,7 @@ class HashCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenTheKeyHoldsAnotherType() {
-        same("""
+        compare("""
                 SET s v
                 HSET s f v
                 HSET s f

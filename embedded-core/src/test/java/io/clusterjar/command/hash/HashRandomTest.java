@@ -18,12 +18,12 @@ class HashRandomTest {
     private final CallFixture node = new CallFixture(new HashCommands());
 
     @Test
-    void shouldDrawDifferentFieldsWhenTheCountIsPositive() {
+    void shouldReturnDistinctFieldsWhenCountIsPositive() {
         for (String padding : new String[] {"", "x".repeat(100)}) { // listpack and hashtable encodings
             hash(padding);
             for (int count : new int[] {1, 2, 9, 10, 11, 29, 30, 31}) {
-                List<String> drawn = words("HRANDFIELD h " + count);
-                assertThat(drawn)
+                List<String> sampled = words("HRANDFIELD h " + count);
+                assertThat(sampled)
                         .hasSize(Math.min(count, FIELDS))
                         .doesNotHaveDuplicates()
                         .allMatch(f -> f.startsWith("f"));
@@ -32,7 +32,7 @@ class HashRandomTest {
     }
 
     @Test
-    void shouldDrawAsOftenAsAskedWhenTheCountIsNegative() {
+    void shouldReturnExactCountWhenCountIsNegative() {
         for (String padding : new String[] {"", "x".repeat(100)}) {
             hash(padding);
             assertThat(words("HRANDFIELD h -100")).hasSize(100).allMatch(f -> f.startsWith("f"));
@@ -44,29 +44,30 @@ class HashRandomTest {
         for (String padding : new String[] {"", "x".repeat(100)}) {
             hash(padding);
             for (String count : new String[] {"-50", "3", "25", "30"}) {
-                List<String> drawn = words("HRANDFIELD h " + count + " WITHVALUES");
-                for (int i = 0; i < drawn.size(); i += 2) {
-                    assertThat(drawn.get(i + 1)).isEqualTo("v" + drawn.get(i).substring(1) + padding);
+                List<String> sampled = words("HRANDFIELD h " + count + " WITHVALUES");
+                for (int i = 0; i < sampled.size(); i += 2) {
+                    assertThat(sampled.get(i + 1))
+                            .isEqualTo("v" + sampled.get(i).substring(1) + padding);
                 }
             }
         }
     }
 
     @Test
-    void shouldDrawAllFieldsAboutEquallyOften() {
+    void shouldSampleUniformly() {
         for (String padding : new String[] {"", "x".repeat(100)}) {
             hash(padding);
             for (String request :
                     new String[] {"HRANDFIELD h", "HRANDFIELD h -1", "HRANDFIELD h 3", "HRANDFIELD h 20"}) {
                 Map<String, Integer> times = new LinkedHashMap<>();
-                int draws = 0;
+                int samples = 0;
                 for (int i = 0; i < 3000; i++) {
                     for (String field : words(request)) {
                         times.merge(field, 1, Integer::sum);
-                        draws++;
+                        samples++;
                     }
                 }
-                int fair = draws / FIELDS;
+                int fair = samples / FIELDS;
                 assertThat(times).as(request).hasSize(FIELDS).allSatisfy((field, count) -> assertThat(count)
                         .isBetween(fair / 2, fair * 2));
             }
@@ -74,7 +75,7 @@ class HashRandomTest {
     }
 
     @Test
-    void shouldRefuseToDrawWithoutEnd() {
+    void shouldRejectHugeNegativeCount() {
         hash("");
         assertThat(node.run("HRANDFIELD h -9223372036854775807")).isEqualTo("-ERR value is out of range\\r\\n");
     }
@@ -87,12 +88,12 @@ class HashRandomTest {
     }
 
     private List<String> words(String request) {
-        byte[] reply = node.run(RespText.words(request));
+        byte[] reply = node.run(RespText.splitArgs(request));
         byte[] array = reply[0] == '*'
                 ? reply
                 : ("*1\r\n" + new String(reply, StandardCharsets.ISO_8859_1)).getBytes(StandardCharsets.ISO_8859_1);
         List<String> words = new ArrayList<>();
-        for (byte[] word : RespText.wordsOf(array)) {
+        for (byte[] word : RespText.bulkStrings(array)) {
             words.add(new String(word, StandardCharsets.ISO_8859_1));
         }
         return words;

@@ -3,9 +3,9 @@ package io.clusterjar.command.hyperloglog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.command.CallFixture;
-import io.clusterjar.command.RowsLikeRedis;
-import io.clusterjar.command.SameAsRedis;
-import io.clusterjar.command.SameEffects;
+import io.clusterjar.command.CommandInfoComparison;
+import io.clusterjar.command.EffectComparison;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.command.list.ListCommands;
 import io.clusterjar.command.string.StringCommands;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the HyperLogLog commands, their stored bytes and their effects with redis-server. */
-@BesideRedis(SameEffects.OPTIONS)
+@BesideRedis(EffectComparison.OPTIONS)
 class HyperLogLogCommandsLikeRedisTest {
     private static final String EMPTY_HEADER = "HYLL\\x01\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00";
 
@@ -27,23 +27,23 @@ class HyperLogLogCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private static CallFixture ours() {
+    private static CallFixture newFixture() {
         return new CallFixture(
                 new HyperLogLogCommands(), new StringCommands(), new GenericCommands(), new ListCommands());
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, HyperLogLogCommandsLikeRedisTest::ours);
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, HyperLogLogCommandsLikeRedisTest::newFixture);
     }
 
     @Test
     void shouldDescribeCommandsAsRedisDoes() {
-        RowsLikeRedis.check(redis, new HyperLogLogCommands());
+        CommandInfoComparison.check(redis, new HyperLogLogCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenElementsAreAddedAndCounted() {
-        same("""
+        compare("""
                 PFADD h
                 GET h
                 PFADD h
@@ -115,7 +115,7 @@ class HyperLogLogCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenKeysAreNoHyperLogLogs() {
-        same("""
+        compare("""
                 SET s hello
                 SET n 12345
                 SET long "HYLL and more than sixteen bytes"
@@ -162,7 +162,7 @@ class HyperLogLogCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenHyperLogLogsAreDamagedOrUnusual() {
-        same("""
+        compare("""
                 SET bare "%1$s"
                 PFCOUNT bare
                 SETRANGE bare 15 "\\x80"
@@ -218,7 +218,7 @@ class HyperLogLogCommandsLikeRedisTest {
 
     @Test
     void shouldHaveTheEffectsOfRedisWhenHyperLogLogChanges() {
-        SameEffects.table(redis, """
+        EffectComparison.table(redis, """
                 PFADD h
                 PFADD h
                 PFADD h a b
@@ -252,21 +252,21 @@ class HyperLogLogCommandsLikeRedisTest {
     @ValueSource(longs = {0, 18, 40, 300, 3000, 6000})
     void shouldHoldTheSameBytesWhenItGrows(long sparseMaxBytes) {
         try (RealRedis server = RealRedis.start("--hll-sparse-max-bytes", Long.toString(sparseMaxBytes))) {
-            CallFixture ours = ours();
-            ours.config().set("hll-sparse-max-bytes", Long.toString(sparseMaxBytes));
+            CallFixture fixture = newFixture();
+            fixture.config().set("hll-sparse-max-bytes", Long.toString(sparseMaxBytes));
             SplittableRandom random = new SplittableRandom(sparseMaxBytes);
-            try (SameAsRedis same = new SameAsRedis(server, ours)) {
+            try (ReplyComparison comparison = new ReplyComparison(server, fixture)) {
                 for (int count = 1; count <= 60_000; count += 1 + count / 3) {
                     StringBuilder line = new StringBuilder("PFADD h");
                     for (int i = 0; i < count / 3 + 1; i++) {
                         line.append(" e").append(random.nextInt());
                     }
-                    same.line(line.toString());
-                    same.line("GET h");
-                    same.line("PFCOUNT h");
-                    same.line("PFMERGE m h");
-                    same.line("GET m");
-                    same.line("PFCOUNT m h");
+                    comparison.line(line.toString());
+                    comparison.line("GET h");
+                    comparison.line("PFCOUNT h");
+                    comparison.line("PFMERGE m h");
+                    comparison.line("GET m");
+                    comparison.line("PFCOUNT m h");
                 }
             }
         }
@@ -274,13 +274,13 @@ class HyperLogLogCommandsLikeRedisTest {
 
     @Test
     void shouldEstimateWellWhenSetIsLarge() {
-        CallFixture ours = ours();
+        CallFixture fixture = newFixture();
         byte[] name = "PFADD".getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
         byte[] key = "h".getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
         for (int i = 0; i < 20_000; i++) {
-            ours.run(name, key, Integer.toString(i).getBytes(java.nio.charset.StandardCharsets.ISO_8859_1));
+            fixture.run(name, key, Integer.toString(i).getBytes(java.nio.charset.StandardCharsets.ISO_8859_1));
         }
-        long count = Long.parseLong(ours.run("PFCOUNT h").replaceAll("\\D", ""));
+        long count = Long.parseLong(fixture.run("PFCOUNT h").replaceAll("\\D", ""));
         assertThat(count).isBetween(19_500L, 20_500L);
     }
 }

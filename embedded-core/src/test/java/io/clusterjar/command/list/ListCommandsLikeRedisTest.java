@@ -3,9 +3,9 @@ package io.clusterjar.command.list;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.testing.BesideRedis;
-import io.clusterjar.testing.Conversation;
+import io.clusterjar.testing.ClientScript;
 import io.clusterjar.testing.RealRedis;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -19,13 +19,13 @@ class ListCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, new ListCommands());
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, new ListCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenPushingAndReading() {
-        same("""
+        compare("""
                 LPUSH l a b c
                 RPUSH l d 1 -1 007
                 LPUSHX l x y
@@ -68,7 +68,7 @@ class ListCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenPopping() {
-        same("""
+        compare("""
                 RPUSH l 1 2 3 4 5 6 7 8
                 LPOP l
                 RPOP l
@@ -106,7 +106,7 @@ class ListCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenMoving() {
-        same("""
+        compare("""
                 RPUSH a 1 2 3 4
                 RPOPLPUSH a b
                 RPOPLPUSH a a
@@ -136,7 +136,7 @@ class ListCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenPoppingWithoutNeedToWait() {
-        same("""
+        compare("""
                 RPUSH a 1 2 3 4 5 6
                 BLPOP a 0
                 BRPOP none a 0
@@ -159,7 +159,7 @@ class ListCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenRemovingAndTrimming() {
-        same("""
+        compare("""
                 RPUSH l a b a c a d a
                 LREM l 1 a
                 LREM l -1 a
@@ -192,7 +192,7 @@ class ListCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenSearching() {
-        same("""
+        compare("""
                 RPUSH l a b c 1 2 3 c c
                 LPOS l c
                 LPOS l none
@@ -224,13 +224,13 @@ class ListCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldHaveTheEncodingOfTheLimitThatHoldsNow(EmbeddedRedis ours) throws IOException {
+    void shouldChooseEncodingByCurrentLimit(EmbeddedRedis embedded) throws IOException {
         String script = "a config set list-max-listpack-size 4; a rpush l 1 2 3 4 5; a object encoding l; "
                 + "a config set list-max-listpack-size 128; a lset l 0 7; a object encoding l; "
                 + "a config set list-max-listpack-size 4; a rpush l 6; a object encoding l; a lrem l 1 2; "
                 + "a object encoding l; a config set list-max-listpack-size 10; a lpop l; a object encoding l; "
                 + "a config set list-max-listpack-size -2147483648; a rpush m a; a object encoding m; "
                 + "a config set list-max-listpack-size -2";
-        assertThat(Conversation.of(ours.port(), script)).isEqualTo(Conversation.of(redis.port(), script));
+        assertThat(ClientScript.of(embedded.port(), script)).isEqualTo(ClientScript.of(redis.port(), script));
     }
 }

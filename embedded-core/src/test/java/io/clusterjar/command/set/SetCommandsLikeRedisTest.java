@@ -3,7 +3,7 @@ package io.clusterjar.command.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.command.CallFixture;
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
@@ -18,13 +18,13 @@ class SetCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, new SetCommands());
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, new SetCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenAddingAndRemoving() {
-        same("""
+        compare("""
                 SADD s 3 1 2 1
                 SMEMBERS s
                 SADD s 1
@@ -60,7 +60,7 @@ class SetCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenCombining() {
-        same("""
+        compare("""
                 SADD a 1 2 3 x y
                 SADD b 2 3 4 y z
                 SADD c 3 y
@@ -105,8 +105,8 @@ class SetCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenChoosingByChance() {
-        same("""
+    void shouldReplyAsRedisWhenSampling() {
+        compare("""
                 SADD one 1
                 SRANDMEMBER one
                 SRANDMEMBER one 5
@@ -147,12 +147,12 @@ class SetCommandsLikeRedisTest {
             }
             table.append("\n? SPOP s " + size[1] + "\nSCARD s\nOBJECT ENCODING s\n");
         }
-        SameAsRedis.table(redis, table.toString(), new SetCommands(), new GenericCommands());
+        ReplyComparison.table(redis, table.toString(), new SetCommands(), new GenericCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenScanning() {
-        same("""
+        compare("""
                 SADD s 1 2 3
                 SSCAN s 0
                 SSCAN s 0 COUNT 1
@@ -170,15 +170,15 @@ class SetCommandsLikeRedisTest {
 
     @Test
     void shouldScanEveryMemberWhenSetIsLarge() {
-        CallFixture ours = new CallFixture(new SetCommands());
+        CallFixture fixture = new CallFixture(new SetCommands());
         for (int i = 0; i < 1000; i++) {
-            ours.run("SADD s m" + i);
+            fixture.run("SADD s m" + i);
         }
         java.util.Set<String> seen = new java.util.TreeSet<>();
         String cursor = "0";
         int calls = 0;
         do {
-            String reply = ours.run("SSCAN s " + cursor + " COUNT 50");
+            String reply = fixture.run("SSCAN s " + cursor + " COUNT 50");
             String[] parts = reply.split("\\\\r\\\\n");
             cursor = parts[2];
             for (int i = 5; i < parts.length; i += 2) {
@@ -191,17 +191,17 @@ class SetCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldSayWhatChangedWhenMembersArePopped() {
-        CallFixture ours = new CallFixture(new SetCommands());
-        ours.run("SADD s 1 2 3 4 5");
-        ours.forget();
-        ours.run("SPOP s 2");
-        assertThat(ours.propagated()).singleElement().asString().startsWith("SREM s ");
-        assertThat(ours.events()).containsExactly("spop s");
-        assertThat(ours.totalDirty()).isEqualTo(2);
-        ours.forget();
-        ours.run("SPOP s 3");
-        assertThat(ours.propagated()).containsExactly("DEL s");
-        assertThat(ours.events()).containsExactly("spop s", "del s");
+    void shouldPropagateAndNotifyWhenMembersArePopped() {
+        CallFixture fixture = new CallFixture(new SetCommands());
+        fixture.run("SADD s 1 2 3 4 5");
+        fixture.clearEffects();
+        fixture.run("SPOP s 2");
+        assertThat(fixture.propagated()).singleElement().asString().startsWith("SREM s ");
+        assertThat(fixture.events()).containsExactly("spop s");
+        assertThat(fixture.totalDirty()).isEqualTo(2);
+        fixture.clearEffects();
+        fixture.run("SPOP s 3");
+        assertThat(fixture.propagated()).containsExactly("DEL s");
+        assertThat(fixture.events()).containsExactly("spop s", "del s");
     }
 }

@@ -3,8 +3,8 @@ package io.clusterjar.command.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.command.CallFixture;
-import io.clusterjar.command.RowsLikeRedis;
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.CommandInfoComparison;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.command.string.StringCommands;
 import io.clusterjar.testing.BesideRedis;
@@ -30,18 +30,18 @@ class StreamCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, new StringCommands(), new GenericCommands(), new StreamCommands());
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, new StringCommands(), new GenericCommands(), new StreamCommands());
     }
 
     @Test
-    void shouldHaveTheRowsOfRedis() {
-        RowsLikeRedis.check(redis, new StreamCommands());
+    void shouldDescribeCommandsAsRedisDoes() {
+        CommandInfoComparison.check(redis, new StreamCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenAdding() {
-        same("""
+        compare("""
                 XADD s 1-1 a 1
                 XADD s 1-1 a 1
                 XADD s 1-0 a 1
@@ -127,7 +127,7 @@ class StreamCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenRangeIsAskedFor() {
-        same("""
+        compare("""
                 XADD s 1-1 a 1
                 XADD s 1-2 a 2
                 XADD s 2-1 b 3 c 4
@@ -179,7 +179,7 @@ class StreamCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenDeleting() {
-        same("""
+        compare("""
                 XADD s 1-1 a 1
                 XADD s 1-2 a 2
                 XADD s 2-1 b 3 c 4
@@ -226,7 +226,7 @@ class StreamCommandsLikeRedisTest {
         for (int i = 1; i <= 350; i++) {
             table.append("XADD s ").append(i).append("-1 field ").append(i).append('\n');
         }
-        same(table + """
+        compare(table + """
                 XTRIM s MAXLEN ~ 260
                 XLEN s
                 XTRIM s MAXLEN ~ 250
@@ -296,7 +296,7 @@ class StreamCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenIdIsSet() {
-        same("""
+        compare("""
                 XSETID none 1-1
                 XSETID none x
                 XADD s 5-5 a b
@@ -329,7 +329,7 @@ class StreamCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenReading() {
-        same("""
+        compare("""
                 XADD s 1-1 a 1
                 XADD s 2-1 a 2
                 XADD t 1-5 b 3 c 4
@@ -375,7 +375,7 @@ class StreamCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenKeysAreMovedAndCopied() {
-        same("""
+        compare("""
                 XADD s 1-1 a 1
                 XADD s 2-1 a 2
                 XADD s 3-1 b 2
@@ -398,16 +398,16 @@ class StreamCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsVersion72WhenOlderServersDoNot() {
-        CallFixture ours = new CallFixture(new StreamCommands());
-        ours.run("XADD s 10-18446744073709551615 a b");
-        assertThat(ours.run("XADD s 10-* a b")).contains("equal or smaller than the target stream top item");
-        ours.run("XSETID s 20 ENTRIESADDED 5 MAXDELETEDID 15");
-        assertThat(ours.run("XSETID s 11")).contains("smaller than current max_deleted_entry_id");
-        assertThat(ours.run("XREAD BLOCK 9223372036854775807 STREAMS s 0")).contains("ERR timeout is out of range");
-        assertThat(ours.run("XREAD STREAMS s t 0"))
+        CallFixture fixture = new CallFixture(new StreamCommands());
+        fixture.run("XADD s 10-18446744073709551615 a b");
+        assertThat(fixture.run("XADD s 10-* a b")).contains("equal or smaller than the target stream top item");
+        fixture.run("XSETID s 20 ENTRIESADDED 5 MAXDELETEDID 15");
+        assertThat(fixture.run("XSETID s 11")).contains("smaller than current max_deleted_entry_id");
+        assertThat(fixture.run("XREAD BLOCK 9223372036854775807 STREAMS s 0")).contains("ERR timeout is out of range");
+        assertThat(fixture.run("XREAD STREAMS s t 0"))
                 .contains(
                         "ERR Unbalanced 'xread' list of streams: for each stream key an ID or '$' must be specified.");
-        assertThat(ours.run("XREADGROUP GROUP g c STREAMS s t 0"))
+        assertThat(fixture.run("XREADGROUP GROUP g c STREAMS s t 0"))
                 .contains("ERR Unbalanced 'xreadgroup' list of streams: for each stream key an ID or '>' must be");
     }
 }

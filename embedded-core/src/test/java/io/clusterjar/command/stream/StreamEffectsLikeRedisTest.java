@@ -3,7 +3,7 @@ package io.clusterjar.command.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.command.CallFixture;
-import io.clusterjar.command.SameEffects;
+import io.clusterjar.command.EffectComparison;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import java.util.stream.Collectors;
@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the notifications and propagation of stream commands with redis-server. */
-@BesideRedis(SameEffects.OPTIONS)
+@BesideRedis(EffectComparison.OPTIONS)
 class StreamEffectsLikeRedisTest {
     private final RealRedis redis;
 
@@ -19,8 +19,8 @@ class StreamEffectsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameEffects.table(redis, table, new StreamCommands());
+    private void compare(String table) {
+        EffectComparison.table(redis, table, new StreamCommands());
     }
 
     @Test
@@ -28,7 +28,7 @@ class StreamEffectsLikeRedisTest {
         String many = IntStream.range(10, 260)
                 .mapToObj(i -> "?XADD s " + i + " field " + i + "\n")
                 .collect(Collectors.joining());
-        same("""
+        compare("""
                 XADD s 1-1 a 1
                 XADD s 1-1 a 1
                 XADD s 1-* a 1
@@ -73,7 +73,7 @@ class StreamEffectsLikeRedisTest {
 
     @Test
     void shouldHaveTheEffectsOfRedisWhenGroupsChange() {
-        same("""
+        compare("""
                 XGROUP CREATE s g 0
                 XGROUP CREATE s g $ MKSTREAM
                 XGROUP CREATE s g $ MKSTREAM
@@ -128,15 +128,15 @@ class StreamEffectsLikeRedisTest {
 
     @Test
     void shouldPropagateTheIdsThatTheNodeChose() {
-        CallFixture ours = new CallFixture(new StreamCommands());
-        ours.nowMs(5000);
-        assertThat(ours.run("XADD s * a b")).isEqualTo("$6\\r\\n5000-0\\r\\n");
-        assertThat(ours.run("XADD s MAXLEN ~ 5 * a b")).isEqualTo("$6\\r\\n5000-1\\r\\n");
-        ours.nowMs(4000);
-        assertThat(ours.run("XADD s * a b")).isEqualTo("$6\\r\\n5000-2\\r\\n");
-        ours.run("XADD s 6000-18446744073709551615 a b");
-        assertThat(ours.run("XADD s * a b")).isEqualTo("$6\\r\\n6001-0\\r\\n");
-        assertThat(ours.propagated())
+        CallFixture fixture = new CallFixture(new StreamCommands());
+        fixture.nowMs(5000);
+        assertThat(fixture.run("XADD s * a b")).isEqualTo("$6\\r\\n5000-0\\r\\n");
+        assertThat(fixture.run("XADD s MAXLEN ~ 5 * a b")).isEqualTo("$6\\r\\n5000-1\\r\\n");
+        fixture.nowMs(4000);
+        assertThat(fixture.run("XADD s * a b")).isEqualTo("$6\\r\\n5000-2\\r\\n");
+        fixture.run("XADD s 6000-18446744073709551615 a b");
+        assertThat(fixture.run("XADD s * a b")).isEqualTo("$6\\r\\n6001-0\\r\\n");
+        assertThat(fixture.propagated())
                 .containsExactly(
                         "XADD s 5000-0 a b",
                         "XADD s MAXLEN = 2 5000-1 a b",

@@ -3,7 +3,7 @@ package io.clusterjar.command.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.command.CallFixture;
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.command.generic.GenericCommands;
 import io.clusterjar.command.string.StringCommands;
 import io.clusterjar.testing.BesideRedis;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the consumer group commands, including options and errors, with redis-server. Replies to lines that start
- * with {@code %} pass through {@link ShownStream#timeless}.
+ * with {@code %} pass through {@link StreamReplyNormaliser#normalise}.
  *
  * <p>The tables omit {@code XREADGROUP} and {@code XCLAIM} calls that find nothing for a new consumer, because only
  * Redis 7.2 and later create the consumer then.
@@ -26,16 +26,16 @@ class StreamGroupsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
+    private void compare(String table) {
         for (int version = 2; version <= 3; version++) {
-            CallFixture ours = new CallFixture(new StringCommands(), new GenericCommands(), new StreamCommands());
-            try (SameAsRedis same = new SameAsRedis(redis, ours)) {
-                same.resp(version);
+            CallFixture fixture = new CallFixture(new StringCommands(), new GenericCommands(), new StreamCommands());
+            try (ReplyComparison comparison = new ReplyComparison(redis, fixture)) {
+                comparison.resp(version);
                 table.lines().map(String::strip).forEach(line -> {
                     if (line.startsWith("%")) {
-                        same.compare(ShownStream::timeless, RespText.words(line.substring(1)));
+                        comparison.compare(StreamReplyNormaliser::normalise, RespText.splitArgs(line.substring(1)));
                     } else {
-                        same.line(line);
+                        comparison.line(line);
                     }
                 });
             }
@@ -52,7 +52,7 @@ class StreamGroupsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenGroupsAreManaged() {
-        same("""
+        compare("""
                 XGROUP CREATE s g 0
                 XGROUP CREATE s g x
                 XGROUP CREATE s g $ MKSTREAM
@@ -141,7 +141,7 @@ class StreamGroupsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenGroupReads() {
-        same(FIVE_ENTRIES + """
+        compare(FIVE_ENTRIES + """
                 XGROUP CREATE s g 0
                 XREADGROUP GROUP g c COUNT 2 STREAMS s >
                 XINFO GROUPS s
@@ -195,7 +195,7 @@ class StreamGroupsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenEntriesAreAcknowledged() {
-        same(FIVE_ENTRIES + """
+        compare(FIVE_ENTRIES + """
                 XGROUP CREATE s g 0
                 XPENDING s g
                 XREADGROUP GROUP g c COUNT 3 STREAMS s >
@@ -252,7 +252,7 @@ class StreamGroupsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenEntriesAreClaimed() {
-        same(FIVE_ENTRIES + """
+        compare(FIVE_ENTRIES + """
                 XGROUP CREATE s g 0
                 XREADGROUP GROUP g c COUNT 3 STREAMS s >
                 XCLAIM s g d 0 1-1
@@ -299,8 +299,8 @@ class StreamGroupsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenEntriesAreClaimedOneAfterTheOther() {
-        same(FIVE_ENTRIES + """
+    void shouldReplyAsRedisWhenEntriesAreAutoClaimed() {
+        compare(FIVE_ENTRIES + """
                 XGROUP CREATE s g 0
                 XREADGROUP GROUP g c STREAMS s >
                 XAUTOCLAIM s g d 0 0 COUNT 2
@@ -337,7 +337,7 @@ class StreamGroupsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenLagIsAskedFor() {
-        same(FIVE_ENTRIES + """
+        compare(FIVE_ENTRIES + """
                 XGROUP CREATE s zero 0
                 XGROUP CREATE s first 1-1
                 XGROUP CREATE s middle 3-1
@@ -370,22 +370,22 @@ class StreamGroupsLikeRedisTest {
     }
 
     @Test
-    void shouldShowWhenConsumersWereGivenEntriesAsVersion72Does() {
-        CallFixture ours = new CallFixture(new StreamCommands());
-        ours.nowMs(1000);
-        ours.run("XGROUP CREATE s g 0 MKSTREAM");
-        assertThat(ours.run("XREADGROUP GROUP g c STREAMS s >")).isEqualTo("*-1\\r\\n");
-        ours.nowMs(1500);
-        assertThat(ours.run("XINFO CONSUMERS s g"))
+    void shouldReportConsumerActiveTimeAsVersion72Does() {
+        CallFixture fixture = new CallFixture(new StreamCommands());
+        fixture.nowMs(1000);
+        fixture.run("XGROUP CREATE s g 0 MKSTREAM");
+        assertThat(fixture.run("XREADGROUP GROUP g c STREAMS s >")).isEqualTo("*-1\\r\\n");
+        fixture.nowMs(1500);
+        assertThat(fixture.run("XINFO CONSUMERS s g"))
                 .isEqualTo("*1\\r\\n*8\\r\\n$4\\r\\nname\\r\\n$1\\r\\nc\\r\\n"
                         + "$7\\r\\npending\\r\\n:0\\r\\n$4\\r\\nidle\\r\\n:500\\r\\n$8\\r\\ninactive\\r\\n:-1\\r\\n");
-        ours.run("XADD s 1-1 a b");
-        ours.run("XREADGROUP GROUP g c STREAMS s >");
-        ours.nowMs(2000);
-        ours.run("XREADGROUP GROUP g c STREAMS s >");
-        ours.nowMs(2100);
-        assertThat(ours.run("XINFO CONSUMERS s g")).contains("idle\\r\\n:100\\r\\n$8\\r\\ninactive\\r\\n:600\\r\\n");
-        assertThat(ours.run("XINFO STREAM s FULL"))
+        fixture.run("XADD s 1-1 a b");
+        fixture.run("XREADGROUP GROUP g c STREAMS s >");
+        fixture.nowMs(2000);
+        fixture.run("XREADGROUP GROUP g c STREAMS s >");
+        fixture.nowMs(2100);
+        assertThat(fixture.run("XINFO CONSUMERS s g")).contains("idle\\r\\n:100\\r\\n$8\\r\\ninactive\\r\\n:600\\r\\n");
+        assertThat(fixture.run("XINFO STREAM s FULL"))
                 .contains("seen-time\\r\\n:2000\\r\\n$11\\r\\nactive-time\\r\\n:1500\\r\\n$9\\r\\npel-count\\r\\n:1");
     }
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.command.string;
 
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
@@ -14,13 +14,13 @@ class StringCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, new StringCommands());
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, new StringCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenSettingAndGetting() {
-        same("""
+        compare("""
                 GET k
                 SET k v
                 GET k
@@ -65,7 +65,7 @@ class StringCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenSetHasOptions() {
-        same("""
+        compare("""
                 SET k v NX
                 SET k w NX
                 GET k
@@ -128,7 +128,7 @@ class StringCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenOlderSettersAreUsed() {
-        same("""
+        compare("""
                 SETNX k v
                 SETNX k w
                 GET k
@@ -172,7 +172,7 @@ class StringCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenGettingAndExpiring() {
-        same("""
+        compare("""
                 GETEX k
                 GETEX k EX 0
                 GETEX k EX a
@@ -214,8 +214,8 @@ class StringCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenCounting() {
-        same("""
+    void shouldReplyAsRedisWhenIncrementing() {
+        compare("""
                 INCR k
                 INCR k
                 GET k
@@ -274,8 +274,8 @@ class StringCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenCountingInFractions() {
-        same("""
+    void shouldReplyAsRedisWhenIncrementingByFloat() {
+        compare("""
                 INCRBYFLOAT f 0.1
                 INCRBYFLOAT f 0.2
                 INCRBYFLOAT f 1e3
@@ -339,7 +339,7 @@ class StringCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenEditingParts() {
-        same("""
+        compare("""
                 APPEND k ""
                 GET k
                 APPEND k abc
@@ -395,8 +395,8 @@ class StringCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenLookingForCommonParts() {
-        same("""
+    void shouldReplyAsRedisWhenComputingLcs() {
+        compare("""
                 LCS a b
                 LCS a b LEN
                 LCS a b IDX

@@ -1,6 +1,6 @@
 package io.clusterjar.command.zset;
 
-import io.clusterjar.command.SameAsRedis;
+import io.clusterjar.command.ReplyComparison;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
@@ -14,13 +14,13 @@ class SortedSetCommandsLikeRedisTest {
         this.redis = redis;
     }
 
-    private void same(String table) {
-        SameAsRedis.table(redis, table, new SortedSetCommands());
+    private void compare(String table) {
+        ReplyComparison.table(redis, table, new SortedSetCommands());
     }
 
     @Test
     void shouldReplyAsRedisWhenAdding() {
-        same("""
+        compare("""
                 ZADD z 1 a 2 b 3 c
                 ZADD z 1 a 5 b
                 ZADD z CH 1 a 6 b 7 new
@@ -80,7 +80,7 @@ class SortedSetCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenRangeIsByRank() {
-        same("""
+        compare("""
                 ZADD z 1 a 2 b 3 c 4 d 5 e
                 ZRANGE z 0 -1
                 ZRANGE z 1 2 WITHSCORES
@@ -123,7 +123,7 @@ class SortedSetCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenRangeIsByScore() {
-        same("""
+        compare("""
                 ZADD z -inf low 1 a 2 b 2 bb 3 c 4 d inf high
                 ZRANGEBYSCORE z 1 3
                 ZRANGEBYSCORE z (1 3
@@ -174,7 +174,7 @@ class SortedSetCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenRangeIsByMember() {
-        same("""
+        compare("""
                 ZADD z 0 a 0 b 0 c 0 d 0 dd 0 1 0 ""
                 ZRANGEBYLEX z - +
                 ZRANGEBYLEX z + -
@@ -215,7 +215,7 @@ class SortedSetCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenRangeIsStored() {
-        same("""
+        compare("""
                 ZADD z 1 a 2 b 3 c 4 d
                 ZRANGESTORE d z 0 1
                 ZRANGE d 0 -1 WITHSCORES
@@ -240,7 +240,7 @@ class SortedSetCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenPopping() {
-        same("""
+        compare("""
                 ZADD z 1 a 2 b 3 c 4 d 5 e 6 f 7 g 8 h 9 i
                 ZPOPMIN z
                 ZPOPMAX z
@@ -284,7 +284,7 @@ class SortedSetCommandsLikeRedisTest {
 
     @Test
     void shouldReplyAsRedisWhenCombining() {
-        same("""
+        compare("""
                 ZADD a 1 x 2 y 3 z
                 ZADD b 10 y 20 z 30 w
                 ZADD c 100 z
@@ -349,8 +349,8 @@ class SortedSetCommandsLikeRedisTest {
     }
 
     @Test
-    void shouldReplyAsRedisWhenChoosingByChanceAndScanning() {
-        same("""
+    void shouldReplyAsRedisWhenSamplingAndScanning() {
+        compare("""
                 ZADD z 1.5 only
                 ZRANDMEMBER z
                 ZRANDMEMBER z 5

@@ -20,9 +20,9 @@ class LargeUsersTest {
     @ParameterizedTest
     @ValueSource(strings = {"(~k?)", "(&c?)", "~k?", "%R~k?", "&c?", "+get|k?"})
     void shouldKeepAllRulesInOrderWhenThereAreMany(String template) {
-        users.change("u", rules(template));
+        users.setUser("u", rules(template));
 
-        assertThat(users.change("u", List.of("on"))).isTrue();
+        assertThat(users.setUser("u", List.of("on"))).isTrue();
         String marker = template.replaceAll("[()?]", "");
         List<String> shown = Stream.of(
                         user().toString().replace('(', ' ').replace(')', ' ').split(" "))
@@ -33,19 +33,19 @@ class LargeUsersTest {
 
     @Test
     void shouldAddAndRemovePasswordsWhenThereAreMany() {
-        users.change("u", rules(">p?"));
-        users.change("u", List.of(">p0", "<p1"));
+        users.setUser("u", rules(">p?"));
+        users.setUser("u", List.of(">p0", "<p1"));
 
         assertThat(user().passwords()).hasSize(RULES - 1);
     }
 
     @Test
     void shouldBeRestrictedAgainWhenUnrestrictedSelectorIsCleared() {
-        users.change("u", List.of("(~* &* +@all)", "(~k)"));
-        users.change("u", List.of("-get"));
+        users.setUser("u", List.of("(~* &* +@all)", "(~k)"));
+        users.setUser("u", List.of("-get"));
         assertThat(user().isUnrestricted()).isTrue();
 
-        users.change("u", List.of("clearselectors"));
+        users.setUser("u", List.of("clearselectors"));
         assertThat(user().isUnrestricted()).isFalse();
     }
 

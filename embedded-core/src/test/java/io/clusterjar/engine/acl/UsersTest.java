@@ -24,48 +24,48 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how ACL rules are parsed, described and enforced. */
 class UsersTest {
-    private record Row(int number, CommandSpec spec, List<Row> children) implements RuledCommand {}
+    private record StubCommand(int number, CommandSpec spec, List<StubCommand> children) implements AclTarget {}
 
-    private static final class Table implements RuledCommands {
-        private final Map<String, Row> rows = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private static final class StubCommandTable implements AclTargets {
+        private final Map<String, StubCommand> rows = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
         @Override
-        public @Nullable RuledCommand find(String name) {
+        public @Nullable AclTarget find(String name) {
             return rows.get(name);
         }
 
         @Override
-        public List<Row> commands() {
+        public List<StubCommand> commands() {
             return rows.values().stream()
                     .filter(row -> row.spec.name().indexOf('|') < 0)
                     .toList();
         }
     }
 
-    private final Table table = new Table();
+    private final StubCommandTable table = new StubCommandTable();
     private final Users users = new Users(table, () -> false);
 
     UsersTest() {
         int read = KeyFlag.RO | KeyFlag.ACCESS;
         int write = KeyFlag.OW | KeyFlag.UPDATE;
-        know("get", CommandFlag.READONLY | CommandFlag.FAST, 0, KeySpec.key(1, read));
-        know("exists", CommandFlag.READONLY | CommandFlag.FAST, 0, KeySpec.keys(1, -1, KeyFlag.RO));
-        know("set", CommandFlag.WRITE, 0, KeySpec.key(1, write));
-        know("copy", CommandFlag.WRITE, 0, KeySpec.key(1, read), KeySpec.key(2, write));
-        know("ping", CommandFlag.FAST, AclCategory.CONNECTION);
-        know("auth", CommandFlag.NO_AUTH, AclCategory.CONNECTION);
-        know("select", CommandFlag.FAST, AclCategory.CONNECTION);
-        know("config", 0, 0);
-        know("config|get", CommandFlag.ADMIN, 0);
-        know("config|set", CommandFlag.ADMIN, 0);
-        know("publish", CommandFlag.PUBSUB, 0);
-        know("subscribe", CommandFlag.PUBSUB, 0);
-        know("psubscribe", CommandFlag.PUBSUB, 0);
+        register("get", CommandFlag.READONLY | CommandFlag.FAST, 0, KeySpec.key(1, read));
+        register("exists", CommandFlag.READONLY | CommandFlag.FAST, 0, KeySpec.keys(1, -1, KeyFlag.RO));
+        register("set", CommandFlag.WRITE, 0, KeySpec.key(1, write));
+        register("copy", CommandFlag.WRITE, 0, KeySpec.key(1, read), KeySpec.key(2, write));
+        register("ping", CommandFlag.FAST, AclCategory.CONNECTION);
+        register("auth", CommandFlag.NO_AUTH, AclCategory.CONNECTION);
+        register("select", CommandFlag.FAST, AclCategory.CONNECTION);
+        register("config", 0, 0);
+        register("config|get", CommandFlag.ADMIN, 0);
+        register("config|set", CommandFlag.ADMIN, 0);
+        register("publish", CommandFlag.PUBSUB, 0);
+        register("subscribe", CommandFlag.PUBSUB, 0);
+        register("psubscribe", CommandFlag.PUBSUB, 0);
     }
 
-    private void know(String name, int flags, int categories, KeySpec... keys) {
+    private void register(String name, int flags, int categories, KeySpec... keys) {
         CommandSpec spec = CommandSpec.of(name, -1, flags, categories, keys);
-        Row row = new Row(table.rows.size(), spec, new ArrayList<>());
+        StubCommand row = new StubCommand(table.rows.size(), spec, new ArrayList<>());
         table.rows.put(name, row);
         if (name.startsWith("config|")) {
             table.rows.get("config").children.add(row);
@@ -74,11 +74,11 @@ class UsersTest {
 
     /** A user from a configuration file must be written back unchanged. */
     @Test
-    void shouldWriteNamesAndPatternsAsPeopleDo() {
+    void shouldPreserveNonAsciiNamesAndPatterns() {
         ServerConfig config = new ServerConfig();
         config.set("user", "jos\u00e9 on nopass ~caf\u00e9:* +get");
         List<String> words = List.of(config.users().get(0).split(" "));
-        users.change(words.get(0), words.subList(1, words.size()));
+        users.setUser(words.get(0), words.subList(1, words.size()));
 
         assertThat(users.all().stream().map(User::toString).map(ConfigSource::readable))
                 .last()
@@ -88,7 +88,7 @@ class UsersTest {
     }
 
     private User alice(String rules) {
-        users.change("alice", List.of(rules.split(" ")));
+        users.setUser("alice", List.of(rules.split(" ")));
         User alice = users.find("alice");
         assertThat(alice).isNotNull();
         return alice;
@@ -96,10 +96,10 @@ class UsersTest {
 
     /** Returns the reason and object of the denial, or {@code yes} if the request is allowed. */
     private String verdict(User user, String request) {
-        Args args = Args.of(RespText.words(request));
-        RuledCommand command = table.rows.get(args.text(0) + (args.text(0).equals("config") ? "|" + args.text(1) : ""));
-        Denial denial = user.judge(command, args);
-        return denial == null ? "yes" : denial.reason().word() + " " + denial.object();
+        Args args = Args.of(RespText.splitArgs(request));
+        AclTarget command = table.rows.get(args.text(0) + (args.text(0).equals("config") ? "|" + args.text(1) : ""));
+        Denial denial = user.checkPermissions(command, args);
+        return denial == null ? "yes" : denial.reason().label() + " " + denial.object();
     }
 
     @ParameterizedTest
@@ -122,13 +122,13 @@ class UsersTest {
                 "on >x ~a +get (~b) reset         | off sanitize-payload resetchannels -@all",
                 "-bgrewriteaof +BgRewriteAof/x     | off sanitize-payload resetchannels -@all -bgrewriteaof +bgrewriteaof/x",
             })
-    void shouldTellTheRulesThatMakeTheSameUser(String rules, String told) {
+    void shouldDescribeUserWithEquivalentRules(String rules, String expected) {
         User alice = alice(rules.strip().replace('/', '|'));
-        assertThat(alice).hasToString("user alice " + told.strip().replace('/', '|'));
+        assertThat(alice).hasToString("user alice " + expected.strip().replace('/', '|'));
 
-        users.change(
+        users.setUser(
                 "bob",
-                Rules.join(List.of(
+                AclSyntax.mergeSelectors(List.of(
                         alice.toString().substring("user alice ".length()).split(" "))));
 
         assertThat(users.find("bob")).hasToString(alice.toString().replace("alice", "bob"));
@@ -150,14 +150,15 @@ class UsersTest {
         "(on), '(on)': Syntax error",
         "(+get ~a, starting at '(+get'",
     })
-    void shouldTakeAllRulesOrNone(String rules, String error) {
+    void shouldApplyRulesAtomically(String rules, String error) {
         alice("on >x ~k +get");
         String before = String.valueOf(users.find("alice"));
 
-        assertThatThrownBy(() -> users.change("alice", List.of(("off >y +set " + rules).split(" "))))
-                .isInstanceOf(BadRule.class)
+        assertThatThrownBy(() -> users.setUser("alice", List.of(("off >y +set " + rules).split(" "))))
+                .isInstanceOf(AclRuleException.class)
                 .hasMessageContaining(error);
-        assertThatThrownBy(() -> users.change("bob", List.of(rules.split(" ")))).isInstanceOf(BadRule.class);
+        assertThatThrownBy(() -> users.setUser("bob", List.of(rules.split(" "))))
+                .isInstanceOf(AclRuleException.class);
 
         assertThat(users.find("alice")).hasToString(before);
         assertThat(users.find("bob")).isNull();
@@ -199,20 +200,20 @@ class UsersTest {
         "+get ~a (+set ~b), ping, command ping",
         "+get ~a (+@all ~b), get c, key c",
     })
-    void shouldAllowWhatRulesSay(String rules, String request, String verdict) {
+    void shouldEnforceRules(String rules, String request, String verdict) {
         assertThat(verdict(alice(rules), request)).isEqualTo(verdict);
     }
 
     @Test
-    void shouldNotAskWhoMayEverything() {
-        assertThat(users.first().isUnrestricted()).isTrue();
+    void shouldDetectUnrestrictedUsers() {
+        assertThat(users.defaultUser().isUnrestricted()).isTrue();
         assertThat(alice("+@all ~* allchannels").isUnrestricted()).isTrue();
         assertThat(alice("-get").isUnrestricted()).isFalse();
         assertThat(alice("(+@all ~* &*)").isUnrestricted()).isTrue();
     }
 
     @Test
-    void shouldKnowWhoKnowsAPassword() {
+    void shouldAuthenticateByPassword() {
         byte[] secret = Bytes.latin1("secret");
         alice(">secret");
         assertThat(users.authenticate("alice", secret)).as("he is off").isNull();
@@ -246,7 +247,7 @@ class UsersTest {
                 "'a'b               | -",
             })
     void shouldSplitLinesAsRedisDoes(String line, String words) {
-        List<String> split = Rules.split(line);
+        List<String> split = AclSyntax.split(line);
         assertThat(split == null ? "-" : String.join(",", split)).isEqualTo(words);
     }
 }

@@ -22,7 +22,7 @@ class AofFilesTest {
     }
 
     @Test
-    void shouldKeepBasesApartThatAreWrittenAtTheSameTimeInOneDirectory() {
+    void shouldSeparateConcurrentRewritesInOneDirectory() {
         AofFiles first = filesOf("a.aof");
         AofFiles second = filesOf("b.aof");
         Disk.Appender firstBase = first.createBase();
@@ -30,8 +30,8 @@ class AofFilesTest {
         write(second.createBase(), "others");
         filesOf("c.aof").removeTemporary(); // as at node start-up
         write(firstBase, "of a");
-        first.putBaseInPlace(true, false, 0);
-        second.putBaseInPlace(true, false, 0);
+        first.installBase(true, false, 0);
+        second.installBase(true, false, 0);
         assertThat(disk.read("appendonlydir/a.aof.1.base.rdb")).asString().isEqualTo("data of a");
         assertThat(disk.read("appendonlydir/b.aof.1.base.rdb")).asString().isEqualTo("others");
     }

@@ -32,7 +32,7 @@ class AofLikeRedisTest {
         return directory.resolve("node-1");
     }
 
-    private EmbeddedRedisBuilder ours(String preamble) {
+    private EmbeddedRedisBuilder embedded(String preamble) {
         return EmbeddedRedis.builder()
                 .directory(directory)
                 .replicas(1) // makes the AOF end with a replication annotation
@@ -53,8 +53,8 @@ class AofLikeRedisTest {
                 "LOAD",
                 "REPLACE",
                 "#!lua name=l\nredis.register_function('f" + seed + "', function() return 1 end)");
-        new RandomWrites(seed).to(client, WRITES);
-        new RandomStreamWrites(seed).to(client, WRITES);
+        new RandomWrites(seed).send(client, WRITES);
+        new RandomStreamWrites(seed).send(client, WRITES);
         for (int i = 0; i < 520; i++) { // exceeds the listpack and intset limits
             client.call("HSET", "large hash", "f" + i, "v" + i);
             client.call("ZADD", "large sorted set", i + ".25", "m" + i);
@@ -65,13 +65,13 @@ class AofLikeRedisTest {
             }
         }
         client.call("BGREWRITEAOF");
-        awaitRewriting(client);
-        new RandomWrites(seed + 1).to(client, WRITES);
-        new RandomStreamWrites(seed + 1).to(client, WRITES);
-        return answers(client);
+        awaitRewrite(client);
+        new RandomWrites(seed + 1).send(client, WRITES);
+        new RandomStreamWrites(seed + 1).send(client, WRITES);
+        return digest(client);
     }
 
-    private static void awaitRewriting(RespClient client) {
+    private static void awaitRewrite(RespClient client) {
         String info = "";
         while (!info.contains("aof_rewrite_in_progress:0") || !info.contains("aof_rewrite_scheduled:0")) {
             info = client.call("INFO", "persistence");
@@ -79,7 +79,7 @@ class AofLikeRedisTest {
         assertThat(info).contains("aof_last_bgrewrite_status:ok");
     }
 
-    private static String answers(RespClient client) {
+    private static String digest(RespClient client) {
         String info = "";
         while (!info.contains("\nloading:0")) {
             info = client.call("INFO", "persistence");
@@ -103,10 +103,10 @@ class AofLikeRedisTest {
 
     @ParameterizedTest
     @CsvSource({"REDIS_7_2,yes", "REDIS_7_0,no", "REDIS_8_0,yes", "REDIS_8_0,no", "VALKEY_8_1,yes", "VALKEY_8_1,no"})
-    void shouldLoadWhatTheOtherHasLogged(RealServer server, String preamble) throws IOException {
+    void shouldLoadEachOthersAof(RealServer server, String preamble) throws IOException {
         RealRedis.require(server);
         String written;
-        try (EmbeddedRedis redis = ours(preamble).start();
+        try (EmbeddedRedis redis = embedded(preamble).start();
                 RespClient client = connect(redis)) {
             written = write(client, 1);
         }
@@ -126,22 +126,22 @@ class AofLikeRedisTest {
         };
         try (RealRedis redis = RealRedis.start(server, options);
                 RespClient client = redis.connect()) {
-            assertThat(answers(client)).isEqualTo(written);
+            assertThat(digest(client)).isEqualTo(written);
             written = write(client, 3);
             client.call("CONFIG", "SET", "appendfsync", "always");
             client.call("SET", "last", "1");
-            written = answers(client);
+            written = digest(client);
         }
-        try (EmbeddedRedis redis = ours(preamble).start();
+        try (EmbeddedRedis redis = embedded(preamble).start();
                 RespClient client = connect(redis)) {
-            assertThat(answers(client)).isEqualTo(written);
+            assertThat(digest(client)).isEqualTo(written);
         }
     }
 
     /** Loads a single-file AOF as written before Redis 7.0. */
     @ParameterizedTest
     @CsvSource({"yes", "no"})
-    void shouldMoveInASingleFile(String preamble) throws IOException {
+    void shouldUpgradeSingleFileAof(String preamble) throws IOException {
         String written;
         Path old = home().resolve("appendonly.aof");
         Files.createDirectories(home());
@@ -155,10 +155,10 @@ class AofLikeRedisTest {
                         "--dir",
                         home().toString());
                 RespClient client = redis.connect()) {
-            new RandomWrites(5).to(client, WRITES);
+            new RandomWrites(5).send(client, WRITES);
             client.call("BGREWRITEAOF");
-            awaitRewriting(client);
-            written = answers(client);
+            awaitRewrite(client);
+            written = digest(client);
         }
         Path folder = home().resolve("appendonlydir");
         String base = "appendonly.aof.2.base." + (preamble.equals("yes") ? "rdb" : "aof");
@@ -170,10 +170,10 @@ class AofLikeRedisTest {
         for (String name : java.util.List.of("appendonly.aof.2.incr.aof", "appendonly.aof.manifest")) {
             Files.delete(folder.resolve(name));
         }
-        for (int life = 0; life < 2; life++) {
-            try (EmbeddedRedis redis = ours(preamble).start();
+        for (int run = 0; run < 2; run++) {
+            try (EmbeddedRedis redis = embedded(preamble).start();
                     RespClient client = connect(redis)) {
-                assertThat(answers(client)).isEqualTo(written);
+                assertThat(digest(client)).isEqualTo(written);
             }
         }
         assertThat(old).doesNotExist();

@@ -18,7 +18,7 @@ class AofManifestTest {
     }
 
     @Test
-    void shouldTellWhatBecomesOfTheFiles() {
+    void shouldTrackFilesAcrossRewrites() {
         AofManifest manifest = AofManifest.EMPTY.withBase("log", true, 0).withIncrement("log");
         assertThat(text(manifest)).isEqualTo("file log.1.base.rdb seq 1 type b\nfile log.1.incr.aof seq 1 type i\n");
         manifest = manifest.withIncrement("log").withBase("log", false, 1);
@@ -35,11 +35,14 @@ class AofManifestTest {
 
     /** Otherwise the new file would be deleted together with the history file. */
     @Test
-    void shouldGiveNoIncrementTheNameOfAnother() {
+    void shouldNotReuseIncrementNames() {
         AofManifest manifest = AofManifest.EMPTY.withIncrement("log").withBase("log", true, 0);
         assertThat(manifest.increments()).isEmpty();
-        for (AofManifest known :
-                List.of(manifest, parse(text(manifest)), manifest.withoutHistory(), AofManifest.EMPTY.after(1))) {
+        for (AofManifest known : List.of(
+                manifest,
+                parse(text(manifest)),
+                manifest.withoutHistory(),
+                AofManifest.EMPTY.withMinLastIncrement(1))) {
             assertThat(known.withIncrement("log").newestIncrement().name()).isEqualTo("log.2.incr.aof");
         }
     }
@@ -52,7 +55,7 @@ class AofManifestTest {
     }
 
     @Test
-    void shouldPassOverWhatNewerServersAdd() {
+    void shouldIgnoreCommentsAndUnknownFields() {
         AofManifest manifest = parse("# a remark\nfile a seq 3 type i more of\n");
         assertThat(manifest.newestIncrement()).isEqualTo(new AofManifest.Part("a", 3));
     }

@@ -10,7 +10,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Journal;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.client.Words;
+import io.clusterjar.client.RequestArgs;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class BusyScriptClockTest {
             throws IOException {
         Journal journal = deployment.journal();
         RespClient client = new RespClient(new Socket(node.host(), node.port()));
-        client.send(Words.utf8(request));
+        client.send(RequestArgs.utf8(request));
         deployment.await().until("the script starts", () -> Stream.concat(
                         journal.waiting().stream(), journal.entries().stream())
                 .anyMatch(entry -> entry.arguments().get(0).equals(request[0])));

@@ -141,81 +141,81 @@ class DebuggerLikeRedisTest {
                         "s"));
     }
 
-    private static EmbeddedRedis ours;
+    private static EmbeddedRedis embedded;
     private static @Nullable RealRedis redis;
 
     @BeforeAll
     static void start() {
-        ours = EmbeddedRedis.builder().start();
+        embedded = EmbeddedRedis.builder().start();
     }
 
     @AfterAll
     static void stop() {
-        ours.close();
+        embedded.close();
         if (redis != null) {
             redis.close();
             redis = null;
         }
     }
 
-    private static RespClient own() throws IOException {
-        return new RespClient(new Socket(InetAddress.getLoopbackAddress(), ours.port()));
+    private static RespClient connectEmbedded() throws IOException {
+        return new RespClient(new Socket(InetAddress.getLoopbackAddress(), embedded.port()));
     }
 
     @ParameterizedTest
     @MethodSource("sessions")
-    void shouldTalkAsRedisDoes(Session session) throws IOException {
+    void shouldReplyAsRedisDoes(Session session) throws IOException {
         if (redis == null) {
             redis = RealRedis.start();
         }
-        String expected = talk(session, redis.connect(), redis.connect());
+        String expected = runSession(session, redis.connect(), redis.connect());
 
-        assertThat(talk(session, own(), own())).isEqualTo(expected);
+        assertThat(runSession(session, connectEmbedded(), connectEmbedded())).isEqualTo(expected);
     }
 
     /** Returns all replies until the connection closes, followed by the resulting key values. */
-    private static String talk(Session session, RespClient client, RespClient other) {
-        StringBuilder heard = new StringBuilder();
+    private static String runSession(Session session, RespClient client, RespClient other) {
+        StringBuilder transcript = new StringBuilder();
         try (client;
                 other) {
             other.call("FLUSHALL");
-            hear(heard, client.call(words("SCRIPT DEBUG " + session.mode(), " ")));
-            client.send(words("EVAL\0" + session.script() + "\0" + "1\0k\0arg\0last", "\0"));
-            String last = hear(heard, client.read());
+            appendReply(transcript, client.call(split("SCRIPT DEBUG " + session.mode(), " ")));
+            client.send(split("EVAL\0" + session.script() + "\0" + "1\0k\0arg\0last", "\0"));
+            String last = appendReply(transcript, client.read());
             for (String command : session.commands()) {
                 if (last.endsWith("+<endsession>\r\n")) {
                     break;
                 }
-                heard.append("> ").append(command).append('\n');
-                client.send(words(command, " "));
-                last = hear(heard, client.read());
+                transcript.append("> ").append(command).append('\n');
+                client.send(split(command, " "));
+                last = appendReply(transcript, client.read());
             }
-            assertThat(last).as(heard.toString()).endsWith("+<endsession>\r\n");
-            hear(heard, client.read());
+            assertThat(last).as(transcript.toString()).endsWith("+<endsession>\r\n");
+            appendReply(transcript, client.read());
             try {
-                hear(heard, client.read());
+                appendReply(transcript, client.read());
             } catch (UncheckedIOException closed) {
-                heard.append("closed\n");
+                transcript.append("closed\n");
             }
             for (String key : List.of("k", "x", "text")) {
-                hear(heard, other.call(words("GETRANGE " + key + " 0 -1", " ")));
+                appendReply(transcript, other.call(split("GETRANGE " + key + " 0 -1", " ")));
             }
         }
-        return heard.toString().replaceAll("@0x[0-9a-f]+", "@0x");
+        return transcript.toString().replaceAll("@0x[0-9a-f]+", "@0x");
     }
 
-    private static byte[][] words(String text, String separator) {
-        String[] words = text.split(separator);
-        byte[][] bytes = new byte[words.length][];
-        for (int i = 0; i < words.length; i++) {
-            bytes[i] = words[i].getBytes(StandardCharsets.ISO_8859_1);
+    private static byte[][] split(String text, String separator) {
+        String[] args = text.split(separator);
+        byte[][] bytes = new byte[args.length][];
+        for (int i = 0; i < args.length; i++) {
+            bytes[i] = args[i].getBytes(StandardCharsets.ISO_8859_1);
         }
         return bytes;
     }
 
-    private static String hear(StringBuilder heard, byte[] reply) {
+    private static String appendReply(StringBuilder transcript, byte[] reply) {
         String text = new String(reply, StandardCharsets.ISO_8859_1);
-        heard.append(RespText.show(reply).replace("\\r\\n", "\n"));
+        transcript.append(RespText.show(reply).replace("\\r\\n", "\n"));
         return text;
     }
 }

@@ -21,51 +21,51 @@ class FunctionsLikeRedisTest {
     private static final String HEADER = "#!lua name=lib\n";
 
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
     private final List<byte[][]> requests = new ArrayList<>();
 
-    FunctionsLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    FunctionsLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     private static RespClient connect(int port) throws IOException {
         return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    private void ask(String... words) {
-        requests.add(Stream.of(words).map(Bytes::latin1).toArray(byte[][]::new));
+    private void enqueue(String... args) {
+        requests.add(Stream.of(args).map(Bytes::latin1).toArray(byte[][]::new));
     }
 
-    private void askLines(String... lines) {
+    private void enqueueLines(String... lines) {
         for (String line : lines) {
-            requests.add(RespText.words(line));
+            requests.add(RespText.splitArgs(line));
         }
     }
 
     /** Queues requests that load and call a function {@code f} with the given body. */
-    private void askBody(String body) {
-        ask(
+    private void enqueueFunction(String body) {
+        enqueue(
                 "FUNCTION",
                 "LOAD",
                 "REPLACE",
                 HEADER + "redis.register_function('f', function(keys, args) " + body + " end)");
-        ask("FCALL", "f", "2", "k1", "k2", "a1", "a2");
+        enqueue("FCALL", "f", "2", "k1", "k2", "a1", "a2");
     }
 
     /** Flushes both servers, sends the queued requests and compares the replies. */
     private void compare() throws IOException {
         SoftAssertions softly = new SoftAssertions();
         try (RespClient real = connect(redis.port());
-                RespClient own = connect(ours.port())) {
+                RespClient embeddedClient = connect(embedded.port())) {
             for (String before : new String[] {"FLUSHALL", "FUNCTION FLUSH"}) {
-                real.call(RespText.words(before));
-                own.call(RespText.words(before));
+                real.call(RespText.splitArgs(before));
+                embeddedClient.call(RespText.splitArgs(before));
             }
             for (byte[][] request : requests) {
                 String line = RespText.line(request);
                 String expected = RespText.show(real.call(request));
-                String actual = RespText.show(own.call(request));
+                String actual = RespText.show(embeddedClient.call(request));
                 if (!line.startsWith("HELLO")) {
                     softly.assertThat(actual).as(line).isEqualTo(expected);
                 }
@@ -102,14 +102,14 @@ class FunctionsLikeRedisTest {
             "#!lua name=a\0b\n",
             "#!lua   name=a  \r\n"
         }) {
-            ask("FUNCTION", "LOAD", "REPLACE", header + rest);
-            ask("FUNCTION", "LIST", "WITHCODE");
+            enqueue("FUNCTION", "LOAD", "REPLACE", header + rest);
+            enqueue("FUNCTION", "LIST", "WITHCODE");
         }
         compare();
     }
 
     @Test
-    void shouldShowALibraryNearlyNothingWhileItIsLoaded() throws IOException {
+    void shouldRestrictGlobalsWhileLibraryLoads() throws IOException {
         for (String body : new String[] {
             "",
             "return 1",
@@ -138,18 +138,18 @@ class FunctionsLikeRedisTest {
             "redis.log(1, 'a')",
             "local function f() return f() + 1 end f()",
         }) {
-            ask("FUNCTION", "LOAD", "REPLACE", HEADER + "\n" + body);
+            enqueue("FUNCTION", "LOAD", "REPLACE", HEADER + "\n" + body);
         }
         compare();
     }
 
     @Test
-    void shouldEndALibraryThatDoesNotEnd() throws IOException {
-        ask("FUNCTION", "LOAD", HEADER + "while true do end");
-        ask("FUNCTION", "LOAD", HEADER + "redis.register_function('f', function() end) while true do end");
-        ask("FUNCTION", "LIST");
-        ask("FUNCTION", "LOAD", HEADER + "redis.register_function('f', function() return 'well' end)");
-        ask("FCALL", "f", "0");
+    void shouldTimeOutEndlessLibraryLoad() throws IOException {
+        enqueue("FUNCTION", "LOAD", HEADER + "while true do end");
+        enqueue("FUNCTION", "LOAD", HEADER + "redis.register_function('f', function() end) while true do end");
+        enqueue("FUNCTION", "LIST");
+        enqueue("FUNCTION", "LOAD", HEADER + "redis.register_function('f', function() return 'well' end)");
+        enqueue("FCALL", "f", "0");
         compare();
     }
 
@@ -192,38 +192,38 @@ class FunctionsLikeRedisTest {
             "{function_name = 'a', callback = function() end, [1] = 1}",
             "{function_name = 'a', callback = function() end, [{}] = 1}"
         }) {
-            ask("FUNCTION", "LOAD", "REPLACE", HEADER + "redis.register_function" + arguments);
-            ask("FUNCTION", "LIST");
+            enqueue("FUNCTION", "LOAD", "REPLACE", HEADER + "redis.register_function" + arguments);
+            enqueue("FUNCTION", "LIST");
         }
         compare();
     }
 
     @Test
-    void shouldKeepNamesOfFunctionsApart() throws IOException {
+    void shouldHandleFunctionNameCollisions() throws IOException {
         String one = "#!lua name=one\nredis.register_function('f', function() return 1 end)";
         String two = "#!lua name=two\nredis.register_function('f', function() return 2 end)";
         String other = "#!lua name=two\nredis.register_function('g', function() return 3 end)";
-        ask("FUNCTION", "LOAD", one);
-        ask("FUNCTION", "LOAD", one);
-        ask("FUNCTION", "LOAD", two);
-        ask("FUNCTION", "LOAD", "REPLACE", two);
-        ask("FUNCTION", "LOAD", two.replace("'f'", "'F'"));
-        ask("FUNCTION", "LOAD", other);
-        ask("FUNCTION", "LOAD", "REPLACE", two);
-        ask("FCALL", "g", "0");
-        ask("FCALL", "F", "0");
-        ask("FUNCTION", "LOAD", "REPLACE", one.replace("'f'", "'h'"));
-        ask("FCALL", "f", "0");
-        ask("FCALL", "h", "0");
-        ask("FUNCTION", "DELETE", "ONE");
-        ask("FUNCTION", "DELETE", "one");
-        ask("FCALL", "h", "0");
-        ask("FUNCTION", "LOAD", one.replace("name=one", "name=TWO"));
-        ask("FUNCTION", "STATS");
-        ask("FLUSHALL");
-        ask("FCALL", "f", "0");
-        ask("FUNCTION", "FLUSH");
-        ask("FCALL", "f", "0");
+        enqueue("FUNCTION", "LOAD", one);
+        enqueue("FUNCTION", "LOAD", one);
+        enqueue("FUNCTION", "LOAD", two);
+        enqueue("FUNCTION", "LOAD", "REPLACE", two);
+        enqueue("FUNCTION", "LOAD", two.replace("'f'", "'F'"));
+        enqueue("FUNCTION", "LOAD", other);
+        enqueue("FUNCTION", "LOAD", "REPLACE", two);
+        enqueue("FCALL", "g", "0");
+        enqueue("FCALL", "F", "0");
+        enqueue("FUNCTION", "LOAD", "REPLACE", one.replace("'f'", "'h'"));
+        enqueue("FCALL", "f", "0");
+        enqueue("FCALL", "h", "0");
+        enqueue("FUNCTION", "DELETE", "ONE");
+        enqueue("FUNCTION", "DELETE", "one");
+        enqueue("FCALL", "h", "0");
+        enqueue("FUNCTION", "LOAD", one.replace("name=one", "name=TWO"));
+        enqueue("FUNCTION", "STATS");
+        enqueue("FLUSHALL");
+        enqueue("FCALL", "f", "0");
+        enqueue("FUNCTION", "FLUSH");
+        enqueue("FCALL", "f", "0");
         compare();
     }
 
@@ -232,7 +232,7 @@ class FunctionsLikeRedisTest {
     @Test
     void shouldRunFunctionsAsRedisDoes() throws IOException {
         for (String version : new String[] {"2", "3"}) {
-            ask("HELLO", version);
+            enqueue("HELLO", version);
             for (String body : new String[] {
                 "return {keys[1], keys[2], args[1], args[2], #keys, #args}",
                 "return KEYS",
@@ -277,53 +277,56 @@ class FunctionsLikeRedisTest {
                 "local r = {} for k, v in pairs(_G) do if k ~= 'newproxy' and k ~= 'setfenv' and k ~= 'getfenv' then "
                         + "r[#r + 1] = k .. ':' .. type(v) end end table.sort(r) return r"
             }) {
-                askBody(body);
+                enqueueFunction(body);
             }
         }
         compare();
     }
 
     @Test
-    void shouldRememberWhatFunctionsKeepBetweenCalls() throws IOException {
-        ask("FUNCTION", "LOAD", HEADER + "local n = 0 redis.register_function('f', function() n = n + 1 return n end)");
-        askLines("FCALL f 0", "FCALL f 0");
-        ask("FUNCTION", "LOAD", "#!lua name=other\nredis.register_function('g', function() return 5 end)");
-        askLines("FCALL f 0", "FUNCTION DELETE other", "FCALL f 0");
-        ask("FUNCTION", "LOAD", "#!lua name=bad\nredis.register_function('f', function() return 5 end)");
-        askLines("FCALL f 0");
+    void shouldKeepUpvaluesBetweenCalls() throws IOException {
+        enqueue(
+                "FUNCTION",
+                "LOAD",
+                HEADER + "local n = 0 redis.register_function('f', function() n = n + 1 return n end)");
+        enqueueLines("FCALL f 0", "FCALL f 0");
+        enqueue("FUNCTION", "LOAD", "#!lua name=other\nredis.register_function('g', function() return 5 end)");
+        enqueueLines("FCALL f 0", "FUNCTION DELETE other", "FCALL f 0");
+        enqueue("FUNCTION", "LOAD", "#!lua name=bad\nredis.register_function('f', function() return 5 end)");
+        enqueueLines("FCALL f 0");
         compare();
     }
 
     /** Some libraries use the result of {@code tostring} as an object's identity. */
     @Test
-    void shouldCallAnObjectTheSameInEachCall() throws IOException {
-        ask("FUNCTION", "LOAD", HEADER + """
+    void shouldKeepTostringStableBetweenCalls() throws IOException {
+        enqueue("FUNCTION", "LOAD", HEADER + """
                 local kept = {}
                 local name = tostring(kept)
                 redis.register_function('f', function()
                     return {tostring({}) == name, tostring(kept) == name, tostring({}) == name}
                 end)""");
-        askLines("FCALL f 0", "FCALL f 0");
+        enqueueLines("FCALL f 0", "FCALL f 0");
         compare();
     }
 
     @Test
     void shouldLetNoFunctionRegisterOthers() throws IOException {
-        ask("FUNCTION", "LOAD", HEADER + """
+        enqueue("FUNCTION", "LOAD", HEADER + """
                 local register = redis.register_function
                 register('f', function() return register('g', function() end) end)""");
-        askLines("FCALL f 0", "FCALL g 0", "FUNCTION LIST");
+        enqueueLines("FCALL f 0", "FCALL g 0", "FUNCTION LIST");
         compare();
     }
 
     @Test
-    void shouldJudgeFunctionsByTheirFlags() throws IOException {
+    void shouldEnforceFunctionFlags() throws IOException {
         String function = "redis.register_function{function_name = 'f', callback = function(keys, args) "
                 + "return redis.call(unpack(args)) end, flags = {";
         for (String flags :
                 new String[] {"", "'no-writes'", "'allow-oom'", "'no-cluster'", "'allow-cross-slot-keys'"}) {
-            ask("FUNCTION", "LOAD", "REPLACE", HEADER + function + flags + "}}");
-            askLines(
+            enqueue("FUNCTION", "LOAD", "REPLACE", HEADER + function + flags + "}}");
+            enqueueLines(
                     "FCALL f 0 set a b",
                     "FCALL_RO f 0 set a b",
                     "FCALL f 0 get a",
@@ -337,8 +340,8 @@ class FunctionsLikeRedisTest {
 
     @Test
     void shouldRefuseAsRedisDoes() throws IOException {
-        askBody("return 1");
-        askLines(
+        enqueueFunction("return 1");
+        enqueueLines(
                 "FCALL",
                 "FCALL f",
                 "FCALL g 0",

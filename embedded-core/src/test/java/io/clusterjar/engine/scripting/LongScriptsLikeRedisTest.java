@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class LongScriptsLikeRedisTest {
     private static final String ENDLESS = "while true do end";
-    private static final String STUBBORN = "while true do pcall(function() while true do end end) end";
+    private static final String ENDLESS_WITH_PCALL = "while true do pcall(function() while true do end end) end";
 
     private final RealRedis redis;
 
@@ -37,28 +37,28 @@ class LongScriptsLikeRedisTest {
 
     /** Sends {@code requests} while {@code script} is busy. Returns their replies, followed by the script's. */
     private static List<String> play(int port, String script, String... requests) throws IOException {
-        return playRequest(port, RespText.words("EVAL \"" + script + "\" 0"), requests);
+        return playRequest(port, RespText.splitArgs("EVAL \"" + script + "\" 0"), requests);
     }
 
     private static List<String> playRequest(int port, byte[][] request, String... requests) throws IOException {
         List<String> seen = new ArrayList<>();
-        try (RespClient runs = connect(port);
+        try (RespClient scriptClient = connect(port);
                 RespClient other = connect(port)) {
             other.call("SCRIPT", "FLUSH");
-            runs.send(request);
-            CompletableFuture<byte[]> result = CompletableFuture.supplyAsync(runs::read);
+            scriptClient.send(request);
+            CompletableFuture<byte[]> result = CompletableFuture.supplyAsync(scriptClient::read);
             String answer = other.call("PING");
             while (!answer.startsWith("-BUSY")) { // the script may not have started yet
                 if (result.isDone()) { // or it finished between two polls
                     assertThat(RespText.show(result.join())).doesNotStartWith("-");
-                    runs.send(request);
-                    result = CompletableFuture.supplyAsync(runs::read);
+                    scriptClient.send(request);
+                    result = CompletableFuture.supplyAsync(scriptClient::read);
                 }
                 answer = other.call("PING");
             }
             seen.add(answer);
             for (String line : requests) {
-                String reply = RespText.show(other.call(RespText.words(line)));
+                String reply = RespText.show(other.call(RespText.splitArgs(line)));
                 seen.add(line + ": " + reply.replaceAll("(duration_ms.*?:)[0-9]+", "$1"));
             }
             seen.add(RespText.show(result.join()));
@@ -68,35 +68,36 @@ class LongScriptsLikeRedisTest {
     }
 
     @Test
-    void shouldTellOthersAndBeKilled() throws IOException {
+    void shouldReplyBusyUntilKilled() throws IOException {
         String[] requests = {
             "GET a", "SET a 1", "MULTI", "GET a", "EXEC", "INFO", "SCRIPT FLUSH", "SCRIPT LOAD x", "SCRIPT KILL"
         };
-        try (EmbeddedRedis ours =
+        try (EmbeddedRedis embedded =
                 EmbeddedRedis.builder().config("busy-reply-threshold", "50").start()) {
-            for (String script : new String[] {ENDLESS, STUBBORN}) {
-                assertThat(play(ours.port(), script, requests)).isEqualTo(play(redis.port(), script, requests));
+            for (String script : new String[] {ENDLESS, ENDLESS_WITH_PCALL}) {
+                assertThat(play(embedded.port(), script, requests)).isEqualTo(play(redis.port(), script, requests));
             }
         }
     }
 
     @Test
-    void shouldSayWhichFunctionRunsAndEndIt() throws IOException {
+    void shouldReportAndKillRunningFunction() throws IOException {
         String library = "#!lua name=long\nredis.register_function('f', function(keys, args) while true do end end)";
-        byte[][] call = RespText.words("FCALL f 1 a b");
+        byte[][] call = RespText.splitArgs("FCALL f 1 a b");
         String[] requests = {"FUNCTION STATS", "SCRIPT KILL", "FUNCTION LIST", "FUNCTION FLUSH", "FUNCTION KILL"};
-        try (EmbeddedRedis ours = EmbeddedRedis.builder()
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder()
                         .config("busy-reply-threshold", "50")
                         .start();
-                RespClient own = connect(ours.port());
+                RespClient embeddedClient = connect(embedded.port());
                 RespClient real = redis.connect()) {
-            for (RespClient client : new RespClient[] {own, real}) {
+            for (RespClient client : new RespClient[] {embeddedClient, real}) {
                 assertThat(client.call("FUNCTION", "LOAD", "REPLACE", library)).contains("long");
             }
-            assertThat(playRequest(ours.port(), call, requests)).isEqualTo(playRequest(redis.port(), call, requests));
+            assertThat(playRequest(embedded.port(), call, requests))
+                    .isEqualTo(playRequest(redis.port(), call, requests));
             String[] others = {"FUNCTION STATS", "FUNCTION KILL", "SCRIPT KILL"};
-            assertThat(play(ours.port(), ENDLESS, others)).isEqualTo(play(redis.port(), ENDLESS, others));
-            assertThat(own.call("FUNCTION", "STATS")).isEqualTo(real.call("FUNCTION", "STATS"));
+            assertThat(play(embedded.port(), ENDLESS, others)).isEqualTo(play(redis.port(), ENDLESS, others));
+            assertThat(embeddedClient.call("FUNCTION", "STATS")).isEqualTo(real.call("FUNCTION", "STATS"));
         }
     }
 
@@ -106,12 +107,12 @@ class LongScriptsLikeRedisTest {
                 + "repeat local now = redis.call('TIME') "
                 + "until (now[1] - start[1]) * 1e6 + now[2] - start[2] >= 100000 "
                 + "return redis.call('PTTL', 'k')";
-        try (EmbeddedRedis ours = EmbeddedRedis.builder()
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder()
                         .config("busy-reply-threshold", "50")
                         .start();
-                RespClient own = connect(ours.port());
+                RespClient embeddedClient = connect(embedded.port());
                 RespClient real = redis.connect()) {
-            assertThat(own.call("EVAL", script, "0")).isEqualTo(real.call("EVAL", script, "0"));
+            assertThat(embeddedClient.call("EVAL", script, "0")).isEqualTo(real.call("EVAL", script, "0"));
         }
     }
 
@@ -119,11 +120,11 @@ class LongScriptsLikeRedisTest {
     void shouldNotBeKilledOnceItHasWritten() throws IOException {
         String script =
                 "redis.call('set','k',0) for i = 1, 3e7 do end redis.call('incr','k') return redis.call('incr','k')";
-        try (EmbeddedRedis ours =
+        try (EmbeddedRedis embedded =
                 EmbeddedRedis.builder().config("busy-reply-threshold", "1").start()) {
             List<String> seen;
             do { // retry until the script outlasts both commands
-                seen = play(ours.port(), script, "SCRIPT KILL", "FUNCTION KILL");
+                seen = play(embedded.port(), script, "SCRIPT KILL", "FUNCTION KILL");
             } while (seen.get(1).contains("-NOTBUSY") || seen.get(2).contains("-NOTBUSY"));
             assertThat(seen.get(1))
                     .startsWith("SCRIPT KILL: -UNKILLABLE Sorry the script already executed write commands");
@@ -133,13 +134,13 @@ class LongScriptsLikeRedisTest {
     }
 
     @Test
-    void shouldLetTheOtherNodesLive() throws IOException {
+    void shouldNotBlockOtherNodes() throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                         .masters(3)
                         .config("busy-reply-threshold", "50")
                         .start();
-                RespClient runs = connect(cluster.nodes().get(0).port())) {
-            runs.send(RespText.words("EVAL \"" + ENDLESS + "\" 0"));
+                RespClient scriptClient = connect(cluster.nodes().get(0).port())) {
+            scriptClient.send(RespText.splitArgs("EVAL \"" + ENDLESS + "\" 0"));
             for (int i = 1; i < 3; i++) {
                 try (RespClient other = connect(cluster.nodes().get(i).port())) {
                     assertThat(other.call("PING")).isEqualTo("+PONG\r\n");
@@ -152,17 +153,17 @@ class LongScriptsLikeRedisTest {
                 }
                 assertThat(answer).isEqualTo("+OK\r\n");
             }
-            assertThat(RespText.show(runs.read())).contains("Script killed by user with SCRIPT KILL...");
+            assertThat(RespText.show(scriptClient.read())).contains("Script killed by user with SCRIPT KILL...");
         }
     }
 
     @Test
-    void shouldEndWhereItCannotPause() throws IOException {
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().startStepped(1)) {
-            assertThatThrownBy(() -> ours.node(0).execute("EVAL", ENDLESS, "0"))
+    void shouldAbortWhenScriptCannotPause() throws IOException {
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().startStepped(1)) {
+            assertThatThrownBy(() -> embedded.node(0).execute("EVAL", ENDLESS, "0"))
                     .hasMessageContaining("execution limit of virtual time");
-            assertThat(ours.node(0).execute("EVAL", "return 1", "0")).isEqualTo(1L);
-            assertThatThrownBy(() -> ours.node(0).execute("FUNCTION", "LOAD", "#!lua name=lib\n" + ENDLESS))
+            assertThat(embedded.node(0).execute("EVAL", "return 1", "0")).isEqualTo(1L);
+            assertThatThrownBy(() -> embedded.node(0).execute("FUNCTION", "LOAD", "#!lua name=lib\n" + ENDLESS))
                     .hasMessageContaining("FUNCTION LOAD timeout");
         }
     }

@@ -63,28 +63,29 @@ class RefusedScriptsLikeRedisTest {
     void shouldBeRefusedAsByRedis() throws IOException {
         SoftAssertions softly = new SoftAssertions();
         try (RealRedis real = RealRedis.start();
-                EmbeddedRedis ours = EmbeddedRedis.builder().start();
-                RespClient theirs = real.connect();
-                RespClient own = new RespClient(new Socket(InetAddress.getLoopbackAddress(), ours.port()))) {
-            own.call("FUNCTION", "LOAD", LIBRARY);
-            theirs.call("FUNCTION", "LOAD", LIBRARY);
-            for (String[] order : new String[][] {
+                EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                RespClient redisClient = real.connect();
+                RespClient embeddedClient =
+                        new RespClient(new Socket(InetAddress.getLoopbackAddress(), embedded.port()))) {
+            embeddedClient.call("FUNCTION", "LOAD", LIBRARY);
+            redisClient.call("FUNCTION", "LOAD", LIBRARY);
+            for (String[] setup : new String[][] {
                 {"CONFIG SET min-replicas-to-write 1"},
                 {"CONFIG SET min-replicas-to-write 0", "REPLICAOF 127.0.0.1 1"},
                 {"CONFIG SET replica-serve-stale-data no"},
                 {"CONFIG SET replica-read-only no"},
             }) {
-                for (String request : order) {
-                    theirs.call(RespText.words(request));
-                    own.call(RespText.words(request));
+                for (String request : setup) {
+                    redisClient.call(RespText.splitArgs(request));
+                    embeddedClient.call(RespText.splitArgs(request));
                 }
                 for (String script : SCRIPTS) {
-                    if (script.equals("FUNCTION FLUSH") && order[0].endsWith("replica-read-only no")) {
+                    if (script.equals("FUNCTION FLUSH") && setup[0].endsWith("replica-read-only no")) {
                         continue; // it would succeed and remove the library
                     }
-                    softly.assertThat(RespText.show(own.call(RespText.words(script))))
-                            .as("%s after %s", script, order[0])
-                            .isEqualTo(RespText.show(theirs.call(RespText.words(script))));
+                    softly.assertThat(RespText.show(embeddedClient.call(RespText.splitArgs(script))))
+                            .as("%s after %s", script, setup[0])
+                            .isEqualTo(RespText.show(redisClient.call(RespText.splitArgs(script))));
                 }
             }
         }

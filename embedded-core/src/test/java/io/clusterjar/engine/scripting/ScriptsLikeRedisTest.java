@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 @BesideRedis
 class ScriptsLikeRedisTest {
     private final RealRedis redis;
-    private final EmbeddedRedis ours;
+    private final EmbeddedRedis embedded;
 
-    ScriptsLikeRedisTest(RealRedis redis, EmbeddedRedis ours) {
+    ScriptsLikeRedisTest(RealRedis redis, EmbeddedRedis embedded) {
         this.redis = redis;
-        this.ours = ours;
+        this.embedded = embedded;
     }
 
     private static RespClient connect(int port) throws IOException {
@@ -40,13 +40,13 @@ class ScriptsLikeRedisTest {
     private void compare(RealRedis redis, List<byte[][]> requests) throws IOException {
         SoftAssertions softly = new SoftAssertions();
         try (RespClient real = connect(redis.port());
-                RespClient own = connect(ours.port())) {
+                RespClient embeddedClient = connect(embedded.port())) {
             real.call("FLUSHALL");
-            own.call("FLUSHALL");
+            embeddedClient.call("FLUSHALL");
             for (byte[][] request : requests) {
                 String line = RespText.line(request);
                 String expected = RespText.show(real.call(request));
-                String actual = RespText.show(own.call(request));
+                String actual = RespText.show(embeddedClient.call(request));
                 if (!line.startsWith("HELLO")) {
                     softly.assertThat(actual).as(line).isEqualTo(expected);
                 }
@@ -56,7 +56,7 @@ class ScriptsLikeRedisTest {
     }
 
     private void compareLines(String... lines) throws IOException {
-        compare(Stream.of(lines).map(RespText::words).toList());
+        compare(Stream.of(lines).map(RespText::splitArgs).toList());
     }
 
     /** Runs scripts with two keys and two arguments, in both protocols. */
@@ -67,22 +67,22 @@ class ScriptsLikeRedisTest {
     private void compareScripts(RealRedis redis, String... scripts) throws IOException {
         List<byte[][]> requests = new ArrayList<>();
         for (String version : new String[] {"2", "3"}) {
-            requests.add(words("HELLO", version));
+            requests.add(args("HELLO", version));
             for (String script : scripts) {
-                requests.add(words("EVAL", script, "2", "k1", "k2", "a1", "a2"));
+                requests.add(args("EVAL", script, "2", "k1", "k2", "a1", "a2"));
             }
         }
         compare(redis, requests);
     }
 
-    private static byte[][] words(String... words) {
-        return Stream.of(words).map(Bytes::latin1).toArray(byte[][]::new);
+    private static byte[][] args(String... args) {
+        return Stream.of(args).map(Bytes::latin1).toArray(byte[][]::new);
     }
 
     // ---- values
 
     @Test
-    void shouldTurnWhatAScriptReturnsIntoAReply() throws IOException {
+    void shouldConvertReturnValuesToReplies() throws IOException {
         compareScripts(
                 "return",
                 "return nil",
@@ -253,7 +253,7 @@ class ScriptsLikeRedisTest {
     void shouldNestRepliesAsDeeplyAsRedis() throws IOException {
         for (int depth : new int[] {7992, 7993, 7994, 9000}) {
             String script = "local t = {1} for i = 1, " + depth + " do t = {t} end return t";
-            assertThat(untilPong(ours.port(), script)).isEqualTo(untilPong(redis.port(), script));
+            assertThat(untilPong(embedded.port(), script)).isEqualTo(untilPong(redis.port(), script));
         }
     }
 
@@ -272,7 +272,7 @@ class ScriptsLikeRedisTest {
     // ---- errors
 
     @Test
-    void shouldSayWhatIsWrong() throws IOException {
+    void shouldReportErrorsAsRedisDoes() throws IOException {
         compareScripts(
                 "return x y",
                 "return 'unfinished",
@@ -355,7 +355,7 @@ class ScriptsLikeRedisTest {
     }
 
     @Test
-    void shouldAnswerWhatScriptsAskOfTheNode() throws IOException {
+    void shouldImplementRedisLuaApi() throws IOException {
         compareScripts(
                 "return redis.error_reply('boom')",
                 "return redis.error_reply('-boom x')",
@@ -418,7 +418,7 @@ class ScriptsLikeRedisTest {
     }
 
     @Test
-    void shouldKeepScriptsInTheirPlace() throws IOException {
+    void shouldEnforceSandbox() throws IOException {
         compareScripts(
                 "redis.call = 1",
                 "redis.foo = 1",
@@ -462,7 +462,7 @@ class ScriptsLikeRedisTest {
 
     /** These features let a script act as another user. Redis 7.2.11 and the 8.0 server used here lack them. */
     @Test
-    void shouldGiveScriptsNoWayIntoOthers() throws IOException {
+    void shouldIsolateScriptsFromEachOther() throws IOException {
         try (RealRedis newer = RealRedis.start(RealServer.REDIS_8_0)) {
             compareScripts(
                     newer,
@@ -527,7 +527,7 @@ class ScriptsLikeRedisTest {
     }
 
     @Test
-    void shouldReadWhatAScriptSaysOfItself() throws IOException {
+    void shouldParseShebang() throws IOException {
         compareLines(
                 "eval \"#!lua\\nreturn 1\" 0",
                 "eval \"#!lua\" 0",

@@ -29,7 +29,7 @@ class ScriptsTest {
     }
 
     @Test
-    void shouldRunWhereTheirKeysAre() {
+    void shouldRunOnMasterOfKey() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).start()) {
             for (String key : List.of("a", "b", "c")) {
                 cluster.client().execute("SET", key, "mine");
@@ -55,7 +55,7 @@ class ScriptsTest {
     }
 
     @Test
-    void shouldSeeOneMoment() {
+    void shouldFreezeTimeDuringScript() {
         String script = "local before = redis.call('TIME') redis.call('set', 'k', 1, 'px', 1) "
                 + "for i = 1, 10000000 do end "
                 + "local after = redis.call('TIME') "
@@ -67,7 +67,7 @@ class ScriptsTest {
 
     /** Scripts derive unique names from {@code TIME}. */
     @Test
-    void shouldSeeAMomentOfItsOwnWhereTimeStands() {
+    void shouldSeeDistinctTimesWhenClockIsFrozen() {
         String script = "local t = redis.call('TIME') return t[1] .. '.' .. ('%06d'):format(t[2])";
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             List<String> seen = new ArrayList<>();
@@ -84,12 +84,12 @@ class ScriptsTest {
     }
 
     @Test
-    void shouldBeWaitedForFromWithin() throws IOException {
+    void shouldMakeInProcessCallsWaitForScript() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .config("busy-reply-threshold", "0")
                         .start();
                 RespClient client = connect(redis.port())) {
-            client.send(RespText.words("EVAL \"for i = 1, 3e7 do end return redis.call('incr', 'n')\" 0"));
+            client.send(RespText.splitArgs("EVAL \"for i = 1, 3e7 do end return redis.call('incr', 'n')\" 0"));
             CompletableFuture<byte[]> reply = CompletableFuture.supplyAsync(client::read);
             while (!reply.isDone()) {
                 assertThat(redis.node(0).execute("PING")).isEqualTo("PONG");
@@ -99,26 +99,26 @@ class ScriptsTest {
     }
 
     @Test
-    void shouldNotKeepSlotsFromMoving() throws IOException {
-        AtomicBoolean over = new AtomicBoolean();
+    void shouldNotBlockResharding() throws IOException {
+        AtomicBoolean done = new AtomicBoolean();
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(2).start();
                 RespClient client = connect(cluster.nodes().get(0).port())) {
             CompletableFuture<Void> scripts = CompletableFuture.runAsync(() -> {
-                while (!over.get()) {
+                while (!done.get()) {
                     client.call("EVAL", "for i = 1, 5e6 do end", "0");
                 }
             });
             for (int i = 0; i < 10; i++) {
                 cluster.reshard(new SlotRange(i, i)).to(cluster.nodes().get(1));
             }
-            over.set(true);
+            done.set(true);
             scripts.join();
             assertThat(cluster.masterOfSlot(9)).isEqualTo(cluster.nodes().get(1));
         }
     }
 
     @Test
-    void shouldForgetAllWhenANodeBeginsAnew() {
+    void shouldFlushScriptsWhenNodeIsReset() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             Object name = redis.client().execute("SCRIPT", "LOAD", "return 1");
             assertThat(redis.client().execute("EVALSHA", String.valueOf(name), "0"))

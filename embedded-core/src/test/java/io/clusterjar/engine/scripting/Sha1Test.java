@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class Sha1Test {
     @Test
-    void shouldNameTextsAsThePlatformDoes() throws NoSuchAlgorithmException {
+    void shouldMatchJdkDigest() throws NoSuchAlgorithmException {
         MessageDigest platform = MessageDigest.getInstance("SHA-1");
         byte[] bytes = new byte[400];
         new Random(1).nextBytes(bytes);

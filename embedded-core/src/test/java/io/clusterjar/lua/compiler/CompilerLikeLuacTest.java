@@ -150,15 +150,15 @@ class CompilerLikeLuacTest {
         Path luac = OptionalProgram.LUAC.require();
         byte[] bytes = source.getBytes(StandardCharsets.UTF_8);
         String expected = text(Luac.compile(luac, directory, bytes));
-        assertThat(text(ours(bytes)))
+        assertThat(text(compileEmbedded(bytes)))
                 .as(source.length() > 2000 ? source.substring(0, 2000) : source)
                 .isEqualTo(expected);
     }
 
-    private static Object ours(byte[] source) {
-        int withinMain = 1; // luac itself runs inside one C call
+    private static Object compileEmbedded(byte[] source) {
+        int callDepth = 1; // luac itself runs inside one C call
         try {
-            return Parser.compile(LuaString.of("@user_script"), LuaString.of(source), withinMain);
+            return LuaParser.compile(LuaString.of("@user_script"), LuaString.of(source), callDepth);
         } catch (LuaError error) {
             return error.getMessage();
         }

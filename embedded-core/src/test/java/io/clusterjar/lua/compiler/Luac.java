@@ -34,13 +34,13 @@ final class Luac {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (!process.waitFor(20, TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new IOException("luac does not end");
         }
         if (process.exitValue() != 0) {
-            return said.substring(said.indexOf(": ") + 2);
+            return output.substring(output.indexOf(": ") + 2);
         }
         return new Luac(Files.readAllBytes(dump)).function("");
     }

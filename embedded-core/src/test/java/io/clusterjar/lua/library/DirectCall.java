@@ -63,7 +63,7 @@ final class DirectCall extends LuaCall {
     }
 
     @Override
-    public void claim(long bytes) {
+    public void trackAllocation(long bytes) {
         claimedBytes += bytes;
         if (claimedBytes > budgetBytes) {
             throw error("not enough memory");
@@ -71,7 +71,7 @@ final class DirectCall extends LuaCall {
     }
 
     @Override
-    public void spend(int more) {
+    public void consumeSteps(int more) {
         if (more < 0) {
             throw new IllegalArgumentException("steps=" + more);
         }

@@ -2,7 +2,7 @@ package io.clusterjar.lua.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.lua.Lua;
+import io.clusterjar.lua.LuaVm;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.testing.BesideRedis;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis
 class LibrariesInScriptsLikeRedisTest {
     /** {@code try} returns the number of a function's results, or its error. */
-    private static final String BEGIN = """
+    private static final String PRELUDE = """
             local function after(ok, first, ...)
                 if ok then return (select('#', ...) + 1) .. ' values' end
                 return tostring(first)
@@ -37,8 +37,8 @@ class LibrariesInScriptsLikeRedisTest {
         client.close();
     }
 
-    private static String ours(String script) {
-        Lua lua = new Lua();
+    private static String runEmbedded(String script) {
+        LuaVm lua = new LuaVm();
         LuaTable globals = lua.globals();
         LuaTable base = lua.baseFunctions();
         for (Object name = base.next(null); name != null; name = base.next(name)) {
@@ -46,7 +46,7 @@ class LibrariesInScriptsLikeRedisTest {
         }
         globals.set("string", StringLibrary.open());
         for (String library : new String[] {"bit", "cjson", "cmsgpack", "struct"}) {
-            globals.set(library, LibraryCalls.open(library));
+            globals.set(library, LibraryCallSequence.open(library));
         }
         Object[] results = lua.call(lua.load(LuaString.of("@user_script"), LuaString.of(script)));
         return String.valueOf(results[0]);
@@ -122,11 +122,11 @@ class LibrariesInScriptsLikeRedisTest {
                 see(5, cjson.encode({[2 ^ 31] = 1}))
                 see(6, tostring(cjson.decode('[null]')[1] == cjson.null))
                 """})
-    void shouldGiveScriptsWhatRedisGives(String script) {
-        String whole = BEGIN + script + "return seen";
-        String reply = client.call("EVAL", whole, "0");
+    void shouldReturnSameResultsAsRedis(String script) {
+        String source = PRELUDE + script + "return seen";
+        String reply = client.call("EVAL", source, "0");
         assertThat(reply).startsWith("$");
         String expected = reply.substring(reply.indexOf('\n') + 1, reply.length() - 2);
-        assertThat(ours(whole)).isEqualTo(expected);
+        assertThat(runEmbedded(source)).isEqualTo(expected);
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class LibrariesLikeRedisTest {
     private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 10_000);
-    private static final int CASES_A_SCRIPT = 500;
+    private static final int CASES_PER_SCRIPT = 500;
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);
 
     private final RespClient client;
@@ -54,22 +54,22 @@ class LibrariesLikeRedisTest {
         compare(LibrariesLikeRedisTest::json);
     }
 
-    private void compare(Function<RandomValues, LibraryCalls> generator) {
+    private void compare(Function<RandomValues, LibraryCallSequence> generator) {
         RandomValues values = new RandomValues(SEED);
         List<String> differences = new ArrayList<>();
         int differing = 0;
-        for (int done = 0; done < CASES; done += CASES_A_SCRIPT) {
-            List<LibraryCalls> cases = new ArrayList<>();
-            for (int i = 0; i < CASES_A_SCRIPT; i++) {
+        for (int done = 0; done < CASES; done += CASES_PER_SCRIPT) {
+            List<LibraryCallSequence> cases = new ArrayList<>();
+            for (int i = 0; i < CASES_PER_SCRIPT; i++) {
                 cases.add(generator.apply(values));
             }
-            List<String> expected = ask(cases);
+            List<String> expected = evalOnRedis(cases);
             for (int i = 0; i < cases.size(); i++) {
-                LibraryCalls one = cases.get(i);
-                if (!one.shown().equals(expected.get(i)) && differing++ < 10) {
-                    differences.add("\n" + LibraryCalls.printable(one.source())
-                            + "\n  ours:  " + LibraryCalls.printable(one.shown())
-                            + "\n  redis: " + LibraryCalls.printable(expected.get(i)));
+                LibraryCallSequence one = cases.get(i);
+                if (!one.output().equals(expected.get(i)) && differing++ < 10) {
+                    differences.add("\n" + LibraryCallSequence.printable(one.source())
+                            + "\n  ours:  " + LibraryCallSequence.printable(one.output())
+                            + "\n  redis: " + LibraryCallSequence.printable(expected.get(i)));
                 }
             }
         }
@@ -78,10 +78,10 @@ class LibrariesLikeRedisTest {
                 .isEmpty();
     }
 
-    private List<String> ask(List<LibraryCalls> cases) {
-        List<String> words = new ArrayList<>(List.of("EVAL", LibraryCalls.SCRIPT, "0"));
-        cases.forEach(one -> words.add(one.source()));
-        String reply = client.call(words.toArray(String[]::new));
+    private List<String> evalOnRedis(List<LibraryCallSequence> cases) {
+        List<String> args = new ArrayList<>(List.of("EVAL", LibraryCallSequence.SCRIPT, "0"));
+        cases.forEach(one -> args.add(one.source()));
+        String reply = client.call(args.toArray(String[]::new));
         assertThat(reply).startsWith("*" + cases.size() + "\r\n");
         List<String> results = new ArrayList<>();
         int at = reply.indexOf('\n') + 1;
@@ -94,9 +94,8 @@ class LibrariesLikeRedisTest {
         return results;
     }
 
-
-    private static LibraryCalls bit(RandomValues values) {
-        LibraryCalls calls = new LibraryCalls("bit");
+    private static LibraryCallSequence bit(RandomValues values) {
+        LibraryCallSequence calls = new LibraryCallSequence("bit");
         String name = values.oneOf(
                 "tobit", "bnot", "band", "bor", "bxor", "lshift", "rshift", "arshift", "rol", "ror", "bswap", "tohex");
         @Nullable Object[] arguments = new Object[values.random.nextInt(4)];
@@ -107,7 +106,7 @@ class LibrariesLikeRedisTest {
         return calls;
     }
 
-    private static LibraryCalls struct(RandomValues values) {
+    private static LibraryCallSequence struct(RandomValues values) {
         StringBuilder format = new StringBuilder();
         List<Object> arguments = new ArrayList<>();
         for (int i = values.random.nextInt(6); i >= 0; i--) {
@@ -125,7 +124,7 @@ class LibrariesLikeRedisTest {
             format = new StringBuilder(values.string().toString() + format);
         }
         LuaString text = LuaString.of(Bytes.latin1(format.toString()));
-        LibraryCalls calls = new LibraryCalls("struct");
+        LibraryCallSequence calls = new LibraryCallSequence("struct");
         calls.call("size", text);
         arguments.add(0, text);
         Object[] packed = calls.call("pack", arguments.toArray());
@@ -142,8 +141,8 @@ class LibrariesLikeRedisTest {
         return calls;
     }
 
-    private static LibraryCalls messagePack(RandomValues values) {
-        LibraryCalls calls = new LibraryCalls("cmsgpack");
+    private static LibraryCallSequence messagePack(RandomValues values) {
+        LibraryCallSequence calls = new LibraryCallSequence("cmsgpack");
         @Nullable Object[] arguments = new Object[values.random.nextInt(4)];
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = values.value(3);
@@ -153,7 +152,7 @@ class LibrariesLikeRedisTest {
         String marks =
                 "\u0001\u007f\u0081\u0082\u0091\u0092\u00a1\u00c0\u00c1\u00c2\u00c3\u00ca\u00cb\u00cc\u00cd\u00ce"
                         + "\u00cf\u00d0\u00d1\u00d2\u00d3\u00d9\u00da\u00db\u00dc\u00dd\u00de\u00df\u00ff\u0000\u0000";
-        LuaString damaged = LuaString.of(values.damage(data, marks));
+        LuaString damaged = LuaString.of(values.mutate(data, marks));
         switch (values.random.nextInt(3)) {
             case 0 -> calls.call("unpack", damaged);
             case 1 ->
@@ -171,20 +170,20 @@ class LibrariesLikeRedisTest {
         return calls;
     }
 
-    private static LibraryCalls json(RandomValues values) {
-        LibraryCalls calls = new LibraryCalls("cjson");
+    private static LibraryCallSequence json(RandomValues values) {
+        LibraryCallSequence calls = new LibraryCallSequence("cjson");
         if (values.oneIn(3)) {
-            set(calls, values);
+            configure(calls, values);
         }
         Object[] encoded = calls.call("encode", values.value(4));
         byte[] text = encoded == null
                 ? Bytes.latin1("{\"a\":[1,-2.5e3,true,null,{}],\"b\":\"\\u20ac\\ud83d\\ude00\"}")
                 : ((LuaString) encoded[0]).bytes();
-        calls.call("decode", LuaString.of(values.damage(text, "{}[],:\"\\\\u0123456789abcdef.-+eExpinftrul \n\0")));
+        calls.call("decode", LuaString.of(values.mutate(text, "{}[],:\"\\\\u0123456789abcdef.-+eExpinftrul \n\0")));
         return calls;
     }
 
-    private static void set(LibraryCalls calls, RandomValues values) {
+    private static void configure(LibraryCallSequence calls, RandomValues values) {
         String name = values.oneOf(
                 "encode_sparse_array",
                 "encode_max_depth",

@@ -38,7 +38,7 @@ class LibrariesTest {
                 "1e+100",
                 "\"\\u0000\\n\\/\\\"\"",
             })
-    void shouldWriteWhatItReadFromJson(String text) {
+    void shouldRoundTripJson(String text) {
         Object value = first(json.get("decode"), text(text));
         assertThat(first(json.get("encode"), value)).hasToString(text);
     }
@@ -58,7 +58,7 @@ class LibrariesTest {
     }
 
     @Test
-    void shouldNestAsDeeplyAsASettingAllowsWithoutTheThreadsStack() {
+    void shouldNestToConfiguredDepthWithoutUsingJavaStack() {
         DirectCall.call(json.get("decode_max_depth"), (double) DEEP);
         DirectCall.call(json.get("encode_max_depth"), (double) DEEP);
         LuaString nested = text("[".repeat(DEEP) + "1" + "]".repeat(DEEP));
@@ -74,7 +74,7 @@ class LibrariesTest {
     }
 
     @Test
-    void shouldAskForMemoryBeforeTakingIt() {
+    void shouldCheckMemoryBeforeAllocating() {
         LuaString large = LuaString.of(new byte[1 << 20]);
         DirectCall call = new DirectCall(3 << 20, text("c0c0c0c0"), large, large, large, large);
         assertThatThrownBy(() -> call.run(StructLibrary.open().get("pack"))).hasMessage("not enough memory");
@@ -90,7 +90,7 @@ class LibrariesTest {
     }
 
     @Test
-    void shouldCountWhatTakesLong() {
+    void shouldCountStepsOfLongOperations() {
         DirectCall call = new DirectCall(Long.MAX_VALUE, text("[" + "1,".repeat(20_000) + "1]"));
         LuaTable table = (LuaTable) call.run(json.get("decode"))[0];
         assertThat(call.steps()).isGreaterThan(20_000);

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LibraryCall extends LuaCall {
     /** The default limit on bytes and steps. */
-    private static final long PLENTY = 1L << 30;
+    private static final long DEFAULT_LIMIT = 1L << 30;
 
     private final @Nullable Object[] arguments;
     private @Nullable Object[] results = {};
-    long bytes = PLENTY;
-    long steps = PLENTY;
+    long bytes = DEFAULT_LIMIT;
+    long steps = DEFAULT_LIMIT;
 
     LibraryCall(@Nullable Object... arguments) {
         this.arguments = arguments;
@@ -64,14 +64,14 @@ final class LibraryCall extends LuaCall {
     }
 
     @Override
-    public void claim(long count) {
+    public void trackAllocation(long count) {
         if (count > bytes) {
             throw new LuaError("not enough memory");
         }
     }
 
     @Override
-    public void spend(int count) {
+    public void consumeSteps(int count) {
         steps -= count;
         if (steps < 0) {
             throw new LuaError("stopped");

@@ -6,7 +6,7 @@ import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaNumbers;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
-import io.clusterjar.lua.value.NumberText;
+import io.clusterjar.lua.value.PrintfNumbers;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** A batch of library calls that run both locally and in the reference Lua. */
 final class LuaCases {
     /** A value and the Lua source that produces it. */
-    record Written(String source, @Nullable Object value) {}
+    record Literal(String source, @Nullable Object value) {}
 
-    private static final int SHOWN = 20;
+    private static final int MAX_DIFFERENCES = 20;
 
     private final List<String> lines = new ArrayList<>();
     private final List<String> answers = new ArrayList<>();
@@ -28,7 +28,7 @@ final class LuaCases {
         for (int i = 0; i < arguments.length; i++) {
             Object argument = arguments[i];
             line.append(',').append(source(argument));
-            values[i] = argument instanceof Written written ? written.value() : argument;
+            values[i] = argument instanceof Literal literal ? literal.value() : argument;
         }
         lines.add(line.append(')').toString());
         StringBuilder answer = new StringBuilder();
@@ -40,10 +40,10 @@ final class LuaCases {
                 count--; // the reference driver also drops trailing nils
             }
             for (int i = 0; i < count; i++) {
-                answer.append(' ').append(shown(results[i]));
+                answer.append(' ').append(format(results[i]));
             }
         } catch (LuaError e) {
-            answer.append("false ").append(shown(e.value()));
+            answer.append("false ").append(format(e.value()));
         }
         answers.add(answer.toString());
     }
@@ -58,31 +58,31 @@ final class LuaCases {
     }
 
     /** Compares all results, allowing numbers to differ by {@code ulps} units in the last place. */
-    void compare(int apart) {
+    void compare(int ulps) {
         List<String> real = RealLua.answers(lines);
         List<String> differences = new ArrayList<>();
-        for (int i = 0; i < lines.size() && differences.size() < SHOWN; i++) {
-            String right = i < real.size() ? real.get(i) : "(nothing)";
-            if (!answers.get(i).equals(right) && !isNear(answers.get(i), right, apart)) {
-                differences.add(lines.get(i) + "\n  real " + right + "\n  here " + answers.get(i));
+        for (int i = 0; i < lines.size() && differences.size() < MAX_DIFFERENCES; i++) {
+            String expected = i < real.size() ? real.get(i) : "(nothing)";
+            if (!answers.get(i).equals(expected) && !isNear(answers.get(i), expected, ulps)) {
+                differences.add(lines.get(i) + "\n  real " + expected + "\n  here " + answers.get(i));
             }
         }
         assertEquals("", String.join("\n", differences));
         assertEquals(lines.size(), real.size());
     }
 
-    private static boolean isNear(String one, String other, int apart) {
-        if (apart == 0 || !one.matches("true -?[0-9].*") || !other.matches("true -?[0-9].*")) {
+    private static boolean isNear(String one, String other, int ulps) {
+        if (ulps == 0 || !one.matches("true -?[0-9].*") || !other.matches("true -?[0-9].*")) {
             return false;
         }
         double a = Double.parseDouble(one.substring(5));
         double b = Double.parseDouble(other.substring(5));
-        return Math.abs(a - b) <= apart * Math.ulp(a);
+        return Math.abs(a - b) <= ulps * Math.ulp(a);
     }
 
     private static String source(@Nullable Object value) {
-        if (value instanceof Written written) {
-            return written.source();
+        if (value instanceof Literal literal) {
+            return literal.source();
         } else if (value instanceof LuaString text) {
             StringBuilder source = new StringBuilder("\"");
             for (int i = 0; i < text.length(); i++) {
@@ -107,30 +107,30 @@ final class LuaCases {
         return String.valueOf(value).replace("null", "nil");
     }
 
-    private static String shown(@Nullable Object value) {
+    private static String format(@Nullable Object value) {
         if (value instanceof LuaString text) {
-            StringBuilder shown = new StringBuilder("\"");
+            StringBuilder formatted = new StringBuilder("\"");
             for (int i = 0; i < text.length(); i++) {
                 int c = text.byteAt(i);
                 if (c < ' ' || c > '~' || c == '"' || c == '\\') {
-                    shown.append('\\').append(c).append(';');
+                    formatted.append('\\').append(c).append(';');
                 } else {
-                    shown.append((char) c);
+                    formatted.append((char) c);
                 }
             }
-            return shown.append('"').toString();
+            return formatted.append('"').toString();
         } else if (value instanceof LuaTable table) {
-            StringBuilder shown = new StringBuilder("{");
+            StringBuilder formatted = new StringBuilder("{");
             for (int i = 1; i <= table.length(); i++) {
-                shown.append(i == 1 ? "" : " ").append(shown(table.get(i)));
+                formatted.append(i == 1 ? "" : " ").append(format(table.get(i)));
             }
-            return shown.append('}').toString();
+            return formatted.append('}').toString();
         } else if (value instanceof Double number) {
             if (number.isNaN() || number.isInfinite()) {
                 return LuaNumbers.text(number).toString();
             }
-            byte[] out = new byte[NumberText.MAX_LENGTH];
-            int end = NumberText.general(number, 17, false, out, 0);
+            byte[] out = new byte[PrintfNumbers.MAX_LENGTH];
+            int end = PrintfNumbers.general(number, 17, false, out, 0);
             return (Double.doubleToRawLongBits(number) < 0 ? "-" : "") + LuaString.copyOf(out, 0, end);
         }
         return String.valueOf(value).replace("null", "nil");

@@ -12,7 +12,7 @@ class MathLibraryLikeLuaTest {
     private final LuaTable library = new MathLibrary().open();
     private final LuaCases cases = new LuaCases();
 
-    private void compare(int apart, String... functions) {
+    private void compare(int ulps, String... functions) {
         while (cases.count() < CASES) {
             String name = functions[random.nextInt(functions.length)];
             switch (random.nextInt(9)) {
@@ -32,17 +32,17 @@ class MathLibraryLikeLuaTest {
                             random.nextInt(2) == 0 ? (Object) NumberCases.any(random) : random.nextInt(40) - 20.0);
             }
         }
-        cases.compare(apart);
+        cases.compare(ulps);
     }
 
     @Test
-    void shouldReckonExactlyLikeLua() {
+    void shouldMatchLuaExactly() {
         compare(0, "abs", "ceil", "deg", "floor", "fmod", "frexp", "ldexp", "max", "min", "mod", "modf", "rad", "sqrt");
     }
 
     /** The last digit of these functions depends on the CPU in the reference Lua too. */
     @Test
-    void shouldReckonAsNearAsLua() {
+    void shouldMatchLuaWithinTwoUlps() {
         compare(
                 2, "acos", "asin", "atan", "atan2", "cos", "cosh", "exp", "log", "log10", "pow", "sin", "sinh", "tan",
                 "tanh");

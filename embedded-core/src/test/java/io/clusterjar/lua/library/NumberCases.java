@@ -34,7 +34,7 @@ final class NumberCases {
         1 / 0.0,
         -1 / 0.0,
         Double.NaN,
-        LuaNumbers.NO_NUMBER,
+        LuaNumbers.NEGATIVE_NAN,
         0.1,
         1e-5,
         1e-4,

@@ -15,7 +15,7 @@ class NumbersLikeLuaTest {
     private static final JavaFunction TO_TEXT = call -> call.returns(LuaNumbers.text(call.number(1)));
     private static final JavaFunction TO_NUMBER = call -> call.returns(LuaNumbers.parse(call.string(1)));
 
-    private static final String[] WORDS = {
+    private static final String[] LITERALS = {
         "inf",
         "INFINITY",
         "infinit",
@@ -94,34 +94,35 @@ class NumbersLikeLuaTest {
 
     @Test
     void shouldReadNumbersLikeLua() {
-        for (String word : WORDS) {
-            cases.add("tonumber", TO_NUMBER, LuaString.of(Bytes.latin1(word)));
+        for (String literal : LITERALS) {
+            cases.add("tonumber", TO_NUMBER, LuaString.of(Bytes.latin1(literal)));
         }
         while (cases.count() < CASES) {
-            cases.add("tonumber", TO_NUMBER, LuaString.of(Bytes.latin1(word())));
+            cases.add("tonumber", TO_NUMBER, LuaString.of(Bytes.latin1(randomLiteral())));
         }
         cases.compare();
     }
 
-    private String word() {
+    private String randomLiteral() {
         switch (random.nextInt(5)) {
             case 0:
                 return Double.toString(NumberCases.any(random));
             case 1:
                 return Double.toHexString(NumberCases.finite(random));
             case 2:
-                return some("0123456789", 25) + "." + some("0123456789", 25) + "e" + (random.nextInt(700) - 350);
+                return randomString("0123456789", 25) + "." + randomString("0123456789", 25) + "e"
+                        + (random.nextInt(700) - 350);
             case 3:
-                return "0x" + some("0123456789abcdefABCDEF", 20) + "." + some("0123456789abcdef", 16) + "p"
-                        + (random.nextInt(2200) - 1100);
+                return "0x" + randomString("0123456789abcdefABCDEF", 20) + "." + randomString("0123456789abcdef", 16)
+                        + "p" + (random.nextInt(2200) - 1100);
             default:
-                return some(" \t\0000123456789.eExXpPaf+-_dDinN", 7);
+                return randomString(" \t\0000123456789.eExXpPaf+-_dDinN", 7);
         }
     }
 
-    private String some(String alphabet, int most) {
+    private String randomString(String alphabet, int maxLength) {
         StringBuilder text = new StringBuilder();
-        for (int i = random.nextInt(most + 1); i > 0; i--) {
+        for (int i = random.nextInt(maxLength + 1); i > 0; i--) {
             text.append(alphabet.charAt(random.nextInt(alphabet.length())));
         }
         return text.toString();

@@ -21,8 +21,8 @@ class RandomLikeRedisTest {
     private final LuaTable library = new MathLibrary().open();
 
     @Test
-    void shouldDrawTheSameNumbersForTheSameSeed(RealRedis redis) {
-        LuaTable texts = StringLibrary.open();
+    void shouldGenerateSameNumbersForSameSeed(RealRedis redis) {
+        LuaTable strings = StringLibrary.open();
         try (RespClient client = redis.connect()) {
             for (double seed : new double[] {0, 1, -1, 12345.6, 1e10, -0x1p31}) {
                 StringBuilder script = new StringBuilder("math.randomseed(" + seed + ") local r = {}\n");
@@ -34,27 +34,27 @@ class RandomLikeRedisTest {
                     script.append("r[#r + 1] = tostring(select(2, pcall(")
                             .append(call)
                             .append(")))\n");
-                    expected.append(drawn(texts, VALUES[which])).append('\n');
+                    expected.append(nextRandom(strings, VALUES[which])).append('\n');
                 }
-                String answer = client.call("EVAL", script + "return table.concat(r, '\\n') .. '\\n'", "0");
+                String reply = client.call("EVAL", script + "return table.concat(r, '\\n') .. '\\n'", "0");
                 assertEquals(
                         expected.toString(),
-                        answer.substring(answer.indexOf('\n') + 1).stripTrailing() + "\n");
+                        reply.substring(reply.indexOf('\n') + 1).stripTrailing() + "\n");
             }
         }
     }
 
-    private String drawn(LuaTable texts, @Nullable Object[] arguments) {
+    private String nextRandom(LuaTable strings, @Nullable Object[] arguments) {
         try {
-            Object drawn = LibraryCall.results(library.get("random"), arguments)[0];
-            return String.valueOf(LibraryCall.results(texts.get("format"), LuaString.of("%.14g"), drawn)[0]);
+            Object number = LibraryCall.results(library.get("random"), arguments)[0];
+            return String.valueOf(LibraryCall.results(strings.get("format"), LuaString.of("%.14g"), number)[0]);
         } catch (io.clusterjar.lua.value.LuaError e) {
             return String.valueOf(e.getMessage());
         }
     }
 
     @Test
-    void shouldBeginLikeServerThatHasJustStarted() {
+    void shouldStartWithSameSeedAsNewServer() {
         assertEquals(0.39646477363839, (double) LibraryCall.results(library.get("random"))[0], 1e-13);
     }
 }

@@ -85,7 +85,7 @@ final class RandomValues {
             case 1 -> true;
             case 2 -> false;
             case 3 -> LuaPointer.NULL;
-            case 4 -> LibraryCalls.FUNCTION;
+            case 4 -> LibraryCallSequence.FUNCTION;
             case 5, 6, 7, 8, 9, 10 -> number();
             default -> string();
         };
@@ -123,7 +123,7 @@ final class RandomValues {
     }
 
     /** Changes, removes or inserts a few bytes. */
-    byte[] damage(byte[] bytes, String likely) {
+    byte[] mutate(byte[] bytes, String likely) {
         byte[] damaged = bytes.clone();
         for (int i = random.nextInt(3); i > 0 && damaged.length > 0; i--) {
             int at = random.nextInt(damaged.length);

@@ -71,7 +71,7 @@ public final class RealLua {
 
     private static final int TIMEOUT_SECONDS = 20;
     /** Limits the memory and CPU time of runaway programs. No other program needs two CPU seconds. */
-    private static final String LIMITED = "ulimit -v 2000000; ulimit -t 2; exec \"$@\"";
+    private static final String ULIMIT_WRAPPER = "ulimit -v 2000000; ulimit -t 2; exec \"$@\"";
 
     private RealLua() {}
 
@@ -89,7 +89,7 @@ public final class RealLua {
             Path program = Files.write(directory.resolve("program.lua"), source);
             Path cases = Files.write(directory.resolve("cases"), argument);
             Path output = directory.resolve("output");
-            Process process = new ProcessBuilder("sh", "-c", LIMITED, "sh", lua, "program.lua", "cases")
+            Process process = new ProcessBuilder("sh", "-c", ULIMIT_WRAPPER, "sh", lua, "program.lua", "cases")
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())

@@ -33,15 +33,15 @@ class StringLibraryLikeLuaTest {
         cases.add("string." + name, library.get(name), arguments);
     }
 
-    private LuaString text(String alphabet, int most) {
-        byte[] bytes = new byte[random.nextInt(most + 1)];
+    private LuaString text(String alphabet, int maxLength) {
+        byte[] bytes = new byte[random.nextInt(maxLength + 1)];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) alphabet.charAt(random.nextInt(alphabet.length()));
         }
         return LuaString.of(bytes);
     }
 
-    private <T> T one(T[] of) {
+    private <T> T oneOf(T[] of) {
         return of[random.nextInt(of.length)];
     }
 
@@ -53,7 +53,7 @@ class StringLibraryLikeLuaTest {
                 pattern.append('(');
                 open++;
             }
-            pattern.append(random.nextInt(8) == 0 ? one(ODD) : one(ITEMS));
+            pattern.append(random.nextInt(8) == 0 ? oneOf(ODD) : oneOf(ITEMS));
             pattern.append(String.valueOf(SUFFIXES.charAt(random.nextInt(SUFFIXES.length())))
                     .strip());
             if (open > 0 && random.nextInt(2) == 0) {
@@ -67,7 +67,8 @@ class StringLibraryLikeLuaTest {
 
     private double position() {
         return random.nextInt(30) == 0
-                ? one(new Double[] {1e10, -1e10, 0x1p31, 0x1p63, -0x1p63, 1 / 0.0, LuaNumbers.NO_NUMBER, 2.7, -2.7})
+                ? oneOf(new Double[] {1e10, -1e10, 0x1p31, 0x1p63, -0x1p63, 1 / 0.0, LuaNumbers.NEGATIVE_NAN, 2.7, -2.7
+                })
                 : random.nextInt(20) - 8;
     }
 
@@ -78,20 +79,20 @@ class StringLibraryLikeLuaTest {
         table.set("aa", 7.5);
         table.set("c", true);
         return switch (random.nextInt(12)) {
-            case 0 -> new LuaCases.Written("{a='<A>',b=false,aa=7.5,c=true}", table);
+            case 0 -> new LuaCases.Literal("{a='<A>',b=false,aa=7.5,c=true}", table);
             case 1 ->
-                new LuaCases.Written("function(...) return select('#',...)..':'..tostring(...) end", (JavaFunction)
-                        call -> call.returns(LuaString.of(Bytes.latin1(call.count() + ":" + shown(call.get(1))))));
-            case 2 -> new LuaCases.Written("function() end", (JavaFunction) call -> call.returns());
+                new LuaCases.Literal("function(...) return select('#',...)..':'..tostring(...) end", (JavaFunction)
+                        call -> call.returns(LuaString.of(Bytes.latin1(call.count() + ":" + format(call.get(1))))));
+            case 2 -> new LuaCases.Literal("function() end", (JavaFunction) call -> call.returns());
             case 3 ->
-                new LuaCases.Written("function() return {} end", (JavaFunction) call -> call.returns(new LuaTable()));
+                new LuaCases.Literal("function() return {} end", (JavaFunction) call -> call.returns(new LuaTable()));
             case 4 -> 12.5;
             case 5 -> random.nextBoolean();
             default -> text("ab%%%0011223x", 5);
         };
     }
 
-    private static String shown(@Nullable Object value) {
+    private static String format(@Nullable Object value) {
         return value instanceof Double number ? LuaNumbers.text(number).toString() : String.valueOf(value);
     }
 
@@ -144,7 +145,7 @@ class StringLibraryLikeLuaTest {
                 case 5 -> call("char", random.nextInt(270) - 5.0, random.nextInt(256) + 0.5, anything());
                 case 6 ->
                     call(
-                            one(new String[] {
+                            oneOf(new String[] {
                                 "len", "lower", "upper", "reverse", "byte", "rep", "gmatch", "char", "dump"
                             }),
                             anything());
@@ -172,7 +173,7 @@ class StringLibraryLikeLuaTest {
             StringBuilder format = new StringBuilder();
             Object[] arguments = new Object[2 + random.nextInt(2)];
             for (int i = 1; i < arguments.length; i++) {
-                format.append(random.nextInt(4) == 0 ? one(new String[] {"%%", "x", " ", "\0"}) : "");
+                format.append(random.nextInt(4) == 0 ? oneOf(new String[] {"%%", "x", " ", "\0"}) : "");
                 char conversion = "diuoxXcsqeEfgGeEfgGdxsy\0F5.".charAt(random.nextInt(27));
                 format.append('%');
                 for (int flags = random.nextInt(random.nextInt(20) == 0 ? 8 : 3); flags > 0; flags--) {

@@ -30,7 +30,7 @@ class StringLibraryTest {
     }
 
     @Test
-    void shouldNotTakeStackForItemsOfPatterns() {
+    void shouldNotRecursePerPatternItem() {
         int items = 100_000;
         LuaString subject = text("a".repeat(items));
         assertArrayEquals(new Object[] {1.0, (double) items}, call("find", subject, text("a?".repeat(items))));
@@ -48,7 +48,7 @@ class StringLibraryTest {
     }
 
     @Test
-    void shouldAskForMemoryBeforeItIsTaken() {
+    void shouldCheckMemoryBeforeAllocating() {
         LuaString part = text("a".repeat(1000));
         call.bytes = 100_000;
         assertEquals(99_000, ((LuaString) call("rep", part, 99.0)[0]).length());

@@ -29,9 +29,9 @@ class TableLibraryLikeLuaTest {
     private final LuaTable library = TableLibrary.open();
     private final LuaCases cases = new LuaCases();
 
-    private LuaTable numbers(int most, int range) {
+    private LuaTable numbers(int maxSize, int range) {
         LuaTable table = new LuaTable();
-        for (int i = random.nextInt(most + 1); i > 0; i--) {
+        for (int i = random.nextInt(maxSize + 1); i > 0; i--) {
             table.set(i, (Object) (double) random.nextInt(range));
         }
         return table;
@@ -59,7 +59,7 @@ class TableLibraryLikeLuaTest {
     }
 
     @Test
-    void shouldCompareWhatLuaCompares() {
+    void shouldSortWithSameComparisonsAsLua() {
         JavaFunction sorted = call -> {
             LuaTable table = call.table(1);
             int length = table.length();
@@ -96,7 +96,7 @@ class TableLibraryLikeLuaTest {
             call.returns(message == null, message == null ? result[0] : message, slots(table, length));
         };
         @Nullable Object[] all = new Object[arguments.length + 2];
-        all[0] = new LuaCases.Written("table." + name, library.get(name));
+        all[0] = new LuaCases.Literal("table." + name, library.get(name));
         all[1] = table;
         System.arraycopy(arguments, 0, all, 2, arguments.length);
         cases.add("after", after, all);
@@ -117,12 +117,12 @@ class TableLibraryLikeLuaTest {
         };
     }
 
-    private LuaTable values(boolean alike) {
+    private LuaTable values(boolean sameType) {
         LuaTable table = new LuaTable();
         int kind = random.nextInt(2);
         for (int i = random.nextInt(7); i > 0; i--) {
             Object value = value();
-            if (alike) {
+            if (sameType) {
                 value = kind == 0 ? (Object) NumberCases.any(random) : LuaString.of("a" + value);
             }
             table.set(i, value == null ? (Object) 0.0 : value);
@@ -148,7 +148,7 @@ class TableLibraryLikeLuaTest {
                     change(
                             random.nextBoolean() ? "foreach" : "foreachi",
                             table,
-                            new LuaCases.Written("function(k, v) if k == 3 then return v end end", (JavaFunction)
+                            new LuaCases.Literal("function(k, v) if k == 3 then return v end end", (JavaFunction)
                                     call -> call.returns(call.number(1) == 3 ? call.get(2) : null)));
                 default -> change("sort", table);
             }

@@ -12,7 +12,7 @@ class PollerTest {
     @Test
     @Timeout(10)
     void shouldKeepAWakeUpThroughTheReleaseOfPorts() {
-        Poller poller = new Poller(Memory.PLENTY);
+        Poller poller = new Poller(Memory.UNLIMITED);
         try {
             poller.wakeup();
             poller.releasePorts();
@@ -31,24 +31,25 @@ class PollerTest {
      */
     @Test
     @Timeout(10)
-    void shouldNotBeginToWaitWhenSomethingWasRegisteredBefore() {
-        Poller poller = new Poller(Memory.PLENTY);
+    void shouldNotBlockAfterANewRegistration() {
+        Poller poller = new Poller(Memory.UNLIMITED);
         try {
-            TcpDoor door = TcpDoor.open(poller, TcpDoor.bind("127.0.0.1", 0), new TcpDoor.Guest() {
-                @Override
-                public void onAccept(SocketChannel channel) {
-                    throw new IllegalStateException("nobody comes");
-                }
+            TcpListener listener =
+                    TcpListener.open(poller, TcpListener.bind("127.0.0.1", 0), new TcpListener.AcceptHandler() {
+                        @Override
+                        public void onAccept(SocketChannel channel) {
+                            throw new IllegalStateException("nobody comes");
+                        }
 
-                @Override
-                public void onTrouble(IOException cause) {
-                    throw new IllegalStateException(cause);
-                }
-            });
+                        @Override
+                        public void onAcceptFailed(IOException cause) {
+                            throw new IllegalStateException(cause);
+                        }
+                    });
 
             poller.await(0); // blocks for ever without a wake-up
 
-            assertThat(door.port()).isPositive();
+            assertThat(listener.port()).isPositive();
         } finally {
             poller.close();
         }

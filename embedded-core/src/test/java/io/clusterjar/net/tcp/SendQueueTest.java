@@ -12,15 +12,15 @@ class SendQueueTest {
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
     /** Simulates a socket write that accepts at most {@code maxBytes}. */
-    private void send(int mostBytes) {
-        ByteBuffer out = ByteBuffer.allocate(mostBytes);
+    private void send(int maxBytes) {
+        ByteBuffer out = ByteBuffer.allocate(maxBytes);
         queue.copyTo(out);
         sent.write(out.array(), 0, out.position());
         queue.remove(out.position());
     }
 
     @Test
-    void shouldSendAllInOrderHoweverItComesAndGoes() {
+    void shouldKeepOrderUnderRandomWritesAndSends() {
         Random random = new Random(5);
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         for (int i = 0; i < 3000; i++) {
@@ -29,7 +29,7 @@ class SendQueueTest {
             int length = random.nextInt(bytes.length + 1);
             if (random.nextInt(10) == 0) {
                 written.write(bytes, 0, length);
-                queue.take(bytes, length);
+                queue.addOwned(bytes, length);
             } else {
                 written.write(bytes, bytes.length - length, length);
                 queue.add(bytes, bytes.length - length, length);

@@ -29,14 +29,14 @@ class TcpPlatformTest {
     @ParameterizedTest
     @CsvSource({"0.0.0.0,INET", "127.0.0.1,INET", "::,INET6", "::1,INET6"})
     void shouldChooseTheProtocolFamilyOfTheAddress(String host, StandardProtocolFamily family) throws IOException {
-        assertThat(TcpDoor.familyOf(InetAddress.getByName(host))).isEqualTo(family);
+        assertThat(TcpListener.familyOf(InetAddress.getByName(host))).isEqualTo(family);
     }
 
     /** Linux lists an IPv6 socket in {@code tcp6}, even if it is bound to an IPv4 address. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void shouldOpenAnIpv4SocketWhenBindingAnIpv4Address() throws IOException {
-        try (ServerSocketChannel listener = TcpDoor.bind(LOOPBACK, 0)) {
+        try (ServerSocketChannel listener = TcpListener.bind(LOOPBACK, 0)) {
             String entry =
                     String.format(":%04X 00000000:0000 0A", listener.socket().getLocalPort());
             assertThat(Files.readString(Path.of("/proc/self/net/tcp"))).contains(entry);
@@ -52,9 +52,9 @@ class TcpPlatformTest {
 
     @Test
     void shouldFinishAConnectThatCompletedAtOnce() throws IOException {
-        Poller poller = new Poller(Memory.PLENTY);
+        Poller poller = new Poller(Memory.UNLIMITED);
         List<String> events = new ArrayList<>();
-        try (ServerSocketChannel listener = TcpDoor.bind(LOOPBACK, 0);
+        try (ServerSocketChannel listener = TcpListener.bind(LOOPBACK, 0);
                 SocketChannel connected = SocketChannel.open(listener.getLocalAddress());
                 SocketChannel peer = listener.accept()) {
             TcpConnection connection = TcpConnection.outgoing(poller, connected, recorder(events));
@@ -81,7 +81,7 @@ class TcpPlatformTest {
             }
         };
         int port;
-        try (ServerSocketChannel free = TcpDoor.bind(LOOPBACK, 0)) {
+        try (ServerSocketChannel free = TcpListener.bind(LOOPBACK, 0)) {
             port = free.socket().getLocalPort();
         }
         try (SilentPort silent = SilentPort.open(new Address(LOOPBACK, port), List.of(), macOs);
@@ -98,8 +98,8 @@ class TcpPlatformTest {
         }
     }
 
-    private static TcpConnection.Listener recorder(List<String> events) {
-        return new TcpConnection.Listener() {
+    private static TcpConnection.Handler recorder(List<String> events) {
+        return new TcpConnection.Handler() {
             @Override
             public void onConnected() {
                 events.add("connected");

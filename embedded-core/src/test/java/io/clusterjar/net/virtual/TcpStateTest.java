@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class TcpStateTest {
     @Test
-    void shouldBecomeWhatTheTableSaysWhenSomethingHappens() {
+    void shouldMatchTheTransitionTable() {
         StringBuilder table = new StringBuilder();
         for (TcpState state : TcpState.values()) {
             table.append(state);
@@ -28,14 +28,16 @@ class TcpStateTest {
     }
 
     @Test
-    void shouldNeverComeBackWhenItIsOver() {
+    void shouldNeverReopenFromATerminalState() {
         for (TcpState state : TcpState.values()) {
             for (Event event : Event.values()) {
                 TcpState next = state.after(event);
-                assertThat(state.isOver() && !next.isOver())
+                assertThat(state.isTerminated() && !next.isTerminated())
                         .as(state + " " + event)
                         .isFalse();
-                assertThat(next.isKnown() && next.isOver()).as(next + "").isFalse();
+                assertThat(next.acceptsSegments() && next.isTerminated())
+                        .as(next + "")
+                        .isFalse();
             }
         }
     }

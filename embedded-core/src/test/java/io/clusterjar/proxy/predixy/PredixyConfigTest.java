@@ -63,7 +63,7 @@ class PredixyConfigTest {
     }
 
     @Test
-    void shouldKnowEverythingThatAFileSays() {
+    void shouldParseAllDirectives() {
         Map<String, String> files = Map.of(
                 "cluster.conf", """
                         ClusterServerPool {
@@ -97,8 +97,8 @@ class PredixyConfigTest {
         assertThat(config.bind()).isEqualTo(new Address("127.0.0.1", 7617));
         assertThat(config.clientTimeoutUs).isEqualTo(300_000_000);
         assertThat(config.maxMemoryBytes).isEqualTo(1 << 30);
-        ServersConfig servers = config.servers;
-        assertThat(servers.source).isEqualTo(ServersConfig.Source.CLUSTER);
+        ServerPoolConfig servers = config.servers;
+        assertThat(servers.source).isEqualTo(ServerPoolConfig.Source.CLUSTER);
         assertThat(servers.password).isEqualTo("a # b");
         assertThat(List.of(
                         servers.masterReadPriority,
@@ -111,8 +111,8 @@ class PredixyConfigTest {
                 .containsExactly(500_000L, 2_000_000L, 100L);
         assertThat(servers.seeds)
                 .containsExactly(
-                        new ServersConfig.Seed(new Address("10.0.0.1", 7000), ""),
-                        new ServersConfig.Seed(new Address("10.0.0.2", 7001), "secret"));
+                        new ServerPoolConfig.Seed(new Address("10.0.0.1", 7000), ""),
+                        new ServerPoolConfig.Seed(new Address("10.0.0.2", 7001), "secret"));
         assertThat(config.authority.byPassword("#x".getBytes(java.nio.charset.StandardCharsets.UTF_8)))
                 .isNotNull();
         assertThat(config.authority.byPassword("x".getBytes(java.nio.charset.StandardCharsets.UTF_8)))
@@ -132,14 +132,14 @@ class PredixyConfigTest {
                 "Authority { | predixy.conf:1: the block Authority has no closing brace",
                 "LocalDC bj | predixy.conf: LocalDC=bj is not defined in DataCenter { .. }",
             })
-    void shouldSayWhatIsWrongAndWhere(String line, String message) {
+    void shouldReportTheErrorAndItsLocation(String line, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read(line.strip() + "\n" + (line.contains("{") ? "" : POOL)))
                 .withMessage(message);
     }
 
     @Test
-    void shouldWantOnePoolWithWhatItNeeds() {
+    void shouldRequireOneCompletePool() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read("Name x\n"))
                 .withMessageStartingWith("predixy.conf: found 0 server pools");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.net.Address;
-import io.clusterjar.proxy.ProxyWorld;
+import io.clusterjar.proxy.ProxyFixture;
 import io.clusterjar.testing.RealNutcracker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,15 +25,15 @@ class EjectionLikeNutcrackerTest {
             List.of("cart:1", "order:22", "user:333", "x4444", "stock:5", "abc6", "7seven", "8");
 
     private final List<EmbeddedRedis> servers = new ArrayList<>();
-    private final ProxyWorld world = new ProxyWorld();
+    private final ProxyFixture fixture = new ProxyFixture();
 
     @AfterEach
     void stop() {
-        world.close();
+        fixture.close();
         servers.forEach(EmbeddedRedis::close);
     }
 
-    private List<String> lines(int count, String... config) {
+    private List<String> startServers(int count, String... config) {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             var builder = EmbeddedRedis.builder();
@@ -54,47 +54,54 @@ class EjectionLikeNutcrackerTest {
         return file.toString();
     }
 
-    private Nutcracker ours(Map<String, String> values, List<String> lines) {
+    private TwemproxyServer startProxy(Map<String, String> values, List<String> lines) {
         Map<String, String> all = new LinkedHashMap<>(values);
         all.put("listen", "127.0.0.1:0");
         PoolConfig config = PoolConfig.of("pool0", all, lines);
-        return world.host("proxy", ports -> new Nutcracker(ports, "h", List.of(config), new Address("127.0.0.1", 0)));
+        return fixture.host(
+                "proxy", ports -> new TwemproxyServer(ports, "h", List.of(config), new Address("127.0.0.1", 0)));
     }
 
-    private static List<String> look(ProxySocket proxy) {
+    private static List<String> incrementAll(ProxySocket proxy) {
         return KEYS.stream()
-                .map(key -> proxy.say(ProxySocket.request(List.of("INCR", key)), 1))
+                .map(key -> proxy.exchange(ProxySocket.request(List.of("INCR", key)), 1))
                 .toList();
     }
 
     @Test
-    void shouldLeaveOutAServerThatFailsAndTakeItBackLater() {
+    void shouldEjectAFailedServerAndRestoreItLater() {
         Map<String, String> values = Map.of(
                 "redis", "true",
                 "auto_eject_hosts", "true",
                 "server_failure_limit", "2",
                 "server_retry_timeout", Integer.toString(RETRY_MS));
-        List<String> lines = lines(3);
+        List<String> lines = startServers(3);
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)));
-                ProxySocket theirs = ProxySocket.patient(nutcracker.port(0));
-                ProxySocket own =
-                        ProxySocket.patient(ours(values, lines).address().port())) {
-            assertThat(look(own)).hasSize(KEYS.size()).isNotEqualTo(look(theirs)); // both increment the same keys
+                ProxySocket reference = ProxySocket.withLongTimeout(nutcracker.port(0));
+                ProxySocket embedded = ProxySocket.withLongTimeout(
+                        startProxy(values, lines).address().port())) {
+            assertThat(incrementAll(embedded))
+                    .hasSize(KEYS.size())
+                    .isNotEqualTo(incrementAll(reference)); // both increment the same keys
             servers.get(1).node(0).crash();
 
-            List<String> expected = look(theirs);
+            List<String> expected = incrementAll(reference);
 
-            assertThat(errorsOf(look(own))).isEqualTo(errorsOf(expected)).isNotEmpty();
-            assertThat(errorsOf(look(own))).isEqualTo(errorsOf(look(theirs))).isEmpty();
+            assertThat(errorsOf(incrementAll(embedded)))
+                    .isEqualTo(errorsOf(expected))
+                    .isNotEmpty();
+            assertThat(errorsOf(incrementAll(embedded)))
+                    .isEqualTo(errorsOf(incrementAll(reference)))
+                    .isEmpty();
 
             servers.get(1).node(0).restart();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS + 50)); // nutcracker uses real time
-            look(theirs);
-            look(own);
+            incrementAll(reference);
+            incrementAll(embedded);
             assertThat(servers.get(1).node(0).keyCount()).isPositive();
             servers.forEach(server -> server.node(0).crash());
             for (int i = 0; i < 3; i++) {
-                assertThat(look(own)).isEqualTo(look(theirs));
+                assertThat(incrementAll(embedded)).isEqualTo(incrementAll(reference));
             }
         }
     }
@@ -104,47 +111,47 @@ class EjectionLikeNutcrackerTest {
     }
 
     @Test
-    void shouldLeaveOutAServerThatHasNoMemoryForNow() {
+    void shouldEjectAServerThatIsOutOfMemory() {
         Map<String, String> values = Map.of(
                 "redis", "true",
                 "auto_eject_hosts", "true",
                 "server_failure_limit", "2");
-        List<String> lines = lines(2);
+        List<String> lines = startServers(2);
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)));
-                ProxySocket theirs = ProxySocket.patient(nutcracker.port(0));
-                ProxySocket own =
-                        ProxySocket.patient(ours(values, lines).address().port())) {
+                ProxySocket reference = ProxySocket.withLongTimeout(nutcracker.port(0));
+                ProxySocket embedded = ProxySocket.withLongTimeout(
+                        startProxy(values, lines).address().port())) {
             servers.forEach(server -> server.node(0).execute("CONFIG", "SET", "maxmemory", "1"));
 
-            List<String> expected = look(theirs);
+            List<String> expected = incrementAll(reference);
 
-            assertThat(look(own))
+            assertThat(incrementAll(embedded))
                     .isEqualTo(expected)
                     .contains("-ERR Invalid argument\\r\\n", "-ERR Connection refused\\r\\n");
             for (String request : List.of("MGET a", "DEL a b", "MGET a b")) { // the last one closes the connection
                 String bytes = ProxySocket.request(List.of(request.split(" ")));
-                assertThat(own.say(bytes, 1)).as(request).isEqualTo(theirs.say(bytes, 1));
+                assertThat(embedded.exchange(bytes, 1)).as(request).isEqualTo(reference.exchange(bytes, 1));
             }
         }
     }
 
     @Test
-    void shouldFailWhatAServerOwesWhenItIsTooSlow() {
+    void shouldFailPendingRequestsWhenAServerTimesOut() {
         Map<String, String> values = Map.of("redis", "true", "timeout", "150");
-        List<String> lines = lines(2);
+        List<String> lines = startServers(2);
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)));
-                ProxySocket theirs = ProxySocket.patient(nutcracker.port(0));
-                ProxySocket own =
-                        ProxySocket.patient(ours(values, lines).address().port())) {
-            look(own);
-            look(theirs);
+                ProxySocket reference = ProxySocket.withLongTimeout(nutcracker.port(0));
+                ProxySocket embedded = ProxySocket.withLongTimeout(
+                        startProxy(values, lines).address().port())) {
+            incrementAll(embedded);
+            incrementAll(reference);
             servers.get(0).node(0).pause();
             String all = ProxySocket.request(List.of("MGET", "cart:1", "abc6", "user:333", "x4444", "8"))
                     + ProxySocket.request(List.of("MSET", "cart:1", "1", "abc6", "1", "x4444", "1"))
                     + ProxySocket.request(List.of("TOUCH", "cart:1", "abc6", "user:333"));
 
-            assertThat(own.say(all, 4))
-                    .isEqualTo(theirs.say(all, 4))
+            assertThat(embedded.exchange(all, 4))
+                    .isEqualTo(reference.exchange(all, 4))
                     .startsWith("-ERR Connection timed out")
                     .endsWith(" and the end"); // closed after the MGET
         }
@@ -154,33 +161,38 @@ class EjectionLikeNutcrackerTest {
     @ValueSource(ints = {0, 1})
     void shouldNameTheErrorOfTheFirstOfSeveralServers(int dead) {
         Map<String, String> values = Map.of("redis", "true", "timeout", "50");
-        List<String> lines = lines(2);
+        List<String> lines = startServers(2);
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)));
-                ProxySocket theirs = new ProxySocket(nutcracker.port(0));
-                ProxySocket own = new ProxySocket(ours(values, lines).address().port())) {
+                ProxySocket reference = new ProxySocket(nutcracker.port(0));
+                ProxySocket embedded =
+                        new ProxySocket(startProxy(values, lines).address().port())) {
             servers.get(dead).node(0).crash();
-            look(own);
-            look(theirs);
+            incrementAll(embedded);
+            incrementAll(reference);
             servers.get(1 - dead).node(0).pause();
-            List<String> words = new ArrayList<>(List.of("DEL"));
-            words.addAll(KEYS);
-            String del = ProxySocket.request(words);
-            words.set(0, "MGET");
-            String mget = ProxySocket.request(words) + ProxySocket.request(List.of("PING"));
+            List<String> args = new ArrayList<>(List.of("DEL"));
+            args.addAll(KEYS);
+            String del = ProxySocket.request(args);
+            args.set(0, "MGET");
+            String mget = ProxySocket.request(args) + ProxySocket.request(List.of("PING"));
 
-            assertThat(own.say(del, 1)).isEqualTo(theirs.say(del, 1)).startsWith("-ERR Connection ");
-            assertThat(own.say(mget, 3)).isEqualTo(theirs.say(mget, 3)).endsWith("+PONG\\r\\n and the end");
+            assertThat(embedded.exchange(del, 1))
+                    .isEqualTo(reference.exchange(del, 1))
+                    .startsWith("-ERR Connection ");
+            assertThat(embedded.exchange(mget, 3))
+                    .isEqualTo(reference.exchange(mget, 3))
+                    .endsWith("+PONG\\r\\n and the end");
         }
     }
 
     @Test
-    void shouldAskForThePasswordAndGiveItToServers() {
+    void shouldRequireThePasswordAndAuthenticateToServers() {
         Map<String, String> values = Map.of("redis", "true", "redis_auth", "secret", "redis_db", "3");
-        List<String> lines = lines(2, "requirepass", "secret", "masterauth", "secret");
+        List<String> lines = startServers(2, "requirepass", "secret", "masterauth", "secret");
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)));
-                ProxySocket theirs = ProxySocket.patient(nutcracker.port(0));
-                ProxySocket own =
-                        ProxySocket.patient(ours(values, lines).address().port())) {
+                ProxySocket reference = ProxySocket.withLongTimeout(nutcracker.port(0));
+                ProxySocket embedded = ProxySocket.withLongTimeout(
+                        startProxy(values, lines).address().port())) {
             for (String request : List.of(
                     "PING",
                     "GET a",
@@ -193,7 +205,7 @@ class EjectionLikeNutcrackerTest {
                     "MGET a b c d",
                     "MOVE a 1")) {
                 String bytes = ProxySocket.request(List.of(request.split(" ")));
-                assertThat(own.say(bytes, 1)).as(request).isEqualTo(theirs.say(bytes, 1));
+                assertThat(embedded.exchange(bytes, 1)).as(request).isEqualTo(reference.exchange(bytes, 1));
             }
             assertThat(servers.stream().map(server -> (String) server.node(0).execute("INFO", "keyspace")))
                     .noneMatch(info -> info.contains("db3"));
@@ -201,19 +213,19 @@ class EjectionLikeNutcrackerTest {
     }
 
     @Test
-    void shouldTellItsStatisticsInNutcrackersForm() {
-        Map<String, String> values =
-                Map.of("redis", "true", "redis_db", "1"); // replies to SELECT are not counted
-        List<String> lines = lines(2);
+    void shouldReportStatisticsInNutcrackerFormat() {
+        Map<String, String> values = Map.of("redis", "true", "redis_db", "1"); // replies to SELECT are not counted
+        List<String> lines = startServers(2);
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)))) {
-            Nutcracker ours = ours(values, lines);
+            TwemproxyServer embeddedProxy = startProxy(values, lines);
             String counted = "(uptime|timestamp|total_connections|curr_connections|client_eof)\":\\d+";
-            try (ProxySocket theirs = ProxySocket.patient(nutcracker.port(0));
-                    ProxySocket own = ProxySocket.patient(ours.address().port())) {
-                for (ProxySocket proxy : List.of(theirs, own)) {
-                    proxy.say(ProxySocket.request(List.of("SET", "a", "1")), 1);
-                    proxy.say(ProxySocket.request(List.of("MGET", "a", "b", "c", "d")), 1);
-                    proxy.say(ProxySocket.request(List.of("PING")), 1);
+            try (ProxySocket reference = ProxySocket.withLongTimeout(nutcracker.port(0));
+                    ProxySocket embedded =
+                            ProxySocket.withLongTimeout(embeddedProxy.address().port())) {
+                for (ProxySocket proxy : List.of(reference, embedded)) {
+                    proxy.exchange(ProxySocket.request(List.of("SET", "a", "1")), 1);
+                    proxy.exchange(ProxySocket.request(List.of("MGET", "a", "b", "c", "d")), 1);
+                    proxy.exchange(ProxySocket.request(List.of("PING")), 1);
                 }
                 String expected = "";
                 String before;
@@ -224,7 +236,7 @@ class EjectionLikeNutcrackerTest {
                 } while (!expected.contains("\"responses\":2")
                         || !expected.replaceAll(counted, "").equals(before.replaceAll(counted, "")));
 
-                assertThat(told(ours.statsAddress().port())
+                assertThat(readStats(embeddedProxy.statsAddress().port())
                                 .replaceFirst("source\":\"h\"", "")
                                 .replaceAll(counted, "$1"))
                         .isEqualTo(
@@ -233,7 +245,7 @@ class EjectionLikeNutcrackerTest {
         }
     }
 
-    private static String told(int port) {
+    private static String readStats(int port) {
         try (java.net.Socket socket = new java.net.Socket(java.net.InetAddress.getLoopbackAddress(), port)) {
             return new String(socket.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
         } catch (java.io.IOException e) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class NutcrackerFileTest {
     @Test
-    void shouldKnowEverythingThatAFileSays() {
+    void shouldParseAllDirectives() {
         List<PoolConfig> pools = NutcrackerFile.read("""
                 alpha:
                   listen: 127.0.0.1:22121
@@ -70,7 +70,7 @@ class NutcrackerFileTest {
                 "preconnect: yes | preconnect=yes is not \"true\" or \"false\"",
                 "pasword: x | directive \"pasword\" is unknown",
             })
-    void shouldSayWhatIsWrong(String line, String message) {
+    void shouldReportAnInvalidDirective(String line, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NutcrackerFile.read(
                         "a:\n  listen: h:1\n  redis: true\n  " + line + "\n  servers:\n  - h:1:1\n"))
@@ -86,7 +86,7 @@ class NutcrackerFileTest {
                 "h:99999:1 | port of servers: h:99999:1=99999 is not a number from 1 to 65535",
                 "/tmp/redis:1 | servers: /tmp/redis:1 is a Unix socket; only host:port is supported",
             })
-    void shouldSayWhatIsWrongWithAServer(String server, String message) {
+    void shouldReportAnInvalidServer(String server, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NutcrackerFile.read("a:\n  listen: h:1\n  redis: true\n  servers:\n  - " + server))
                 .withMessage("nutcracker.yml: pool a: " + message);
@@ -165,7 +165,7 @@ class NutcrackerFileTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoFileOfPools() {
+    void shouldRejectAFileWithoutValidPools() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NutcrackerFile.read("# a\n"))
                 .withMessage("nutcracker.yml has no pools");

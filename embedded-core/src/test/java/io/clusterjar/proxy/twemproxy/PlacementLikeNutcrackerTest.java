@@ -3,7 +3,7 @@ package io.clusterjar.proxy.twemproxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.net.Address;
-import io.clusterjar.proxy.ProxyWorld;
+import io.clusterjar.proxy.ProxyFixture;
 import io.clusterjar.testing.RealNutcracker;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.time.SeededRandom;
@@ -43,12 +43,12 @@ class PlacementLikeNutcrackerTest {
     }
 
     @Test
-    void shouldKeepEachKeyWhereNutcrackerKeepsIt() {
+    void shouldRouteEachKeyLikeNutcracker() {
         byte[][] keys = keys();
-        try (ProxyWorld world = new ProxyWorld()) {
+        try (ProxyFixture fixture = new ProxyFixture()) {
             List<Address> servers = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
-                servers.add(world.tell("s" + i));
+                servers.add(fixture.startStubServer("s" + i));
             }
             List<PoolConfig> pools = new ArrayList<>();
             List<String> files = new ArrayList<>();
@@ -99,7 +99,7 @@ class PlacementLikeNutcrackerTest {
     }
 
     private static void compare(PoolConfig config, byte[][] keys, RealNutcracker nutcracker, int pool) {
-        Layout ours = new Layout(config, new SeededRandom(1));
+        KeyRouter router = new KeyRouter(config, new SeededRandom(1));
         try (RespClient client = nutcracker.connect(pool)) {
             for (int from = 0; from < keys.length; from += BATCH) {
                 int to = Math.min(keys.length, from + BATCH);
@@ -108,7 +108,7 @@ class PlacementLikeNutcrackerTest {
                 }
                 for (int i = from; i < to; i++) {
                     String server = new String(client.read(), StandardCharsets.ISO_8859_1);
-                    int found = ours.serverOf(keys[i], 0, keys[i].length);
+                    int found = router.serverOf(keys[i], 0, keys[i].length);
                     int written = config.servers().indexOf(config.servers.get(found));
                     assertThat("$2\r\ns" + written + "\r\n")
                             .as("%s keeps %s", config.name(), new String(keys[i], StandardCharsets.ISO_8859_1))

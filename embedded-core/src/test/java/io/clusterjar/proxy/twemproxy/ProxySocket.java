@@ -14,9 +14,9 @@ import java.util.List;
 /** A client that sends raw bytes and reports the outcome: replies, a timeout or a closed connection. */
 final class ProxySocket implements AutoCloseable {
     /** Read timeout. To allow for machine load, it counts only after a second client has been served. */
-    private static final int QUIET_MS = 50;
+    private static final int SHORT_TIMEOUT_MS = 50;
 
-    private static final int PATIENCE_MS = 60_000;
+    private static final int LONG_TIMEOUT_MS = 60_000;
     /** Enough keys to reach every server. */
     private static final int KEYS = 20;
 
@@ -25,7 +25,7 @@ final class ProxySocket implements AutoCloseable {
     private Socket socket;
 
     ProxySocket(int port) {
-        this(port, QUIET_MS);
+        this(port, SHORT_TIMEOUT_MS);
     }
 
     private ProxySocket(int port, int timeoutMs) {
@@ -35,8 +35,8 @@ final class ProxySocket implements AutoCloseable {
     }
 
     /** Returns a client with a long read timeout. */
-    static ProxySocket patient(int port) {
-        return new ProxySocket(port, PATIENCE_MS);
+    static ProxySocket withLongTimeout(int port) {
+        return new ProxySocket(port, LONG_TIMEOUT_MS);
     }
 
     private Socket open() {
@@ -50,33 +50,33 @@ final class ProxySocket implements AutoCloseable {
         }
     }
 
-    static String request(List<String> words) {
-        StringBuilder out = new StringBuilder("*" + words.size() + "\r\n");
-        words.forEach(word -> out.append("$" + word.length() + "\r\n" + word + "\r\n"));
+    static String request(List<String> args) {
+        StringBuilder out = new StringBuilder("*" + args.size() + "\r\n");
+        args.forEach(arg -> out.append("$" + arg.length() + "\r\n" + arg + "\r\n"));
         return out.toString();
     }
 
     /** Sends Latin-1 {@code bytes} in one write, and returns up to {@code replies} replies. */
-    String say(String bytes, int replies) {
-        ByteArrayOutputStream seen = new ByteArrayOutputStream();
+    String exchange(String bytes, int replies) {
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
         try {
             socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
             for (int i = 0; i < replies; i++) {
-                readReply(seen);
+                readReply(received);
             }
-            return RespText.show(seen.toByteArray());
+            return RespText.show(received.toByteArray());
         } catch (SocketTimeoutException e) {
             reopen();
-            return RespText.show(seen.toByteArray()) + " and silence";
-        } catch (EndException | SocketException e) {
+            return RespText.show(received.toByteArray()) + " and silence";
+        } catch (ClosedException | SocketException e) {
             reopen();
-            return RespText.show(seen.toByteArray()) + " and the end";
+            return RespText.show(received.toByteArray()) + " and the end";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static final class EndException extends IOException {
+    private static final class ClosedException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
@@ -85,29 +85,29 @@ final class ProxySocket implements AutoCloseable {
         socket = open();
     }
 
-    private void readReply(ByteArrayOutputStream seen) throws IOException {
-        String line = readLine(seen);
+    private void readReply(ByteArrayOutputStream received) throws IOException {
+        String line = readLine(received);
         int size = "$*".indexOf(line.charAt(0)) < 0 ? -1 : Integer.parseInt(line.substring(1));
         if (line.charAt(0) == '$' && size >= 0) {
             for (int i = 0; i < size + 2; i++) {
-                seen.write(readByte());
+                received.write(readByte());
             }
         } else if (line.charAt(0) == '*') {
             for (int i = 0; i < size; i++) {
-                readReply(seen);
+                readReply(received);
             }
         }
     }
 
-    private String readLine(ByteArrayOutputStream seen) throws IOException {
+    private String readLine(ByteArrayOutputStream received) throws IOException {
         StringBuilder line = new StringBuilder();
         int last = readByte();
         while (last != '\n') {
-            seen.write(last);
+            received.write(last);
             line.append((char) last);
             last = readByte();
         }
-        seen.write('\n');
+        received.write('\n');
         return line.toString().strip();
     }
 
@@ -115,24 +115,24 @@ final class ProxySocket implements AutoCloseable {
         int read;
         try {
             read = socket.getInputStream().read();
-        } catch (SocketTimeoutException quiet) {
-            if (timeoutMs != QUIET_MS) {
-                throw quiet;
+        } catch (SocketTimeoutException timeout) {
+            if (timeoutMs != SHORT_TIMEOUT_MS) {
+                throw timeout;
             }
-            askAllServers();
+            probeAllServers();
             read = socket.getInputStream().read();
         }
         if (read < 0) {
-            throw new EndException();
+            throw new ClosedException();
         }
         return read;
     }
 
     /** Makes a round trip to every server. Servers reply in order, so earlier replies have arrived afterwards. */
-    private void askAllServers() {
-        try (ProxySocket other = patient(port)) {
+    private void probeAllServers() {
+        try (ProxySocket other = withLongTimeout(port)) {
             for (int i = 0; i < KEYS; i++) {
-                other.say(request(List.of("GET", i + ":cart:" + i)), 1);
+                other.exchange(request(List.of("GET", i + ":cart:" + i)), 1);
             }
         }
     }

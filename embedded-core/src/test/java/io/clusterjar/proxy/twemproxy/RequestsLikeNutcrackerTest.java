@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.net.Address;
-import io.clusterjar.proxy.ProxyWorld;
+import io.clusterjar.proxy.ProxyFixture;
 import io.clusterjar.testing.RealNutcracker;
 import io.clusterjar.time.SeededRandom;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestsLikeNutcrackerTest {
     private static final int REQUESTS = Integer.getInteger("clusterjar.test.requests", 0);
     /** Duration of the random test if no request count is set. */
-    private static final long NANOS_BY_DEFAULT = 1_500_000_000;
+    private static final long DEFAULT_DURATION_NS = 1_500_000_000;
 
     private static final List<String> NAMES = List.of(
                     "get set mget del unlink touch mset exists incr decr append strlen getdel getex setnx setex psetex getset"
@@ -45,7 +45,7 @@ class RequestsLikeNutcrackerTest {
             .stream()
             .flatMap(Arrays::stream)
             .toList();
-    private static final String[] WORDS = {
+    private static final String[] ARGS = {
         "a",
         "b",
         "c",
@@ -67,9 +67,9 @@ class RequestsLikeNutcrackerTest {
     };
 
     private static final List<EmbeddedRedis> SERVERS = new ArrayList<>();
-    private static ProxyWorld world;
+    private static ProxyFixture fixture;
     private static RealNutcracker nutcracker;
-    private static Nutcracker ours;
+    private static TwemproxyServer proxy;
 
     @BeforeAll
     static void start() {
@@ -83,17 +83,17 @@ class RequestsLikeNutcrackerTest {
         nutcracker = RealNutcracker.start(List.of(file.toString()));
         Map<String, String> values =
                 new HashMap<>(Map.of("listen", "127.0.0.1:0", "redis", "true", "hash_tag", "{}", "redis_db", "2"));
-        world = new ProxyWorld();
-        ours = world.host(
+        fixture = new ProxyFixture();
+        proxy = fixture.host(
                 "proxy",
-                ports -> new Nutcracker(
+                ports -> new TwemproxyServer(
                         ports, "host", List.of(PoolConfig.of("pool0", values, lines)), new Address("127.0.0.1", 0)));
     }
 
     @AfterAll
     static void stop() {
-        if (world != null) {
-            world.close();
+        if (fixture != null) {
+            fixture.close();
         }
         if (nutcracker != null) {
             nutcracker.close();
@@ -105,20 +105,20 @@ class RequestsLikeNutcrackerTest {
     @Test
     void shouldAnswerAsNutcrackerWhenRequestsAreRandom() {
         SeededRandom random = new SeededRandom(7);
-        try (ProxySocket theirs = new ProxySocket(nutcracker.port(0));
-                ProxySocket own = new ProxySocket(ours.address().port())) {
-            long endNs = System.nanoTime() + NANOS_BY_DEFAULT;
+        try (ProxySocket reference = new ProxySocket(nutcracker.port(0));
+                ProxySocket embedded = new ProxySocket(proxy.address().port())) {
+            long endNs = System.nanoTime() + DEFAULT_DURATION_NS;
             for (int i = 0; REQUESTS > 0 ? i < REQUESTS : System.nanoTime() < endNs; i++) {
-                List<String> words = new ArrayList<>();
-                words.add(NAMES.get(random.nextInt(NAMES.size())));
+                List<String> args = new ArrayList<>();
+                args.add(NAMES.get(random.nextInt(NAMES.size())));
                 for (int word = random.nextInt(6); word > 0; word--) {
-                    words.add(WORDS[random.nextInt(WORDS.length)]);
+                    args.add(ARGS[random.nextInt(ARGS.length)]);
                 }
-                String request = ProxySocket.request(words);
+                String request = ProxySocket.request(args);
 
-                String expected = theirs.say(request, 1);
+                String expected = reference.exchange(request, 1);
 
-                assertThat(own.say(request, 1)).as("%d: %s", i, words).isEqualTo(expected);
+                assertThat(embedded.exchange(request, 1)).as("%d: %s", i, args).isEqualTo(expected);
             }
         }
     }
@@ -147,30 +147,30 @@ class RequestsLikeNutcrackerTest {
                 "*4\r\n$4\r\nEVAL\r\n$8\r\nreturn 1\r\n$1\r\n1\r\n$1\r\na\r\n",
                 "*2\r\n$3\r\nGET\r\n$1\r\nab\r\n",
             })
-    void shouldAnswerAsNutcrackerWhenBytesAre(String bytes) {
-        try (ProxySocket theirs = new ProxySocket(nutcracker.port(0));
-                ProxySocket own = new ProxySocket(ours.address().port())) {
-            String expected = theirs.say(bytes, 3);
+    void shouldAnswerRawRequestsLikeNutcracker(String bytes) {
+        try (ProxySocket reference = new ProxySocket(nutcracker.port(0));
+                ProxySocket embedded = new ProxySocket(proxy.address().port())) {
+            String expected = reference.exchange(bytes, 3);
 
-            assertThat(own.say(bytes, 3)).isEqualTo(expected);
+            assertThat(embedded.exchange(bytes, 3)).isEqualTo(expected);
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {16_335, 16_336})
-    void shouldTakeKeysAsLongAsNutcrackerDoes(int lengthBytes) {
+    void shouldLimitKeyLengthLikeNutcracker(int lengthBytes) {
         String key = "k".repeat(lengthBytes);
-        try (ProxySocket theirs = new ProxySocket(nutcracker.port(0));
-                ProxySocket own = new ProxySocket(ours.address().port())) {
-            for (List<String> words : List.of(
+        try (ProxySocket reference = new ProxySocket(nutcracker.port(0));
+                ProxySocket embedded = new ProxySocket(proxy.address().port())) {
+            for (List<String> args : List.of(
                     List.of("GET", key),
                     List.of("SETNX", "long", key),
                     List.of("MGET", "a", key),
                     List.of("MSET", "long", key, key, "v"),
                     List.of("SDIFF", "a", key),
                     List.of("EVAL", "return 1", "1", key))) {
-                String request = ProxySocket.request(words);
-                assertThat(own.say(request, 1)).as(words.get(0)).isEqualTo(theirs.say(request, 1));
+                String request = ProxySocket.request(args);
+                assertThat(embedded.exchange(request, 1)).as(args.get(0)).isEqualTo(reference.exchange(request, 1));
             }
         }
     }

@@ -3,7 +3,7 @@ package io.clusterjar.runtime.strand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.runtime.SteppedWorld;
+import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,186 +12,186 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class StrandsTest {
-    private final SteppedWorld world = new SteppedWorld(42);
-    private final Strands strands = world.strands();
-    private final List<String> seen = new ArrayList<>();
+    private final VirtualTimeRuntime runtime = new VirtualTimeRuntime(42);
+    private final SimThreads threads = runtime.threads();
+    private final List<String> events = new ArrayList<>();
 
     @AfterEach
     void close() {
-        world.close();
+        runtime.close();
     }
 
-    private void note(String what) {
-        seen.add(world.time().nowNs() / 1_000_000 + " " + what);
+    private void log(String event) {
+        events.add(runtime.time().nowNs() / 1_000_000 + " " + event);
     }
 
     @Test
-    void shouldSleepInVirtualTimeWhenOnAStrand() {
-        strands.start("a", () -> {
-            note("a begins");
-            strands.sleep(Duration.ofHours(1));
-            note("a ends");
+    void shouldSleepInVirtualTime() {
+        threads.start("a", () -> {
+            log("a begins");
+            threads.sleep(Duration.ofHours(1));
+            log("a ends");
         });
-        world.advance(Duration.ofMinutes(59));
-        assertThat(seen).containsExactly("0 a begins");
-        world.advance(Duration.ofMinutes(2));
-        assertThat(seen).containsExactly("0 a begins", "3600000 a ends");
+        runtime.advance(Duration.ofMinutes(59));
+        assertThat(events).containsExactly("0 a begins");
+        runtime.advance(Duration.ofMinutes(2));
+        assertThat(events).containsExactly("0 a begins", "3600000 a ends");
     }
 
     @Test
-    void shouldTakeTurnsInTheOrderOfTimeAndThenOfAskingWhenThereAreMany() {
+    void shouldScheduleByDeadlineThenInFifoOrder() {
         for (String name : List.of("a", "b", "c")) {
-            strands.start(name, () -> {
+            threads.start(name, () -> {
                 for (int i = 1; i <= 2; i++) {
-                    strands.sleep(Duration.ofMillis(name.equals("b") ? 5 : 10));
-                    note(name + i);
+                    threads.sleep(Duration.ofMillis(name.equals("b") ? 5 : 10));
+                    log(name + i);
                 }
             });
         }
-        world.advance(Duration.ofSeconds(1));
-        assertThat(seen).containsExactly("5 b1", "10 a1", "10 c1", "10 b2", "20 a2", "20 c2");
+        runtime.advance(Duration.ofSeconds(1));
+        assertThat(events).containsExactly("5 b1", "10 a1", "10 c1", "10 b2", "20 a2", "20 c2");
     }
 
     @Test
-    void shouldWaitForAConditionWhenAnotherStrandMakesItTrue() {
-        strands.start("waits", () -> {
-            boolean held = strands.await(() -> seen.contains("30 done"), Duration.ofSeconds(1));
-            note("held " + held);
+    void shouldWakeWhenAnotherThreadSatisfiesTheCondition() {
+        threads.start("waits", () -> {
+            boolean held = threads.await(() -> events.contains("30 done"), Duration.ofSeconds(1));
+            log("held " + held);
         });
-        strands.start("does", () -> {
-            strands.sleep(Duration.ofMillis(30));
-            note("done");
+        threads.start("does", () -> {
+            threads.sleep(Duration.ofMillis(30));
+            log("done");
         });
-        world.advance(Duration.ofSeconds(2));
-        assertThat(seen).containsExactly("30 done", "30 held true");
+        runtime.advance(Duration.ofSeconds(2));
+        assertThat(events).containsExactly("30 done", "30 held true");
     }
 
     @Test
     void shouldGiveUpWaitingWhenTheConditionDoesNotHoldInTime() {
-        strands.start("waits", () -> note("held " + strands.await(() -> false, Duration.ofMillis(70))));
-        world.advance(Duration.ofSeconds(1));
-        assertThat(seen).containsExactly("70 held false");
+        threads.start("waits", () -> log("held " + threads.await(() -> false, Duration.ofMillis(70))));
+        runtime.advance(Duration.ofSeconds(1));
+        assertThat(events).containsExactly("70 held false");
     }
 
     @Test
-    void shouldThrowOnTheStrandWhenItsConditionThrows() {
-        strands.start("waits", () -> {
+    void shouldThrowOnTheWaitingThreadWhenItsConditionThrows() {
+        threads.start("waits", () -> {
             try {
-                strands.await(
+                threads.await(
                         () -> {
                             throw new IllegalStateException("no answer");
                         },
                         Duration.ofSeconds(1));
             } catch (IllegalStateException e) {
-                note(e.getMessage());
+                log(e.getMessage());
             }
         });
-        world.advance(Duration.ofSeconds(1));
-        assertThat(seen).containsExactly("0 no answer");
+        runtime.advance(Duration.ofSeconds(1));
+        assertThat(events).containsExactly("0 no answer");
     }
 
     @Test
-    void shouldGoOnWhenASignalIsRaised() {
-        Signal signal = strands.signal();
-        strands.start("waits", () -> {
-            note("raised " + signal.await(Duration.ofMillis(10)));
-            note("raised " + signal.await(Duration.ofMillis(10)));
+    void shouldWakeWhenASignalIsRaised() {
+        Signal signal = threads.signal();
+        threads.start("waits", () -> {
+            log("raised " + signal.await(Duration.ofMillis(10)));
+            log("raised " + signal.await(Duration.ofMillis(10)));
         });
-        world.after(Duration.ofMillis(4), signal::raise);
-        world.advance(Duration.ofSeconds(1));
-        assertThat(seen).containsExactly("4 raised true", "14 raised false");
+        runtime.after(Duration.ofMillis(4), signal::raise);
+        runtime.advance(Duration.ofSeconds(1));
+        assertThat(events).containsExactly("4 raised true", "14 raised false");
     }
 
     @Test
     void shouldStaySignalledWhenRaisedBeforeAnybodyWaits() {
-        Signal signal = strands.signal();
+        Signal signal = threads.signal();
         signal.raise();
-        strands.start("waits", () -> note("raised " + signal.await(Duration.ofMillis(10))));
-        world.advance(Duration.ofSeconds(1));
-        assertThat(seen).containsExactly("0 raised true");
+        threads.start("waits", () -> log("raised " + signal.await(Duration.ofMillis(10))));
+        runtime.advance(Duration.ofSeconds(1));
+        assertThat(events).containsExactly("0 raised true");
     }
 
     @Test
-    void shouldLetTimePassWhenTheWorldsOwnThreadWaits() {
-        Signal signal = strands.signal();
-        world.after(Duration.ofMillis(4), signal::raise);
+    void shouldAdvanceTimeWhenTheOwnerThreadWaits() {
+        Signal signal = threads.signal();
+        runtime.after(Duration.ofMillis(4), signal::raise);
         assertThat(signal.await(Duration.ofSeconds(1))).isTrue();
-        note("went on");
-        strands.sleep(Duration.ofMillis(6));
-        note("slept");
-        assertThat(seen).containsExactly("4 went on", "10 slept");
+        log("went on");
+        threads.sleep(Duration.ofMillis(6));
+        log("slept");
+        assertThat(events).containsExactly("4 went on", "10 slept");
     }
 
     @Test
-    void shouldAdvanceForItselfWhenAStrandAdvancesTheClock() {
-        strands.start("a", () -> {
-            world.time().advance(Duration.ofMillis(10));
-            note("a");
+    void shouldSleepWhenASimulatedThreadAdvancesTheClock() {
+        threads.start("a", () -> {
+            runtime.time().advance(Duration.ofMillis(10));
+            log("a");
         });
-        strands.start("b", () -> {
-            strands.sleep(Duration.ofMillis(5));
-            note("b");
+        threads.start("b", () -> {
+            threads.sleep(Duration.ofMillis(5));
+            log("b");
         });
-        world.advance(Duration.ofSeconds(1));
-        assertThat(seen).containsExactly("5 b", "10 a");
+        runtime.advance(Duration.ofSeconds(1));
+        assertThat(events).containsExactly("5 b", "10 a");
     }
 
     @Test
-    void shouldWaitForAStrandWhenItIsJoined() {
-        Strand a = strands.start("a", () -> strands.sleep(Duration.ofMillis(10)));
-        strands.start("b", () -> note("joined " + a.join(Duration.ofSeconds(1))));
-        world.advance(Duration.ofSeconds(1));
-        assertThat(seen).containsExactly("10 joined true");
+    void shouldJoinAThread() {
+        SimThread a = threads.start("a", () -> threads.sleep(Duration.ofMillis(10)));
+        threads.start("b", () -> log("joined " + a.join(Duration.ofSeconds(1))));
+        runtime.advance(Duration.ofSeconds(1));
+        assertThat(events).containsExactly("10 joined true");
         assertThat(a.isDone()).isTrue();
         assertThat(a.failure()).isEmpty();
     }
 
     @Test
-    void shouldThrowFromTheAdvanceWhenAStrandFails() {
-        strands.start("clumsy", () -> {
-            strands.sleep(Duration.ofMillis(10));
+    void shouldThrowFromAdvanceWhenAThreadFails() {
+        threads.start("clumsy", () -> {
+            threads.sleep(Duration.ofMillis(10));
             throw new IllegalArgumentException("dropped it");
         });
-        assertThatThrownBy(() -> world.advance(Duration.ofSeconds(1)))
-                .isInstanceOf(StrandFailedException.class)
+        assertThatThrownBy(() -> runtime.advance(Duration.ofSeconds(1)))
+                .isInstanceOf(SimThreadFailedException.class)
                 .hasMessageContaining("clumsy")
                 .hasRootCauseMessage("dropped it");
-        assertThat(world.time().nowNs()).isEqualTo(10_000_000);
-        world.advance(Duration.ofSeconds(1)); // the failure is thrown only once
+        assertThat(runtime.time().nowNs()).isEqualTo(10_000_000);
+        runtime.advance(Duration.ofSeconds(1)); // the failure is thrown only once
     }
 
     @Test
-    void shouldTellTheListenerWhenAStrandFails() {
-        strands.onFailure((name, failure) -> note(name + ": " + failure.getMessage()));
-        strands.start("clumsy", () -> {
+    void shouldNotifyTheListenerWhenAThreadFails() {
+        threads.onFailure((name, failure) -> log(name + ": " + failure.getMessage()));
+        threads.start("clumsy", () -> {
             throw new AssertionError("dropped it");
         });
-        world.advance(Duration.ofSeconds(1));
-        assertThat(seen).containsExactly("0 clumsy: dropped it");
+        runtime.advance(Duration.ofSeconds(1));
+        assertThat(events).containsExactly("0 clumsy: dropped it");
     }
 
     @Test
-    void shouldEndStrandsWithTheirCleaningUpWhenTheWorldIsClosed() {
-        Strand sleeper = strands.start("sleeper", () -> {
+    void shouldUnwindThreadsOnClose() {
+        SimThread sleeper = threads.start("sleeper", () -> {
             try {
-                strands.sleep(Duration.ofDays(1));
-                note("never");
+                threads.sleep(Duration.ofDays(1));
+                log("never");
             } catch (RuntimeException e) {
-                note("never either");
+                log("never either");
             } finally {
-                note("cleans up, alive " + !world.hosts().isEmpty());
+                log("cleans up, alive " + !runtime.hosts().isEmpty());
             }
         });
-        Strand unborn = strands.start("unborn", () -> note("never"));
-        world.host("node");
-        world.advance(Duration.ofMillis(1));
-        strands.start("late", () -> note("never"));
-        world.close();
-        assertThat(seen).containsExactly("0 never", "1 cleans up, alive true");
+        SimThread notStarted = threads.start("unborn", () -> log("never"));
+        runtime.createHost("node");
+        runtime.advance(Duration.ofMillis(1));
+        threads.start("late", () -> log("never"));
+        runtime.close();
+        assertThat(events).containsExactly("0 never", "1 cleans up, alive true");
         assertThat(sleeper.isDone()).isTrue();
-        assertThat(unborn.isDone()).isTrue();
+        assertThat(notStarted.isDone()).isTrue();
         assertThat(sleeper.thread().isAlive() && !joined(sleeper.thread())).isFalse();
-        assertThat(strands.alive()).isEmpty();
+        assertThat(threads.alive()).isEmpty();
     }
 
     private static boolean joined(Thread thread) {
@@ -205,72 +205,72 @@ class StrandsTest {
     }
 
     @Test
-    void shouldEndEvenThoseWhoSwallowItWhenTheWorldIsClosed() {
-        Strand stubborn = strands.start("stubborn", () -> {
+    void shouldStopAThreadThatCatchesTheStopError() {
+        SimThread looping = threads.start("stubborn", () -> {
             while (true) {
                 try {
-                    strands.sleep(Duration.ofMillis(1));
-                } catch (StrandEnded e) {
-                    note("no");
+                    threads.sleep(Duration.ofMillis(1));
+                } catch (SimThreadStopError e) {
+                    log("no");
                 }
             }
         });
-        world.advance(Duration.ofMillis(3));
-        world.close();
-        assertThat(joined(stubborn.thread())).isTrue();
-        assertThat(seen).hasSizeLessThan(2_000);
+        runtime.advance(Duration.ofMillis(3));
+        runtime.close();
+        assertThat(joined(looping.thread())).isTrue();
+        assertThat(events).hasSizeLessThan(2_000);
     }
 
     @Test
-    void shouldCloseAtOnceWhenAStrandSwallowsWhateverIsThrown() {
-        Strand deaf = strands.start("deaf", () -> {
+    void shouldCloseWhenAThreadCatchesEveryThrowable() {
+        SimThread swallowing = threads.start("deaf", () -> {
             while (true) {
                 try {
-                    strands.sleep(Duration.ofMillis(1));
+                    threads.sleep(Duration.ofMillis(1));
                 } catch (Throwable e) {
-                    note("no");
+                    log("no");
                 }
             }
         });
-        world.advance(Duration.ofMillis(3));
+        runtime.advance(Duration.ofMillis(3));
 
-        world.close();
+        runtime.close();
 
-        assertThat(deaf.isDone()).isTrue();
-        assertThat(seen).hasSizeLessThan(3_000);
-        assertThat(deaf.thread().isDaemon()).isTrue();
+        assertThat(swallowing.isDone()).isTrue();
+        assertThat(events).hasSizeLessThan(3_000);
+        assertThat(swallowing.thread().isDaemon()).isTrue();
     }
 
     @Test
-    void shouldSayWhoMayUseItWhenAnotherThreadDoes() throws InterruptedException {
-        List<String> told = new ArrayList<>();
-        Thread stranger = new Thread(
+    void shouldRejectAForeignThread() throws InterruptedException {
+        List<String> errors = new ArrayList<>();
+        Thread foreignThread = new Thread(
                 () -> {
                     try {
-                        world.look(() -> "never");
+                        runtime.inspect(() -> "never");
                     } catch (IllegalStateException e) {
-                        told.add(e.getMessage());
+                        errors.add(e.getMessage());
                     }
                 },
                 "stranger");
 
-        stranger.start();
-        stranger.join();
+        foreignThread.start();
+        foreignThread.join();
 
-        assertThat(told)
+        assertThat(errors)
                 .singleElement(org.assertj.core.api.InstanceOfAssertFactories.STRING)
                 .startsWith("Thread stranger is not part of the simulation")
                 .contains("run.thread(name, body)");
     }
 
     @Test
-    void shouldSayWhereItStandsWhenAStrandWaitsForReal() {
-        strands.patience(new Strands.Patience(200, 60_000));
+    void shouldReportStackTracesWhenAThreadBlocksInRealTime() {
+        threads.setStuckLimits(new SimThreads.StuckLimits(200, 60_000));
         CountDownLatch never = new CountDownLatch(1);
-        strands.start("other", () -> strands.sleep(Duration.ofHours(1)));
-        Strand stuck = strands.start("stuck", () -> awaitForReal(never));
-        assertThatThrownBy(() -> world.advance(Duration.ofSeconds(1)))
-                .isInstanceOf(StrandStuckException.class)
+        threads.start("other", () -> threads.sleep(Duration.ofHours(1)));
+        SimThread stuck = threads.start("stuck", () -> awaitForReal(never));
+        assertThatThrownBy(() -> runtime.advance(Duration.ofSeconds(1)))
+                .isInstanceOf(SimThreadStuckException.class)
                 .hasMessageContaining("Simulated thread stuck blocked for")
                 .hasMessageContaining("StrandsTest.awaitForReal")
                 .hasMessageContaining("simulated thread other is waiting at io.clusterjar.runtime.strand.StrandsTest");
@@ -278,19 +278,19 @@ class StrandsTest {
     }
 
     @Test
-    void shouldRefuseAStrandThatWasGivenUpWhenItComesBack() {
-        strands.patience(new Strands.Patience(200, 60_000));
+    void shouldRejectAnAbandonedThreadThatResumes() {
+        threads.setStuckLimits(new SimThreads.StuckLimits(200, 60_000));
         List<String> late = new ArrayList<>();
         CountDownLatch never = new CountDownLatch(1);
-        Strand stuck = strands.start("stuck", () -> {
+        SimThread stuck = threads.start("stuck", () -> {
             awaitForReal(never);
             try {
-                world.call(world.host("x"), () -> "never");
+                runtime.call(runtime.createHost("x"), () -> "never");
             } catch (IllegalStateException e) {
                 late.add("refused");
             }
         });
-        assertThatThrownBy(() -> world.advance(Duration.ofSeconds(1))).isInstanceOf(StrandStuckException.class);
+        assertThatThrownBy(() -> runtime.advance(Duration.ofSeconds(1))).isInstanceOf(SimThreadStuckException.class);
         assertThat(joined(stuck.thread())).isTrue();
         assertThat(late).containsExactly("refused");
     }
@@ -304,10 +304,10 @@ class StrandsTest {
     }
 
     @Test
-    void shouldRefuseToBeClosedWhenAStrandDoes() {
-        strands.start("rash", world::close);
-        assertThatThrownBy(() -> world.advance(Duration.ofSeconds(1)))
-                .isInstanceOf(StrandFailedException.class)
+    void shouldRejectCloseFromASimulatedThread() {
+        threads.start("rash", runtime::close);
+        assertThatThrownBy(() -> runtime.advance(Duration.ofSeconds(1)))
+                .isInstanceOf(SimThreadFailedException.class)
                 .hasRootCauseMessage("Cannot close the deployment from a simulated thread");
     }
 }

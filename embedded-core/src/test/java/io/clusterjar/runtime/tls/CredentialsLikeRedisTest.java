@@ -25,17 +25,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CredentialsLikeRedisTest {
     @ParameterizedTest
     @CsvSource({"false, 3", "true, 2"})
-    void shouldShowWhoVouchesForIt(boolean saysItself, int shown, @TempDir Path directory) throws Exception {
-        Authority root = new Authority("root");
-        Authority middle = new Authority("middle", root);
-        Credentials node = middle.issue("node", List.of("127.0.0.1"));
-        String above = Pem.text(middle.certificate());
-        String own = Pem.text(node.chain().get(0)) + (saysItself ? above : "");
+    void shouldPresentTheSameChainAsRedis(boolean fileHasChain, int chainLength, @TempDir Path directory)
+            throws Exception {
+        CertificateAuthority root = new CertificateAuthority("root");
+        CertificateAuthority intermediate = new CertificateAuthority("middle", root);
+        Credentials node = intermediate.issue("node", List.of("127.0.0.1"));
+        String intermediatePem = Pem.text(intermediate.certificate());
+        String nodePem = Pem.text(node.chain().get(0)) + (fileHasChain ? intermediatePem : "");
         List<String> files = List.of(
-                "tls-cert-file", "" + Files.writeString(directory.resolve("node.crt"), own),
+                "tls-cert-file", "" + Files.writeString(directory.resolve("node.crt"), nodePem),
                 "tls-key-file", "" + Files.writeString(directory.resolve("node.key"), Pem.text(node.key())),
                 "tls-ca-cert-file",
-                        "" + Files.writeString(directory.resolve("ca.crt"), above + Pem.text(root.certificate())));
+                        ""
+                                + Files.writeString(
+                                        directory.resolve("ca.crt"), intermediatePem + Pem.text(root.certificate())));
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
@@ -48,15 +51,15 @@ class CredentialsLikeRedisTest {
         }
         SSLContext client = node.context(List.of(root.certificate()));
         try (RealRedis real = RealRedis.start(options.toArray(String[]::new));
-                EmbeddedRedis ours = builder.start()) {
-            assertThat(shownAt(ours.port(), client))
+                EmbeddedRedis embedded = builder.start()) {
+            assertThat(chainAt(embedded.port(), client))
                     .as("beside %d", real.port())
-                    .isEqualTo(shownAt(port, client))
-                    .hasSize(shown);
+                    .isEqualTo(chainAt(port, client))
+                    .hasSize(chainLength);
         }
     }
 
-    private static List<String> shownAt(int port, SSLContext client) throws IOException {
+    private static List<String> chainAt(int port, SSLContext client) throws IOException {
         List<String> names = new ArrayList<>();
         try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", port)) {
             for (Certificate each : socket.getSession().getPeerCertificates()) { // getSession() performs the handshake

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Detection of certificates that real servers would reject. */
 class PeerLinkTest {
-    private final Authority root = new Authority("root");
+    private final CertificateAuthority root = new CertificateAuthority("root");
 
     @TempDir
     Path directory;
 
-    private KeyFiles issue(String name, Authority issuer) throws IOException, GeneralSecurityException {
+    private KeyFiles issue(String name, CertificateAuthority issuer) throws IOException, GeneralSecurityException {
         Credentials issued = issuer.issue(name, List.of());
         String pem = Pem.text(issued.chain().get(0)) + Pem.text(issuer.certificate());
         return new KeyFiles(write(name + ".crt", pem), write(name + ".key", Pem.text(issued.key())), "");
@@ -30,7 +30,11 @@ class PeerLinkTest {
         return Files.writeString(directory.resolve(name), text).toString();
     }
 
-    private PeerLink link(Authority serverCa, Authority clientCa, Authority trusted, boolean verifiesClient)
+    private PeerLink link(
+            CertificateAuthority serverCa,
+            CertificateAuthority clientCa,
+            CertificateAuthority trusted,
+            boolean verifiesClient)
             throws IOException, GeneralSecurityException {
         String caFile = write("ca.crt", Pem.text(trusted.certificate()));
         var files = new UserCertificates(issue("server", serverCa), issue("client", clientCa), caFile, "");
@@ -39,7 +43,7 @@ class PeerLinkTest {
 
     @Test
     void shouldRequireTheRootWhenAnIntermediateCaSigns() throws Exception {
-        Authority intermediate = new Authority("intermediate", root);
+        CertificateAuthority intermediate = new CertificateAuthority("intermediate", root);
 
         assertThat(link(intermediate, root, root, true).problems()).isEmpty();
         assertThat(link(intermediate, root, intermediate, false).problems())
@@ -50,7 +54,7 @@ class PeerLinkTest {
 
     @Test
     void shouldReportTheClientCertificateOnlyWhenItIsVerified() throws Exception {
-        Authority other = new Authority("other");
+        CertificateAuthority other = new CertificateAuthority("other");
 
         assertThat(link(root, other, root, false).problems()).isEmpty();
         assertThat(link(root, other, root, true).problems())

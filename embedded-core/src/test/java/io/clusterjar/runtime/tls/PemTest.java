@@ -57,7 +57,7 @@ class PemTest {
         byte[] digits = elliptic.getS().toByteArray();
         int length = Math.min(32, digits.length);
         System.arraycopy(digits, digits.length - length, number, 32 - length, length);
-        byte[] old = Der.sequence(Der.integer(BigInteger.ONE), Der.octets(number), Der.field(0, true, Der.id(CURVE)));
+        byte[] old = Der.sequence(Der.integer(BigInteger.ONE), Der.octets(number), Der.field(0, true, Der.oid(CURVE)));
         assertThat(((ECPrivateKey) Pem.key(file("EC PRIVATE KEY", old), "")).getS())
                 .isEqualTo(elliptic.getS());
     }
@@ -80,7 +80,7 @@ class PemTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CERTIFICATE", "EC PARAMETERS"})
-    void shouldSayThatThereIsNoKey(String label) throws Exception {
+    void shouldReportAMissingKey(String label) throws Exception {
         Path file = file(label, new byte[] {5, 0});
         assertThatThrownBy(() -> Pem.key(file, "")).hasMessageContaining("no readable private key");
     }

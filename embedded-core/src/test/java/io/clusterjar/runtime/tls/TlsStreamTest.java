@@ -35,25 +35,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests two TLS endpoints over a transport that fragments data randomly. */
 class TlsStreamTest {
     private static KeyRing ring;
-    private static final Address SOMEWHERE = new Address("localhost", 1);
+    private static final Address ADDRESS = new Address("localhost", 1);
 
     /** Background tasks and their completion callbacks, in order. */
-    private final Deque<Runnable> aside = new ArrayDeque<>();
+    private final Deque<Runnable> tasks = new ArrayDeque<>();
 
-    private final End client = new End();
-    private final End server = new End();
+    private final TlsPeer client = new TlsPeer();
+    private final TlsPeer server = new TlsPeer();
 
     @BeforeAll
-    static void make() {
-        ring = KeyRing.make(List.of("localhost"));
+    static void createKeys() {
+        ring = KeyRing.generate(List.of("localhost"));
     }
 
     @AfterAll
-    static void throwAway() {
+    static void deleteKeys() {
         ring.delete();
     }
 
-    private TlsLayer layer(String protocol, TlsSettings.Clients clients) {
+    private TlsLayer layer(String protocol, TlsSettings.ClientAuth clients) {
         TlsSettings settings = new TlsSettings(
                 new KeyFiles(ring.serverFile().toString(), ring.serverKeyFile().toString(), ""),
                 new KeyFiles(ring.clientFile().toString(), ring.clientKeyFile().toString(), ""),
@@ -65,24 +65,24 @@ class TlsStreamTest {
                 "",
                 "",
                 false,
-                new TlsSettings.Sessions(0, 300));
-        return new TlsLayer(new TlsContexts(settings), this::later);
+                new TlsSettings.SessionCache(0, 300));
+        return new TlsLayer(new TlsContexts(settings), this::runInBackground);
     }
 
-    private void later(Runnable work, Consumer<@Nullable Throwable> whenDone) {
-        aside.add(work);
-        aside.add(() -> whenDone.accept(null));
+    private void runInBackground(Runnable work, Consumer<@Nullable Throwable> whenDone) {
+        tasks.add(work);
+        tasks.add(() -> whenDone.accept(null));
     }
 
     /** One side's socket and its application handler. */
-    private static final class End extends DirectStream implements StreamHandler {
+    private static final class TlsPeer extends DirectStream implements StreamHandler {
         private final ByteArrayOutputStream wire = new ByteArrayOutputStream();
-        private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
+        private final ByteArrayOutputStream received = new ByteArrayOutputStream();
         private boolean connected;
         private @Nullable CloseCause cause;
 
-        End() {
-            super(SOMEWHERE, SOMEWHERE, "client", StreamPlane.CLIENT);
+        TlsPeer() {
+            super(ADDRESS, ADDRESS, "client", StreamPlane.CLIENT);
         }
 
         // socket side
@@ -101,27 +101,27 @@ class TlsStreamTest {
 
         @Override
         public void onData(Stream stream, byte[] bytes, int offset, int length) {
-            heard.write(bytes, offset, length);
+            received.write(bytes, offset, length);
         }
 
         @Override
-        public void onClose(Stream stream, CloseCause why) {
-            cause = why;
+        public void onClose(Stream stream, CloseCause closeCause) {
+            cause = closeCause;
         }
     }
 
     /** Transfers random fragments in both directions, interleaved with background tasks, until nothing is pending. */
-    private void carry(Random random, StreamHandler toClient, StreamHandler toServer) {
-        while (client.wire.size() + server.wire.size() + aside.size() > 0) {
-            if (!aside.isEmpty() && random.nextBoolean()) {
-                aside.remove().run();
+    private void transfer(Random random, StreamHandler toClient, StreamHandler toServer) {
+        while (client.wire.size() + server.wire.size() + tasks.size() > 0) {
+            if (!tasks.isEmpty() && random.nextBoolean()) {
+                tasks.remove().run();
             }
-            carry(random, client, server, toServer);
-            carry(random, server, client, toClient);
+            transfer(random, client, server, toServer);
+            transfer(random, server, client, toClient);
         }
     }
 
-    private static void carry(Random random, End from, End to, StreamHandler handler) {
+    private static void transfer(Random random, TlsPeer from, TlsPeer to, StreamHandler handler) {
         byte[] bytes = from.wire.toByteArray();
         if (bytes.length == 0) {
             return;
@@ -139,35 +139,35 @@ class TlsStreamTest {
 
     @ParameterizedTest
     @CsvSource({"TLSv1.2, 1", "TLSv1.3, 2", "TLSv1.2, 3", "TLSv1.3, 4", "TLSv1.3, 5", "TLSv1.3, 6"})
-    void shouldCarryEverythingInOrderHoweverItIsCut(String protocol, int seed) {
+    void shouldDeliverInOrderUnderAnyFragmentation(String protocol, int seed) {
         Random random = new Random(seed);
-        TlsLayer layer = layer(protocol, TlsSettings.Clients.KNOWN);
+        TlsLayer layer = layer(protocol, TlsSettings.ClientAuth.REQUIRED);
         Stream[] accepted = new Stream[1];
         StreamHandler toServer = layer.accept(server, stream -> {
             accepted[0] = stream;
             return server;
         });
         StreamHandler[] toClient = new StreamHandler[1];
-        Stream connected = layer.connect(SOMEWHERE, client, heard -> {
-            toClient[0] = heard;
+        Stream connected = layer.connect(ADDRESS, client, handler -> {
+            toClient[0] = handler;
             return client;
         });
         toClient[0].onOpen(client);
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
         ByteArrayOutputStream answered = new ByteArrayOutputStream();
         for (int round = 0; round < 12; round++) {
-            say(random, connected, said); // the first rounds precede the handshake
-            say(random, accepted[0], answered);
+            writeRandom(random, connected, sent); // the first rounds precede the handshake
+            writeRandom(random, accepted[0], answered);
             if (round > 2) {
-                carry(random, toClient[0], toServer);
+                transfer(random, toClient[0], toServer);
             }
         }
         assertThat(client.connected).isTrue();
-        assertThat(server.heard.toByteArray()).isEqualTo(said.toByteArray());
-        assertThat(client.heard.toByteArray()).isEqualTo(answered.toByteArray());
+        assertThat(server.received.toByteArray()).isEqualTo(sent.toByteArray());
+        assertThat(client.received.toByteArray()).isEqualTo(answered.toByteArray());
 
         connected.close();
-        carry(random, toClient[0], toServer);
+        transfer(random, toClient[0], toServer);
         assertThat(server.cause).isEqualTo(CloseCause.END_OF_STREAM);
         assertThat(server.isOpen()).isFalse();
         assertThat(client.cause).isNull(); // the closing side gets no callback
@@ -181,26 +181,26 @@ class TlsStreamTest {
         return bytes;
     }
 
-    private void runAside() {
-        while (!aside.isEmpty()) {
-            aside.remove().run();
+    private void runTasks() {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
         }
     }
 
     @Test
-    void shouldHearWhatCameBeforeTheEndWhenTheEngineWorksElsewhere() {
-        TlsLayer layer = layer("TLSv1.3", TlsSettings.Clients.KNOWN);
+    void shouldDeliverDataBeforeCloseWhileADelegatedTaskRuns() {
+        TlsLayer layer = layer("TLSv1.3", TlsSettings.ClientAuth.REQUIRED);
         StreamHandler toServer = layer.accept(server, stream -> server);
         StreamHandler[] toClient = new StreamHandler[1];
-        Stream connected = layer.connect(SOMEWHERE, client, heard -> {
-            toClient[0] = heard;
+        Stream connected = layer.connect(ADDRESS, client, handler -> {
+            toClient[0] = handler;
             return client;
         });
         toClient[0].onOpen(client);
         connected.write("last".getBytes(StandardCharsets.US_ASCII), 0, 4);
         while (!client.connected) {
-            if (!aside.isEmpty()) {
-                aside.remove().run();
+            if (!tasks.isEmpty()) {
+                tasks.remove().run();
             } else if (client.wire.size() > 0) {
                 byte[] up = take(client.wire);
                 toServer.onData(server, up, 0, up.length);
@@ -212,41 +212,41 @@ class TlsStreamTest {
 
         byte[] up = take(client.wire); // the client's certificate and application data
         toServer.onData(server, up, 0, up.length);
-        assertThat(aside).isNotEmpty();
+        assertThat(tasks).isNotEmpty();
         toServer.onClose(server, CloseCause.END_OF_STREAM);
         assertThat(server.cause).isNull();
-        runAside();
+        runTasks();
 
-        assertThat(server.heard).hasToString("last");
+        assertThat(server.received).hasToString("last");
         assertThat(server.cause).isEqualTo(CloseCause.END_OF_STREAM);
     }
 
     /** Requires TLS 1.3. With older versions the engine sends nothing after it receives {@code close_notify}. */
     @Test
-    void shouldSendRepliesToWhatCameTogetherWithTheEnd() {
-        TlsLayer layer = layer("TLSv1.3", TlsSettings.Clients.KNOWN);
+    void shouldReplyToDataThatArrivesWithCloseNotify() {
+        TlsLayer layer = layer("TLSv1.3", TlsSettings.ClientAuth.REQUIRED);
         Stream[] accepted = new Stream[1];
         StreamHandler toServer = layer.accept(server, stream -> {
             accepted[0] = stream;
             return server;
         });
         StreamHandler[] toClient = new StreamHandler[1];
-        Stream connected = layer.connect(SOMEWHERE, client, heard -> {
-            toClient[0] = heard;
+        Stream connected = layer.connect(ADDRESS, client, handler -> {
+            toClient[0] = handler;
             return client;
         });
         toClient[0].onOpen(client);
-        carry(new Random(1), toClient[0], toServer);
+        transfer(new Random(1), toClient[0], toServer);
 
         connected.write("last".getBytes(StandardCharsets.US_ASCII), 0, 4);
         connected.close();
         byte[] up = take(client.wire);
         toServer.onData(server, up, 0, up.length);
-        assertThat(server.heard).hasToString("last");
+        assertThat(server.received).hasToString("last");
         assertThat(server.cause).isNull();
         accepted[0].write(new byte[100], 0, 100);
         assertThat(server.wire.size()).isGreaterThan(100);
-        runAside();
+        runTasks();
 
         assertThat(server.cause).isEqualTo(CloseCause.END_OF_STREAM);
         assertThat(server.isOpen()).isFalse();
@@ -254,17 +254,17 @@ class TlsStreamTest {
 
     /** The engine rethrows the failure of a delegated task on the node's loop. */
     @Test
-    void shouldEndTheStreamAndNothingElseWhenTheEngineFails() throws GeneralSecurityException {
+    void shouldCloseOnlyTheStreamWhenTheEngineFails() throws GeneralSecurityException {
         SSLEngine engine = engine(() -> {
             throw new IllegalStateException("broken");
         });
-        TlsStream connected = new TlsStream(engine, new TlsBuffers(), this::later);
-        connected.over(client);
-        connected.handledBy(client);
-        StreamHandler toServer = layer("TLSv1.3", TlsSettings.Clients.UNKNOWN).accept(server, stream -> server);
+        TlsStream connected = new TlsStream(engine, new TlsBuffers(), this::runInBackground);
+        connected.setDelegate(client);
+        connected.setHandler(client);
+        StreamHandler toServer = layer("TLSv1.3", TlsSettings.ClientAuth.NONE).accept(server, stream -> server);
 
         connected.onOpen(client);
-        carry(new Random(1), connected, toServer);
+        transfer(new Random(1), connected, toServer);
 
         assertThat(client.cause).isEqualTo(CloseCause.RESET);
     }
@@ -297,48 +297,48 @@ class TlsStreamTest {
      * key update first and consumes no application data meanwhile.
      */
     @Test
-    void shouldGoOnWhenTheEngineTakesNewKeys() throws Exception {
+    void shouldContinueAfterAKeyUpdate() throws Exception {
         SSLEngine engine = engine(() -> {});
-        TlsStream connected = new TlsStream(engine, new TlsBuffers(), this::later);
-        connected.over(client);
-        connected.handledBy(client);
-        StreamHandler toServer = layer("TLSv1.3", TlsSettings.Clients.UNKNOWN).accept(server, stream -> server);
+        TlsStream connected = new TlsStream(engine, new TlsBuffers(), this::runInBackground);
+        connected.setDelegate(client);
+        connected.setHandler(client);
+        StreamHandler toServer = layer("TLSv1.3", TlsSettings.ClientAuth.NONE).accept(server, stream -> server);
         connected.onOpen(client);
-        carry(new Random(1), connected, toServer);
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        transfer(new Random(1), connected, toServer);
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
         for (int i = 0; i < 3; i++) {
             engine.beginHandshake();
-            say(new Random(i), connected, said);
-            carry(new Random(i), connected, toServer);
+            writeRandom(new Random(i), connected, sent);
+            transfer(new Random(i), connected, toServer);
         }
 
         assertThat(client.cause).isNull();
         assertThat(server.cause).isNull();
-        assertThat(server.heard.toByteArray()).isEqualTo(said.toByteArray());
+        assertThat(server.received.toByteArray()).isEqualTo(sent.toByteArray());
     }
 
-    private static void say(Random random, Stream stream, ByteArrayOutputStream said) {
+    private static void writeRandom(Random random, Stream stream, ByteArrayOutputStream sent) {
         byte[] bytes = new byte[random.nextInt(random.nextBoolean() ? 20 : 100_000)];
         random.nextBytes(bytes);
         stream.write(bytes, 0, bytes.length);
-        said.writeBytes(bytes);
+        sent.writeBytes(bytes);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 30, 600, 900})
-    void shouldEndWhenWhatComesIsChangedOnItsWay(int at) {
-        TlsLayer layer = layer("TLSv1.3", TlsSettings.Clients.KNOWN);
+    void shouldResetWhenTheHandshakeIsCorrupted(int at) {
+        TlsLayer layer = layer("TLSv1.3", TlsSettings.ClientAuth.REQUIRED);
         StreamHandler toServer = layer.accept(server, stream -> server);
         StreamHandler[] toClient = new StreamHandler[1];
-        layer.connect(SOMEWHERE, client, heard -> {
-            toClient[0] = heard;
+        layer.connect(ADDRESS, client, handler -> {
+            toClient[0] = handler;
             return client;
         });
         toClient[0].onOpen(client);
         int passed = 0;
-        while (client.wire.size() + server.wire.size() + aside.size() > 0 && server.cause == null) {
-            while (!aside.isEmpty()) {
-                aside.remove().run();
+        while (client.wire.size() + server.wire.size() + tasks.size() > 0 && server.cause == null) {
+            while (!tasks.isEmpty()) {
+                tasks.remove().run();
             }
             byte[] up = client.wire.toByteArray();
             client.wire.reset();
@@ -355,7 +355,7 @@ class TlsStreamTest {
                 toClient[0].onData(client, down, 0, down.length);
             }
         }
-        assertThat(server.heard.size()).isZero();
+        assertThat(server.received.size()).isZero();
         assertThat(server.cause == CloseCause.RESET || client.cause == CloseCause.RESET)
                 .as("passed=%s", passed)
                 .isTrue();

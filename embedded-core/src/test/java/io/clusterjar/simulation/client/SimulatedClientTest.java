@@ -62,7 +62,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldRunScriptsWhereTheirKeysAre() {
+    void shouldRouteScriptsByTheirKeys() {
         String release = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0";
         for (int i = 0; i < 20; i++) {
             client.set("lock:" + i, "me");
@@ -77,14 +77,14 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldLogInOverEachConnectionWhenTheNodesHaveAPassword() {
-        try (EmbeddedCluster guarded =
+    void shouldAuthenticateEachConnectionWhenTheNodesHaveAPassword() {
+        try (EmbeddedCluster secured =
                 EmbeddedCluster.builder().masters(2).password("a secret").startStepped(7)) {
-            SimulatedClient known = SimulatedClient.of(guarded, "c1");
-            known.set("a", "1");
-            known.set("b", "2");
-            known.disconnect();
-            assertThat(known.get("a") + known.get("b")).isEqualTo("12");
+            SimulatedClient authenticated = SimulatedClient.of(secured, "c1");
+            authenticated.set("a", "1");
+            authenticated.set("b", "2");
+            authenticated.disconnect();
+            assertThat(authenticated.get("a") + authenticated.get("b")).isEqualTo("12");
         }
     }
 
@@ -98,7 +98,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldThrowWhatTheNodeSaysWhenItRefuses() {
+    void shouldThrowErrorReplies() {
         client.set("k", "text");
         assertThatThrownBy(() -> client.incr("k"))
                 .isInstanceOf(RedisErrorException.class)
@@ -107,7 +107,7 @@ class SimulatedClientTest {
 
     /** The first argument of these commands is not the key, and hashes to a paused node. */
     @Test
-    void shouldAskTheNodeThatHasTheKeyWhereverTheKeyStands() {
+    void shouldRouteByKeyWhenTheKeyIsNotTheFirstArgument() {
         client.set("lock", "me");
         ClusterNode owner = cluster.masterOf("lock");
         cluster.masters().stream().filter(node -> node != owner).forEach(ClusterNode::pause);
@@ -119,7 +119,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldFollowWhenASlotHasMoved() {
+    void shouldFollowRedirectsWhenASlotMigrates() {
         int slot = EmbeddedCluster.slotOf("k");
         client.set("k", "left behind");
         ClusterNode from = cluster.masterOf("k");
@@ -141,7 +141,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldNotKnowTheOutcomeWhenNoReplyComes() {
+    void shouldReportAnUnknownOutcomeWhenNoReplyArrives() {
         ClusterNode master = cluster.masterOf("k");
         client.set("k", "1");
         long before = nowMs();
@@ -157,7 +157,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldKnowThatNothingHappenedWhenNobodyIsReached() {
+    void shouldReportNotReachedWhenConnectionsAreRefused() {
         try (Fault cut = cluster.network().isolate(client.view(), Cut.RESET)) {
             assertThatThrownBy(() -> client.set("k", "2"))
                     .isInstanceOf(NotReachedException.class)
@@ -170,7 +170,7 @@ class SimulatedClientTest {
 
     /** The first connection and a redirect use most of the timeout. The second connection completes after it. */
     @Test
-    void shouldSendNothingLaterWhenItSaidThatItReachedNobody() {
+    void shouldNotSendACommandAfterReportingNotReached() {
         ClusterNode other = cluster.masters().stream()
                 .filter(node -> node != cluster.masterOf("k"))
                 .findFirst()
@@ -186,7 +186,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldGoThroughTheOthersWhenItIsPlacedWithANode() {
+    void shouldReachAnIsolatedNodeWhenPlacedWithIt() {
         ClusterNode master = cluster.masterOf("k");
         client.placeWith(master);
         try (Fault cut = cluster.network().isolate(master)) {
@@ -209,7 +209,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldCompleteFuturesInOrderWhenSeveralAreUnderWay() {
+    void shouldCompletePipelinedFuturesInOrder() {
         slowLinks();
         List<Object> seen = new ArrayList<>();
         List<CompletableFuture<Void>> all = new ArrayList<>();
@@ -231,7 +231,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldLoseWhatIsUnderWayWhenItDisconnects() {
+    void shouldFailPendingCommandsWhenItDisconnects() {
         client.get("k");
         slowLinks();
         CompletableFuture<Object> lost = client.executeAsync("SET", "k", "v");
@@ -248,7 +248,7 @@ class SimulatedClientTest {
 
     /** On a connection that has written nothing, Redis' {@code WAIT} counts all replicas. */
     @Test
-    void shouldNotSayThatReplicasHaveWhatWasWrittenOverALostConnection() {
+    void shouldNotConfirmReplicationOfWritesFromAClosedConnection() {
         ClusterNode master = cluster.masterOf("k");
         ClusterNode replica = cluster.replicasOf(master).get(0);
         cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION));
@@ -274,24 +274,24 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldAskTheMasterThatSentinelsNameAndNobodyElse() {
+    void shouldUseOnlyTheMasterThatSentinelsReport() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
                 .masters("mymaster", "orders")
                 .replicas(1)
                 .startStepped(1)) {
-            SimulatedClient asking = SimulatedClient.of(redis, "c1");
-            asking.set("k", "v");
+            SimulatedClient sentinelClient = SimulatedClient.of(redis, "c1");
+            sentinelClient.set("k", "v");
             redis.await().replicated();
             ClusterNode old = redis.masterNamed("mymaster");
 
             Fault crash = old.crash();
             redis.clock().advance(Duration.ofMillis(10)); // the client detects the closed connection
-            assertThatThrownBy(() -> asking.set("k", "lost")).isInstanceOf(NotReachedException.class);
+            assertThatThrownBy(() -> sentinelClient.set("k", "lost")).isInstanceOf(NotReachedException.class);
             redis.await().masterOf("mymaster").isNot(old);
-            assertThat(asking.get("k")).isEqualTo("v");
+            assertThat(sentinelClient.get("k")).isEqualTo("v");
             crash.close();
             redis.await().converged();
-            asking.set("k", "new");
+            sentinelClient.set("k", "new");
 
             assertThat(redis.masterNamed("mymaster").execute("GET", "k")).isEqualTo("new");
             assertThat(redis.masterNamed("orders").keyCount()).isZero();
@@ -299,7 +299,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldRecordWhatItWasToldWhenThereIsAHistory() {
+    void shouldRecordOutcomesInTheHistory() {
         History history = new History(() -> nowMs() * 1_000_000);
         client.recordIn(history);
         client.set("k", "1");
@@ -325,7 +325,7 @@ class SimulatedClientTest {
     }
 
     @Test
-    void shouldRefuseWhenTheClusterLivesInRealTime() {
+    void shouldRejectARealTimeCluster() {
         try (EmbeddedCluster live = EmbeddedCluster.builder().masters(1).start()) {
             assertThatThrownBy(() -> SimulatedClient.of(live, "c1")).isInstanceOf(IllegalArgumentException.class);
         }

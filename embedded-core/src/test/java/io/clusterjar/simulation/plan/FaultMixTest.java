@@ -20,7 +20,7 @@ class FaultMixTest {
 
     @ParameterizedTest
     @CsvSource({"3,1", "5,2"})
-    void shouldBreakAsMuchOfEveryKindAtTheEndWhenARunIsHoursLong(int masters, int replicas) {
+    void shouldKeepTheRateOfEveryFaultKindInALongRun(int masters, int replicas) {
         Topology topology = new Topology(masters, replicas, 15_000);
         Duration hours = Duration.ofHours(3);
         Map<String, Integer> first = new TreeMap<>();
@@ -42,7 +42,7 @@ class FaultMixTest {
     }
 
     @Test
-    void shouldDrawOnlyWhatItIsAskedForWhenWeightsAreGiven() {
+    void shouldGenerateFaultsByWeight() {
         FaultMix mix = FaultMix.of(FaultMix.Kind.CRASH, FaultMix.Kind.LOSSY).weight(FaultMix.Kind.LOSSY, 3);
         int crashes = 0;
         int lossy = 0;
@@ -62,7 +62,7 @@ class FaultMixTest {
     }
 
     @Test
-    void shouldDrawEveryKindAndHaveAllButOneInTheStandard() {
+    void shouldGenerateEveryKindAndOmitOnlyRequestsFromTheStandardMix() {
         for (FaultMix.Kind kind : FaultMix.Kind.values()) {
             assertThat(kind.standardWeight() > 0).as("%s", kind).isEqualTo(kind != FaultMix.Kind.REQUESTS);
             assertThat(FaultMix.of(kind).plan(1, SIX, TEN_MINUTES).steps())
@@ -73,7 +73,7 @@ class FaultMixTest {
 
     @ParameterizedTest
     @CsvSource({"standard", "standard perMinute=12.0", "standard perMinute=0.5 slow=20 crash=0"})
-    void shouldSayTheSameWhenItIsReadAgain(String text) {
+    void shouldRoundTripThroughText(String text) {
         assertThat(FaultMix.parse(text)).hasToString(text).isEqualTo(FaultSource.parse(text));
         assertThat(FaultMix.parse(text).plan(1, SIX, TEN_MINUTES))
                 .isEqualTo(FaultMix.parse(text).plan(1, SIX, TEN_MINUTES));
@@ -88,7 +88,7 @@ class FaultMixTest {
             standard perMinute=-1 | faults=-1.0 must be 0 or more
             other               | must start with standard
             """)
-    void shouldSayWhatCannotBeReadWhenItIsNoMix(String text, String message) {
+    void shouldRejectInvalidText(String text, String message) {
         assertThatThrownBy(() -> FaultMix.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("mix=" + text)

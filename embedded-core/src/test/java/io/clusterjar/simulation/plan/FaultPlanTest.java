@@ -45,7 +45,7 @@ class FaultPlanTest {
                 "requests node-1,node-2 delay=300",
                 "requests replicas drop=WITHIN_REPLY"
             })
-    void shouldReadWhatItWroteWhenAPlanIsParsed(String fault) {
+    void shouldRoundTripThroughText(String fault) {
         FaultPlan plan = FaultPlan.parse("@100+2000 " + fault);
 
         assertThat(plan.inOneLine()).isEqualTo("@100+2000 " + fault);
@@ -60,7 +60,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void shouldReadAPlanAsPeopleWriteIt() {
+    void shouldAcceptCommentsExtraSpacesAndMixedCase() {
         assertThat(FaultPlan.parse("""
                 # the first rack; it comes back
                 @100+2000 Cut node-1, client(inside) rest  mode=reset planes=bus, client
@@ -121,7 +121,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void shouldNameTheStepAndWhatThereIsWhenAStepCannotBeRead() {
+    void shouldNameTheStepAndTheValidValuesWhenAStepIsInvalid() {
         assertThatThrownBy(() -> FaultPlan.parse("@1+1 crash node-1; @5+5 crash node-2 mode=FOO"))
                 .hasMessage(
                         "step=@5+5 crash node-2 mode=FOO: fault=crash node-2 mode=FOO: mode=FOO must be one of [PROCESS, "
@@ -130,13 +130,13 @@ class FaultPlanTest {
     }
 
     @Test
-    void shouldSayTheNameWhenANodeGoesByANumber() {
+    void shouldSuggestTheNameWhenANodeIsSelectedByIndex() {
         assertThatThrownBy(() -> FaultPlan.parse("@1+1 cut 0,3 rest"))
                 .hasMessageContaining("select nodes by name, starting at node-1; the node at index 0 is node-1");
     }
 
     @Test
-    void shouldReadAsTextWhatIsPutTogetherByHand() {
+    void shouldFormatComposedSelectors() {
         Selector side = Selector.client("b").and(Selector.nodes(0)).and(Selector.nodes("node-3", "node-1"));
 
         assertThat(side).hasToString("node-1,node-3,client(b)").isEqualTo(Selector.parse("node-1,node-3,client(b)"));
@@ -158,12 +158,12 @@ class FaultPlanTest {
 
     @ParameterizedTest
     @MethodSource("specs")
-    void shouldBeWhatItsTextSaysWhenAFaultIsMadeByHand(FaultSpec fault) {
+    void shouldRoundTripFaultsThatAreBuiltInCode(FaultSpec fault) {
         assertThat(FaultText.parse(fault.toString())).isEqualTo(fault);
     }
 
     @Test
-    void shouldRefuseWhatCannotBeWritten() {
+    void shouldRejectFaultsThatHaveNoTextForm() {
         assertThatThrownBy(() -> new Order.Setting(Selector.all(), "masteruser", "a(b"))
                 .hasMessage("value=a(b must not contain whitespace, ; or (");
         assertThatThrownBy(() -> new Weakness.Flaky(Duration.ofNanos(900_000), Duration.ZERO))
@@ -184,7 +184,7 @@ class FaultPlanTest {
                 "cut node-1,node-7 rest | node-7 does not exist",
                 "cut node-1 node-2,node-70,client(c) | node-70 does not exist",
             })
-    void shouldRefuseWhenAPlanNamesANodeThatIsNotThere(String fault, String why) {
+    void shouldRejectUnknownNodes(String fault, String why) {
         FaultPlan plan = FaultPlan.parse("@1+1 crash node-1; @5+5 " + fault);
         Simulation simulation =
                 Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1));
@@ -201,7 +201,7 @@ class FaultPlanTest {
 
     @ParameterizedTest
     @CsvSource({"crash replicas,2,0", "pause replica(k),2,0", "crash minority,2,1"})
-    void shouldRefuseWhenAGroupCanNeverHaveAnybody(String fault, int masters, int replicas) {
+    void shouldRejectASelectorThatCanNeverMatch(String fault, int masters, int replicas) {
         FaultPlan plan = FaultPlan.parse("@5+5 " + fault);
         Simulation simulation =
                 Simulation.of(EmbeddedCluster.builder().masters(masters).replicas(replicas));
@@ -231,7 +231,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void shouldLeaveOutWhatIsNotThereWhenTheClusterIsSmaller() {
+    void shouldOmitMissingNodesWhenTheClusterIsSmaller() {
         FaultPlan plan = FaultPlan.parse("""
                 @1+1 cut node-1,node-5 rest
                 @2+1 crash node-6
@@ -244,7 +244,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void shouldLeaveAClockAsALaterStepMadeItWhenAnEarlierOneEnds() {
+    void shouldKeepALaterClockFaultWhenAnEarlierOneEnds() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(1).startStepped(1)) {
             for (String fault : List.of("skew node-1 by=%s000", "drift node-1 rate=%s")) {
                 Fault earlier = FaultText.parse(fault.formatted(3)).inject(cluster);
@@ -258,7 +258,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void shouldBeginNoStepAfterTheEndWhenTheMixDraws() {
+    void shouldGenerateNoStepAfterTheEnd() {
         Topology topology = new Topology(3, 1, 15_000);
         Duration end = Duration.ofSeconds(30);
         for (long seed = 0; seed < 500; seed++) {
@@ -271,7 +271,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void shouldDrawTheSamePlanWhenTheSeedIsTheSame() {
+    void shouldGenerateTheSamePlanWhenTheSeedIsTheSame() {
         Topology topology = new Topology(3, 1, 15_000);
         for (long seed = 0; seed < 200; seed++) {
             FaultPlan plan = FaultMix.standard().plan(seed, topology, Duration.ofMinutes(5));

@@ -39,7 +39,7 @@ class OrderTest {
                 "move master(cart) from=1200",
                 "wipe node-6"
             })
-    void shouldSayTheSameWhenItIsReadAgain(String text) {
+    void shouldRoundTripThroughText(String text) {
         assertThat(FaultText.parse(text)).hasToString(text).isEqualTo(FaultText.parse(text));
     }
 
@@ -54,7 +54,7 @@ class OrderTest {
             move node-1 from=16384          | from=16384 must be between 0 and 16383
             config node-1                   | exactly one name=value is required
             """)
-    void shouldRefuseWhenItCanNeverDoAnything(String text, String message) {
+    void shouldRejectInvalidActions(String text, String message) {
         assertThatThrownBy(() -> FaultText.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
@@ -72,7 +72,7 @@ class OrderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " mode=FORCE", " mode=TAKEOVER"})
-    void shouldMakeAReplicaTheMasterWhenItIsOrdered(String mode) {
+    void shouldPromoteAReplicaOnManualFailover(String mode) {
         try (EmbeddedCluster cluster = cluster()) {
             ClusterNode master = cluster.node(0);
 
@@ -129,7 +129,7 @@ class OrderTest {
 
     /** Only the master decides when a key expires. */
     @Test
-    void shouldMoveKeysToTheReplicaAsWellWhenItsClockSaysThatTheyHaveExpired() {
+    void shouldReplicateMigratedKeysWhenTheyHaveExpiredByTheReplicasClock() {
         try (EmbeddedCluster cluster = cluster();
                 LocalClient client = cluster.client()) {
             for (int i = 0; i < 10; i++) {
@@ -151,7 +151,7 @@ class OrderTest {
 
     /** The migration state of a slot is not replicated. */
     @Test
-    void shouldBringAllKeysTogetherWhenAMasterIsReplacedInBetween() {
+    void shouldCompleteAMigrationWhenAMasterFailsOverDuringIt() {
         for (boolean ofSource : new boolean[] {true, false}) {
             try (EmbeddedCluster cluster = cluster();
                     LocalClient client = cluster.client()) {
@@ -177,7 +177,7 @@ class OrderTest {
     }
 
     @Test
-    void shouldHaveItsFirstValueAgainWhenASettingEnds() {
+    void shouldRestoreTheOriginalValueWhenASettingEnds() {
         try (EmbeddedCluster cluster = cluster()) {
             Object before = cluster.node(1).execute("CONFIG", "GET", "hz");
 
@@ -195,7 +195,7 @@ class OrderTest {
     }
 
     @Test
-    void shouldBeAReplicaThatNobodyKnewWhenAMachineIsReplaced() {
+    void shouldRejoinWithANewIdWhenAReplicaIsWiped() {
         try (EmbeddedCluster cluster = cluster()) {
             ClusterNode node = cluster.node(5);
             String lost = node.id();
@@ -219,7 +219,7 @@ class OrderTest {
     }
 
     @Test
-    void shouldTryAgainWhenTheDiskOfTheNewMachineIsFull() {
+    void shouldRetryWhenTheDiskOfTheReplacementIsFull() {
         try (EmbeddedCluster cluster = cluster()) {
             ClusterNode node = cluster.node(5);
             Fault loss = inject(cluster, "wipe node-6");
@@ -242,7 +242,7 @@ class OrderTest {
      * that time.
      */
     @Test
-    void shouldBeDoneWhenTheNewMachineIsMadeAMasterMeanwhile() {
+    void shouldCompleteAWipeWhenTheReplacementIsPromoted() {
         try (EmbeddedCluster cluster = cluster()) {
             ClusterNode node = cluster.node("node-4");
             Fault wipe = inject(cluster, "wipe node-4");

@@ -17,14 +17,14 @@ final class RedissonClients {
     private RedissonClients() {}
 
     /** Creates a client. {@code readMode} applies only to clusters. */
-    static RedissonClient of(RedisDeployment redis, Duration lockLife, ReadMode reads) {
+    static RedissonClient of(RedisDeployment redis, Duration watchdogTimeout, ReadMode readMode) {
         Config config = new Config();
-        config.setLockWatchdogTimeout(lockLife.toMillis());
+        config.setLockWatchdogTimeout(watchdogTimeout.toMillis());
         String address = "redis://" + redis.addresses().get(0);
         if (redis instanceof EmbeddedCluster) {
             config.useClusterServers()
                     .addNodeAddress(address)
-                    .setReadMode(reads)
+                    .setReadMode(readMode)
                     .setScanInterval(SCAN_INTERVAL_MS)
                     .setTimeout(TIMEOUT_MS)
                     .setMasterConnectionMinimumIdleSize(1)

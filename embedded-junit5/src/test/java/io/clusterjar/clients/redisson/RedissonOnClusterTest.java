@@ -17,13 +17,13 @@ import org.redisson.config.ReadMode;
 @Tag("once")
 @Tag("slow")
 class RedissonOnClusterTest
-        implements LocksOfRedisson,
-                SynchronizersOfRedisson,
-                MapsOfRedisson,
-                QueuesOfRedisson,
-                NumbersOfRedisson,
-                MessagesOfRedisson,
-                ServicesOfRedisson {
+        implements LockCases,
+                SynchronizerCases,
+                MapCases,
+                QueueCases,
+                CounterAndSetCases,
+                MessagingCases,
+                ServiceCases {
     private EmbeddedCluster cluster;
     private RedissonClient redisson;
 

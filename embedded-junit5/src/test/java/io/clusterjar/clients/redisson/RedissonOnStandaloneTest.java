@@ -17,13 +17,13 @@ import org.redisson.config.ReadMode;
 @Tag("once")
 @Tag("slow")
 class RedissonOnStandaloneTest
-        implements LocksOfRedisson,
-                SynchronizersOfRedisson,
-                MapsOfRedisson,
-                QueuesOfRedisson,
-                NumbersOfRedisson,
-                MessagesOfRedisson,
-                ServicesOfRedisson {
+        implements LockCases,
+                SynchronizerCases,
+                MapCases,
+                QueueCases,
+                CounterAndSetCases,
+                MessagingCases,
+                ServiceCases {
     private EmbeddedRedis node;
     private RedissonClient redisson;
 

@@ -25,7 +25,7 @@ import org.redisson.config.ReadMode;
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @Tag("once")
 @Tag("slow")
-class RedissonReplicasTest implements RedissonStage {
+class RedissonReplicasTest implements RedissonFixture {
     private EmbeddedCluster cluster;
     private RedissonClient redisson;
 
@@ -54,16 +54,16 @@ class RedissonReplicasTest implements RedissonStage {
 
         failOver("leased");
 
-        assertThat(othersGet(lock)).isFalse();
+        assertThat(tryLockInOtherThread(lock)).isFalse();
         assertThat(lock.isHeldByCurrentThread()).isTrue();
         assertThat(lock.remainTimeToLive()).isBetween(1L, 600_000L);
 
         cluster.clock().advance(Duration.ofMinutes(11));
-        assertThat(othersGet(lock)).isTrue();
+        assertThat(tryLockInOtherThread(lock)).isTrue();
     }
 
     @Test
-    void shouldGoOnRenewingALockAfterAFailover() {
+    void shouldKeepRenewingALockAfterAFailover() {
         RLock lock = redisson.getLock("watched");
         long full = redisson.getConfig().getLockWatchdogTimeout();
         try (Fault frozen = cluster.clock().freeze()) { // the lock's TTL elapses only when the test advances the clock
@@ -73,13 +73,13 @@ class RedissonReplicasTest implements RedissonStage {
 
             cluster.await().until("the new master's lock is renewed", () -> lock.remainTimeToLive() == full);
         }
-        assertThat(othersGet(lock)).isFalse();
+        assertThat(tryLockInOtherThread(lock)).isFalse();
         lock.unlock();
-        assertThat(othersGet(lock)).isTrue();
+        assertThat(tryLockInOtherThread(lock)).isTrue();
     }
 
     @Test
-    void shouldAnswerAReadingScriptByAReplica() {
+    void shouldRunAReadOnlyScriptOnAReplica() {
         RBitSet bits = redisson.getBitSet("bits");
         bits.set(3);
         cluster.await().replicated();
@@ -101,8 +101,8 @@ class RedissonReplicasTest implements RedissonStage {
     }
 
     /** Returns true if another thread acquires the lock. The client may need retries to find the new master. */
-    private boolean othersGet(RLock lock) {
-        return elsewhere(() -> lock.tryLock(0, 1, TimeUnit.MINUTES));
+    private boolean tryLockInOtherThread(RLock lock) {
+        return callInOtherThread(() -> lock.tryLock(0, 1, TimeUnit.MINUTES));
     }
 
     @Override

@@ -24,33 +24,33 @@ import java.util.function.Function;
  * types.
  */
 final class CallArguments {
-    private final Map<String, Function<CallArguments, Object>> makers;
+    private final Map<String, Function<CallArguments, Object>> factories;
     private final List<String> words;
     private final List<String> numbers;
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
     private final Method method;
     private Type type = Object.class;
     private int word;
     private int number;
 
     /** Factories for client-specific types, by simple type name. */
-    static final class Makers {
-        private final Map<String, Function<CallArguments, Object>> makers = new HashMap<>();
+    static final class Factories {
+        private final Map<String, Function<CallArguments, Object>> factories = new HashMap<>();
 
-        Makers add(Class<?> type, Function<CallArguments, Object> maker) {
-            makers.put(type.getSimpleName(), maker);
+        Factories add(Class<?> type, Function<CallArguments, Object> factory) {
+            factories.put(type.getSimpleName(), factory);
             return this;
         }
     }
 
-    CallArguments(Makers makers, Method method, List<String> words, List<String> numbers) {
-        this.makers = makers.makers;
+    CallArguments(Factories factories, Method method, List<String> words, List<String> numbers) {
+        this.factories = factories.factories;
         this.method = method;
         this.words = words;
         this.numbers = numbers;
     }
 
-    Object[] all() throws ReflectiveOperationException {
+    Object[] build() throws ReflectiveOperationException {
         Type[] types = method.getGenericParameterTypes();
         Class<?>[] raw = method.getParameterTypes();
         Object[] arguments = new Object[types.length];
@@ -61,8 +61,8 @@ final class CallArguments {
     }
 
     /** Returns the values that listener arguments have received. */
-    List<String> heard() {
-        return heard;
+    List<String> received() {
+        return received;
     }
 
     String method() {
@@ -74,42 +74,42 @@ final class CallArguments {
         return type;
     }
 
-    String word() {
+    String nextWord() {
         if (word == words.size()) {
             throw new AssertionError("the line has too few words: " + words);
         }
         return words.get(word++);
     }
 
-    List<String> rest() {
+    List<String> remainingWords() {
         List<String> rest = words.subList(word, words.size());
         word = words.size();
         return rest;
     }
 
     /** Returns the next number, or 1 if none is left. */
-    double number() {
+    double nextNumber() {
         return number < numbers.size() ? Double.parseDouble(numbers.get(number++)) : 1;
     }
 
     private Object argument(Type type, Class<?> raw) throws ReflectiveOperationException {
         this.type = type;
-        Function<CallArguments, Object> maker = makers.get(raw.getSimpleName());
-        if (maker != null) {
-            return maker.apply(this);
+        Function<CallArguments, Object> factory = factories.get(raw.getSimpleName());
+        if (factory != null) {
+            return factory.apply(this);
         }
         if (raw == String.class || raw == Object.class) {
-            return word();
+            return nextWord();
         }
         if (raw == byte[].class) {
-            return bytes(word());
+            return bytes(nextWord());
         }
         Object simple = simple(raw);
         if (simple != null) {
             return simple;
         }
         if (raw == List.class) {
-            return List.copyOf(rest());
+            return List.copyOf(remainingWords());
         }
         if (raw.isArray()) {
             return array(type, raw.getComponentType());
@@ -123,35 +123,35 @@ final class CallArguments {
         if (raw.getSimpleName().endsWith("Channel")) {
             return listener(raw);
         }
-        return made(raw);
+        return newInstance(raw);
     }
 
     private Object simple(Class<?> raw) {
         if (raw == boolean.class) {
-            return number() != 0;
+            return nextNumber() != 0;
         }
         if (raw == double.class) {
-            return number();
+            return nextNumber();
         }
         if (raw == int.class) {
-            return (int) number();
+            return (int) nextNumber();
         }
         if (raw == long.class) {
-            return (long) number();
+            return (long) nextNumber();
         }
         if (raw == Duration.class) {
-            return Duration.ofSeconds((long) number());
+            return Duration.ofSeconds((long) nextNumber());
         }
         if (raw == Instant.class) {
-            return Instant.ofEpochSecond((long) number());
+            return Instant.ofEpochSecond((long) nextNumber());
         }
-        return raw == Date.class ? Date.from(Instant.ofEpochSecond((long) number())) : null;
+        return raw == Date.class ? Date.from(Instant.ofEpochSecond((long) nextNumber())) : null;
     }
 
     /** Builds an array from the remaining words. In an {@code Object[]}, decimal fractions become doubles. */
     private Object array(Type type, Class<?> component) throws ReflectiveOperationException {
         if (component == Object.class && !(type instanceof GenericArrayType)) {
-            return rest().stream().map(CallArguments::numberIfItIsOne).toArray();
+            return remainingWords().stream().map(CallArguments::parseIfDecimal).toArray();
         }
         List<Object> elements = new ArrayList<>();
         Type inner = type instanceof GenericArrayType array ? array.getGenericComponentType() : component;
@@ -165,7 +165,7 @@ final class CallArguments {
         return array;
     }
 
-    private static Object numberIfItIsOne(String word) {
+    private static Object parseIfDecimal(String word) {
         return word.matches("-?\\d+\\.\\d+") ? (Object) Double.valueOf(word) : word;
     }
 
@@ -185,7 +185,7 @@ final class CallArguments {
 
     private Object part(Type type) throws ReflectiveOperationException {
         if (type == Double.class) {
-            return Double.valueOf(word());
+            return Double.valueOf(nextWord());
         }
         return argument(type, type instanceof Class<?> raw ? raw : Object.class);
     }
@@ -198,13 +198,13 @@ final class CallArguments {
                         ? (Object) System.identityHashCode(self)
                         : method.getName().equals("equals") ? (Object) (self == arguments[0]) : "a listener";
             }
-            heard.add(Shown.of(arguments, false));
+            received.add(ResultFormatter.format(arguments, false));
             return null;
         });
     }
 
     /** Creates an options object with default values. */
-    private static Object made(Class<?> type) throws ReflectiveOperationException {
+    private static Object newInstance(Class<?> type) throws ReflectiveOperationException {
         for (Constructor<?> constructor : type.getConstructors()) {
             if (constructor.getParameterCount() == 0) {
                 return constructor.newInstance();

@@ -65,11 +65,11 @@ final class CallTable {
             return marks.contains("?");
         }
 
-        boolean aloneOnly() {
+        boolean standaloneOnly() {
             return marks.contains("alone");
         }
 
-        boolean ownInCluster() {
+        boolean clientSpecificInCluster() {
             return marks.contains("own");
         }
 
@@ -78,7 +78,7 @@ final class CallTable {
         }
 
         /** Returns true if Redis 7.2 does not have the command or option. */
-        boolean foreign() {
+        boolean isUnsupported() {
             return marks.stream().anyMatch(mark -> mark.startsWith(">") || mark.startsWith("<"));
         }
     }
@@ -112,7 +112,7 @@ final class CallTable {
         String[] halves = line.split(" : ", 2);
         String[] head = halves[0].strip().split(" +");
         String[] arrow = (halves.length == 1 ? "" : halves[1]).split("<-", 2);
-        String[] stroke = arrow[0].split(" / ", 2);
+        String[] slash = arrow[0].split(" / ", 2);
         List<List<String>> before = new ArrayList<>(preparations.get(heading));
         if (arrow.length == 2) {
             before.addAll(commands(arrow[1]));
@@ -120,7 +120,7 @@ final class CallTable {
         Set<String> marks = new LinkedHashSet<>(Arrays.asList(head).subList(1, head.length));
         String name = heading + "." + head[0];
         Line old = lines.put(
-                name, new Line(before, words(stroke[0]), stroke.length == 1 ? List.of() : words(stroke[1]), marks));
+                name, new Line(before, words(slash[0]), slash.length == 1 ? List.of() : words(slash[1]), marks));
         if (old != null) {
             throw new AssertionError("two lines for " + name);
         }

@@ -96,10 +96,10 @@ class JedisTypedCallsTest extends TypedCalls {
     }
 
     @Override
-    CallArguments.Makers makers() {
-        return new CallArguments.Makers()
-                .add(StreamEntryID.class, line -> id(line.word()))
-                .add(GeoCoordinate.class, line -> new GeoCoordinate(line.number(), line.number()))
+    CallArguments.Factories factories() {
+        return new CallArguments.Factories()
+                .add(StreamEntryID.class, line -> id(line.nextWord()))
+                .add(GeoCoordinate.class, line -> new GeoCoordinate(line.nextNumber(), line.nextNumber()))
                 .add(GeoUnit.class, line -> GeoUnit.KM)
                 .add(HashImport.class, line -> HashImport.of("f1"))
                 .add(CompareCondition.class, line -> CompareCondition.valueEq("10"))
@@ -120,7 +120,7 @@ class JedisTypedCallsTest extends TypedCalls {
                         GeoRadiusParam.class,
                         line -> GeoRadiusParam.geoRadiusParam().count(2).sortAscending())
                 .add(GeoRadiusStoreParam.class, line -> GeoRadiusStoreParam.geoRadiusStoreParam()
-                        .store(line.word()))
+                        .store(line.nextWord()))
                 .add(GeoSearchParam.class, line -> GeoSearchParam.geoSearchParam()
                         .fromLonLat(15, 37)
                         .byBox(400, 400, GeoUnit.KM)

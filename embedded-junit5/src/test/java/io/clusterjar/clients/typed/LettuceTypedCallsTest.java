@@ -89,8 +89,8 @@ class LettuceTypedCallsTest extends TypedCalls {
     }
 
     @Override
-    CallArguments.Makers makers() {
-        CallArguments.Makers makers = new CallArguments.Makers()
+    CallArguments.Factories factories() {
+        CallArguments.Factories factories = new CallArguments.Factories()
                 .add(Range.class, line -> range(line))
                 .add(Limit.class, line -> Limit.create(0, 2))
                 .add(ScanCursor.class, line -> ScanCursor.INITIAL)
@@ -100,29 +100,31 @@ class LettuceTypedCallsTest extends TypedCalls {
                 .add(CompareCondition.class, line -> CompareCondition.valueEq("10"))
                 .add(HashImport.class, line -> HashImport.of("f1"))
                 .add(RestoreArgs.class, line -> RestoreArgs.Builder.ttl(0).replace())
-                .add(MigrateArgs.class, line -> MigrateArgs.Builder.copy().key(line.word()));
-        strings(makers);
-        collections(makers);
-        streams(makers);
-        geo(makers);
-        return makers;
+                .add(MigrateArgs.class, line -> MigrateArgs.Builder.copy().key(line.nextWord()));
+        strings(factories);
+        collections(factories);
+        streams(factories);
+        geo(factories);
+        return factories;
     }
 
     @SuppressWarnings("deprecation") // includes STRALGO, which Redis 7.2 does not have
-    private static void strings(CallArguments.Makers makers) {
-        makers.add(BitFieldArgs.class, line -> new BitFieldArgs()
+    private static void strings(CallArguments.Factories factories) {
+        factories
+                .add(BitFieldArgs.class, line -> new BitFieldArgs()
                         .get(BitFieldArgs.unsigned(8), 0)
                         .overflow(BitFieldArgs.OverflowType.SAT)
                         .incrBy(BitFieldArgs.signed(5), 100, 7))
                 .add(GetExArgs.class, line -> GetExArgs.Builder.ex(100))
-                .add(LcsArgs.class, line -> LcsArgs.Builder.keys(line.word(), line.word())
+                .add(LcsArgs.class, line -> LcsArgs.Builder.keys(line.nextWord(), line.nextWord())
                         .withIdx())
-                .add(StrAlgoArgs.class, line -> StrAlgoArgs.Builder.keys(line.word(), line.word()))
+                .add(StrAlgoArgs.class, line -> StrAlgoArgs.Builder.keys(line.nextWord(), line.nextWord()))
                 .add(SetArgs.class, line -> SetArgs.Builder.px(100_000).xx());
     }
 
-    private static void collections(CallArguments.Makers makers) {
-        makers.add(LMoveArgs.class, line -> LMoveArgs.Builder.leftRight())
+    private static void collections(CallArguments.Factories factories) {
+        factories
+                .add(LMoveArgs.class, line -> LMoveArgs.Builder.leftRight())
                 .add(LMovemArgs.class, line -> LMovemArgs.Builder.leftRight())
                 .add(BLMovemArgs.class, line -> BLMovemArgs.Builder.leftRight())
                 .add(LMPopArgs.class, line -> LMPopArgs.Builder.left().count(2))
@@ -131,12 +133,15 @@ class LettuceTypedCallsTest extends TypedCalls {
                 .add(ZPopArgs.class, line -> ZPopArgs.Builder.min())
                 .add(ZAggregateArgs.class, line -> ZAggregateArgs.Builder.max().weights(2, 3))
                 .add(ZStoreArgs.class, line -> ZStoreArgs.Builder.max().weights(2, 3))
-                .add(ScoredValue.class, line -> ScoredValue.just(line.number(), line.word()));
+                .add(ScoredValue.class, line -> ScoredValue.just(line.nextNumber(), line.nextWord()));
     }
 
-    private static void streams(CallArguments.Makers makers) {
-        makers.add(Consumer.class, line -> Consumer.from(line.word(), line.word()))
-                .add(XReadArgs.StreamOffset.class, line -> XReadArgs.StreamOffset.from(line.word(), line.word()))
+    private static void streams(CallArguments.Factories factories) {
+        factories
+                .add(Consumer.class, line -> Consumer.from(line.nextWord(), line.nextWord()))
+                .add(
+                        XReadArgs.StreamOffset.class,
+                        line -> XReadArgs.StreamOffset.from(line.nextWord(), line.nextWord()))
                 .add(XReadArgs.class, line -> XReadArgs.Builder.count(2).block(1))
                 .add(XAddArgs.class, line -> XAddArgs.Builder.maxlen(3).id("9-1"))
                 .add(XGroupCreateArgs.class, line -> XGroupCreateArgs.Builder.mkstream())
@@ -144,29 +149,31 @@ class LettuceTypedCallsTest extends TypedCalls {
                         XClaimArgs.class,
                         line -> XClaimArgs.Builder.minIdleTime(0).idle(7).force())
                 .add(XAutoClaimArgs.class, line -> XAutoClaimArgs.Builder.xautoclaim(
-                                Consumer.from(line.word(), line.word()), 0L, line.word())
+                                Consumer.from(line.nextWord(), line.nextWord()), 0L, line.nextWord())
                         .count(5))
                 .add(
                         XPendingArgs.class,
                         line -> XPendingArgs.Builder.xpending(
-                                Consumer.from(line.word(), line.word()), Range.unbounded(), Limit.create(0, 5)))
+                                Consumer.from(line.nextWord(), line.nextWord()), Range.unbounded(), Limit.create(0, 5)))
                 .add(XTrimArgs.class, line -> XTrimArgs.Builder.minId("2-1"));
     }
 
-    private static void geo(CallArguments.Makers makers) {
-        makers.add(GeoArgs.class, line -> {
+    private static void geo(CallArguments.Factories factories) {
+        factories
+                .add(GeoArgs.class, line -> {
                     GeoArgs nearest = new GeoArgs().asc().withCount(2);
                     return line.method().equals("geosearchstore")
                             ? nearest
                             : nearest.withCoordinates().withDistance().withHash();
                 })
                 .add(GeoArgs.Unit.class, line -> GeoArgs.Unit.km)
-                .add(GeoRadiusStoreArgs.class, line -> GeoRadiusStoreArgs.Builder.store(line.word()))
-                .add(GeoSearch.GeoRef.class, line -> GeoSearch.fromMember(line.word()))
+                .add(GeoRadiusStoreArgs.class, line -> GeoRadiusStoreArgs.Builder.store(line.nextWord()))
+                .add(GeoSearch.GeoRef.class, line -> GeoSearch.fromMember(line.nextWord()))
                 .add(GeoSearch.GeoPredicate.class, line -> GeoSearch.byBox(400, 400, GeoArgs.Unit.km))
                 .add(
                         GeoValue.class,
-                        line -> GeoValue.just(GeoCoordinates.create(line.number(), line.number()), line.word()));
+                        line -> GeoValue.just(
+                                GeoCoordinates.create(line.nextNumber(), line.nextNumber()), line.nextWord()));
     }
 
     /** Returns a range of scores, ranks, stream IDs or members, according to the parameter type. */

@@ -16,7 +16,7 @@ import redis.clients.jedis.exceptions.JedisException;
 final class RedisProcess implements AutoCloseable {
     private static final int START_ATTEMPTS = 5;
     private static final int START_TIMEOUT_MS = 30_000;
-    private static final long BETWEEN_ATTEMPTS_NS = 5_000_000;
+    private static final long RETRY_DELAY_NS = 5_000_000;
 
     private final Process process;
     private final Path directory;
@@ -74,11 +74,11 @@ final class RedisProcess implements AutoCloseable {
                 .start();
         RedisProcess server = new RedisProcess(process, directory, port);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        server.awaitAnswer();
+        server.awaitReady();
         return server;
     }
 
-    private void awaitAnswer() throws IOException {
+    private void awaitReady() throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_TIMEOUT_MS);
         while (true) {
             try (Jedis client = new Jedis("127.0.0.1", port, START_TIMEOUT_MS)) {
@@ -92,7 +92,7 @@ final class RedisProcess implements AutoCloseable {
                     close();
                     throw new IOException("no answer on port=" + port, notYet);
                 }
-                LockSupport.parkNanos(BETWEEN_ATTEMPTS_NS);
+                LockSupport.parkNanos(RETRY_DELAY_NS);
             }
         }
     }

@@ -33,9 +33,9 @@ abstract class TypedCalls {
     static final int TIMEOUT_MS = 60_000;
 
     private EmbeddedCluster cluster;
-    private EmbeddedRedis alone;
-    private EmbeddedRedis sink;
-    private RedisProcess real;
+    private EmbeddedRedis standalone;
+    private EmbeddedRedis migrationTarget;
+    private RedisProcess redisServer;
 
     /** The client under test, and a direct connection to the node that owns the keys. */
     private record Target(Connected connected, Jedis direct) implements AutoCloseable {
@@ -60,25 +60,25 @@ abstract class TypedCalls {
     abstract String table();
 
     /** Returns the factories for client-specific types. */
-    abstract CallArguments.Makers makers();
+    abstract CallArguments.Factories factories();
 
     abstract Connected connect(boolean clustered, int protocol, int port);
 
     @BeforeAll
     void start() throws IOException {
         cluster = EmbeddedCluster.builder().masters(3).start();
-        alone = EmbeddedRedis.builder().start();
-        sink = EmbeddedRedis.builder().start();
-        real = RedisProcess.available() ? RedisProcess.start() : null;
+        standalone = EmbeddedRedis.builder().start();
+        migrationTarget = EmbeddedRedis.builder().start();
+        redisServer = RedisProcess.available() ? RedisProcess.start() : null;
     }
 
     @AfterAll
     void stop() throws IOException {
         cluster.close();
-        alone.close();
-        sink.close();
-        if (real != null) {
-            real.close();
+        standalone.close();
+        migrationTarget.close();
+        if (redisServer != null) {
+            redisServer.close();
         }
     }
 
@@ -86,22 +86,24 @@ abstract class TypedCalls {
     @CsvSource({"false,2", "false,3", "true,2", "true,3"})
     void shouldSucceedWithEveryMethod(boolean clustered, int protocol) {
         CallTable table = CallTable.read(table());
-        List<String> wrong = new ArrayList<>();
-        int port = clustered ? cluster.masterOf(KEY).port() : alone.port();
-        try (Target ours = target(clustered, protocol, port);
-                Target theirs = real == null ? null : target(false, protocol, real.port())) {
+        List<String> mismatches = new ArrayList<>();
+        int port = clustered ? cluster.masterOf(KEY).port() : standalone.port();
+        try (Target embedded = target(clustered, protocol, port);
+                Target reference = redisServer == null ? null : target(false, protocol, redisServer.port())) {
             for (Map.Entry<Class<?>, String> type : interfaces().entrySet()) {
                 for (Method method : methods(type.getKey())) {
                     CallTable.Line line = table.find(type.getValue(), method);
-                    String fault = line == null ? "has no line" : fault(method, line, clustered, ours, theirs);
-                    if (fault != null) {
-                        wrong.add(type.getKey().getSimpleName() + "." + CallTable.signature(method) + " " + fault);
+                    String mismatch =
+                            line == null ? "has no line" : findMismatch(method, line, clustered, embedded, reference);
+                    if (mismatch != null) {
+                        mismatches.add(
+                                type.getKey().getSimpleName() + "." + CallTable.signature(method) + " " + mismatch);
                     }
                 }
             }
         }
-        table.unused().forEach(name -> wrong.add(name + " is in the table, but no method"));
-        assertThat(wrong).isEmpty();
+        table.unused().forEach(name -> mismatches.add(name + " is in the table, but no method"));
+        assertThat(mismatches).isEmpty();
     }
 
     private Target target(boolean clustered, int protocol, int port) {
@@ -116,21 +118,22 @@ abstract class TypedCalls {
     }
 
     /** Runs a call and describes the mismatch, or returns null if there is none. */
-    private String fault(Method method, CallTable.Line line, boolean clustered, Target ours, Target theirs) {
-        Outcome outcome = run(method, line, ours);
-        if (line.foreign()) {
+    private String findMismatch(
+            Method method, CallTable.Line line, boolean clustered, Target embedded, Target reference) {
+        Outcome outcome = run(method, line, embedded);
+        if (line.isUnsupported()) {
             return outcome.unknown() ? null : "is not refused as unknown: " + outcome.text();
         }
-        if (clustered && line.aloneOnly()) {
+        if (clustered && line.standaloneOnly()) {
             return outcome.failed() ? null : "does not fail in a cluster: " + outcome.text();
         }
         if (outcome.failed()) {
             return "fails: " + outcome.text();
         }
-        if (theirs == null || line.varies() || clustered && line.ownInCluster()) {
+        if (reference == null || line.varies() || clustered && line.clientSpecificInCluster()) {
             return null;
         }
-        Outcome expected = run(method, line, theirs);
+        Outcome expected = run(method, line, reference);
         if (expected.failed() && line.isNew()) {
             return null;
         }
@@ -148,17 +151,19 @@ abstract class TypedCalls {
 
     private Outcome run(Method method, CallTable.Line line, Target target) {
         target.direct().flushAll();
-        sink.client().execute("FLUSHALL");
+        migrationTarget.client().execute("FLUSHALL");
         List<String> numbers = new ArrayList<>(line.numbers());
-        numbers.replaceAll(number -> number.equals("PORT") ? Integer.toString(sink.port()) : number);
+        numbers.replaceAll(number -> number.equals("PORT") ? Integer.toString(migrationTarget.port()) : number);
         try {
             line.before().forEach(command -> send(target.direct(), command));
             List<String> words = new ArrayList<>(line.words());
             words.replaceAll(word -> word.equals("HOST") ? "127.0.0.1" : word.equals("DUMP") ? dump(target) : word);
-            CallArguments arguments = new CallArguments(makers(), method, words, numbers);
-            Object result = CallArguments.call(target.client(), method, arguments.all());
+            CallArguments arguments = new CallArguments(factories(), method, words, numbers);
+            Object result = CallArguments.call(target.client(), method, arguments.build());
             return new Outcome(
-                    Shown.of(List.of(arguments.heard(), Stream.of(result).toList()), line.unordered()), false);
+                    ResultFormatter.format(
+                            List.of(arguments.received(), Stream.of(result).toList()), line.unordered()),
+                    false);
         } catch (Throwable failure) {
             return new Outcome(failure.toString(), true);
         }

@@ -33,9 +33,9 @@ public final class AofBesideRedis {
         Map<String, RedisProcesses> servers = new LinkedHashMap<>();
         Map<String, Integer> ports = new LinkedHashMap<>();
         try {
-            RedisProcesses ours = new RedisProcesses();
-            servers.put("clusterjar", ours);
-            ports.put("clusterjar", ours.startOurs("--directory", "."));
+            RedisProcesses embedded = new RedisProcesses();
+            servers.put("clusterjar", embedded);
+            ports.put("clusterjar", embedded.startEmbedded("--directory", "."));
             RedisProcesses redis = new RedisProcesses();
             servers.put("redis-server", redis);
             ports.put("redis-server", redis.start("redis-server", "--enable-debug-command", "yes"));
@@ -52,7 +52,7 @@ public final class AofBesideRedis {
             System.out.println();
             for (String policy : List.of("off", "everysec", "always")) {
                 for (int port : ports.values()) {
-                    log(port, policy);
+                    configureAof(port, policy);
                 }
                 for (int pipeline : new int[] {16, 1}) {
                     int requests = policy.equals("always") || pipeline == 1 ? keys / 10 : keys;
@@ -64,8 +64,8 @@ public final class AofBesideRedis {
                 }
             }
             for (int port : ports.values()) {
-                log(port, "everysec");
-                new RedisBenchmark("set", List.of(), 16, 3 * keys, range(keys)).theirs(redis, port);
+                configureAof(port, "everysec");
+                new RedisBenchmark("set", List.of(), 16, 3 * keys, range(keys)).runProcess(redis, port);
             }
             time("AOF load, s", ports, port -> cli(port, "DEBUG", "LOADAOF"));
             time("rewriting, s", ports, port -> {
@@ -84,7 +84,7 @@ public final class AofBesideRedis {
         return List.of("-r", "" + keys);
     }
 
-    private static void log(int port, String policy) throws IOException, InterruptedException {
+    private static void configureAof(int port, String policy) throws IOException, InterruptedException {
         cli(port, "CONFIG", "SET", "appendonly", policy.equals("off") ? "no" : "yes");
         if (!policy.equals("off")) {
             cli(port, "CONFIG", "SET", "appendfsync", policy);
@@ -100,9 +100,9 @@ public final class AofBesideRedis {
         }
     }
 
-    private static String cli(int port, String... words) throws IOException, InterruptedException {
+    private static String cli(int port, String... args) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("redis-cli", "-e", "-p", "" + port));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         return RedisProcesses.run(command.toArray(String[]::new));
     }
 
@@ -112,7 +112,7 @@ public final class AofBesideRedis {
         Map<String, List<Result>> results = new LinkedHashMap<>();
         for (int round = 0; round <= ROUNDS; round++) {
             for (Map.Entry<String, RedisProcesses> server : servers.entrySet()) {
-                Result result = test.theirs(server.getValue(), ports.getOrDefault(server.getKey(), 0));
+                Result result = test.runProcess(server.getValue(), ports.getOrDefault(server.getKey(), 0));
                 if (round > 0) { // round 0 is the warm-up
                     results.computeIfAbsent(server.getKey(), name -> new ArrayList<>())
                             .add(result);
@@ -124,16 +124,16 @@ public final class AofBesideRedis {
         System.out.println();
     }
 
-    private interface Deed {
-        void to(int port) throws IOException, InterruptedException;
+    private interface ServerAction {
+        void run(int port) throws IOException, InterruptedException;
     }
 
-    private static void time(String what, Map<String, Integer> ports, Deed deed)
+    private static void time(String what, Map<String, Integer> ports, ServerAction action)
             throws IOException, InterruptedException {
         System.out.printf(Locale.ROOT, "%-24s", what);
         for (int port : ports.values()) {
             long beganNs = System.nanoTime();
-            deed.to(port);
+            action.run(port);
             System.out.printf(Locale.ROOT, "%16.2f", (System.nanoTime() - beganNs) / NANOS_PER_SECOND);
         }
         System.out.println();

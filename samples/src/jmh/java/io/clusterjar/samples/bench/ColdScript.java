@@ -15,7 +15,7 @@ public final class ColdScript {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().name("cold").start()) {
             ColdStart.write(redis.initialMaster().socketAddress(), "k");
             long startNs = System.nanoTime();
-            String answer = ColdStart.ask(redis.initialMaster().socketAddress(), REQUEST);
+            String answer = ColdStart.send(redis.initialMaster().socketAddress(), REQUEST);
             System.out.println((System.nanoTime() - startNs) / 1e6);
             if (!answer.equals(":1")) {
                 throw new IllegalStateException("Unexpected script reply: " + answer);

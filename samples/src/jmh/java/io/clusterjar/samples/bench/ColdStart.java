@@ -20,16 +20,16 @@ public final class ColdStart {
 
     /** Sets a key over a new connection and returns the reply line. */
     static String write(InetSocketAddress node, String key) throws IOException {
-        return ask(node, "SET " + key + " v");
+        return send(node, "SET " + key + " v");
     }
 
     /** Sends an inline command over a new connection and returns the reply line. */
-    static String ask(InetSocketAddress node, String request) throws IOException {
+    static String send(InetSocketAddress node, String request) throws IOException {
         try (Socket socket = new Socket(node.getAddress(), node.getPort())) {
             socket.getOutputStream().write((request + "\r\n").getBytes(StandardCharsets.US_ASCII));
-            byte[] answer = new byte[256];
-            int length = socket.getInputStream().read(answer);
-            return new String(answer, 0, Math.max(0, length), StandardCharsets.US_ASCII).strip();
+            byte[] reply = new byte[256];
+            int length = socket.getInputStream().read(reply);
+            return new String(reply, 0, Math.max(0, length), StandardCharsets.US_ASCII).strip();
         }
     }
 }

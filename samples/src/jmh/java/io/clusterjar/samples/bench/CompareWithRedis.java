@@ -54,7 +54,7 @@ public final class CompareWithRedis {
         all.start();
         all.advance();
         all.idle();
-        all.leftovers();
+        all.leaks();
         all.client();
         if (installed) {
             all.benchmark(1, 200_000);
@@ -79,10 +79,10 @@ public final class CompareWithRedis {
                 long startNs = System.nanoTime();
                 old.crash();
                 ClusterNode next = cluster.await().fastForward().masterOf("k").isNot(old);
-                String answer = ColdStart.write(next.socketAddress(), "k");
+                String reply = ColdStart.write(next.socketAddress(), "k");
                 waits[i] = (System.nanoTime() - startNs) / NS_PER_MS;
-                if (!answer.equals("+OK")) {
-                    throw new IllegalStateException("Unexpected reply from the new master: " + answer);
+                if (!reply.equals("+OK")) {
+                    throw new IllegalStateException("Unexpected reply from the new master: " + reply);
                 }
                 old.restart();
                 cluster.await().fastForward().converged();
@@ -112,12 +112,16 @@ public final class CompareWithRedis {
                 cluster.await().clusterOk();
             }
         }
-        double ours = median(waits, STARTS / 2);
+        double embedded = median(waits, STARTS / 2);
         if (withRedis) {
-            double theirs = createRealCluster();
-            row("start of 3+3, warm JVM", ms(ours), ms(theirs), text("%.0f times; < 30 ms", theirs / ours));
+            double reference = createRealCluster();
+            row(
+                    "start of 3+3, warm JVM",
+                    ms(embedded),
+                    ms(reference),
+                    text("%.0f times; < 30 ms", reference / embedded));
         } else {
-            row("start of 3+3, warm JVM", ms(ours), "", "< 30 ms");
+            row("start of 3+3, warm JVM", ms(embedded), "", "< 30 ms");
         }
     }
 
@@ -128,7 +132,7 @@ public final class CompareWithRedis {
                 redis.start(true);
             }
             redis.awaitPongs();
-            redis.join();
+            redis.createCluster();
             return (System.nanoTime() - startNs) / NS_PER_MS;
         }
     }
@@ -161,7 +165,7 @@ public final class CompareWithRedis {
         }
     }
 
-    private void leftovers() throws IOException {
+    private void leaks() throws IOException {
         List<Integer> ports = new ArrayList<>();
         long files = openFiles();
         try (EmbeddedCluster cluster = cluster()) {
@@ -199,23 +203,22 @@ public final class CompareWithRedis {
         }
     }
 
-
     private void benchmark(int pipeline, int requests) throws IOException, InterruptedException {
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().name("bench").start();
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().name("bench").start();
                 RedisProcesses redis = new RedisProcesses()) {
-            int theirs = redis.start(false);
+            int reference = redis.start(false);
             redis.awaitPongs();
             List<RedisBenchmark> tests = List.of(
                     new RedisBenchmark("set", pipeline, requests), new RedisBenchmark("get", pipeline, requests));
             for (RedisBenchmark test : tests) {
-                test.ours(ours.port()); // JIT warm-up
+                test.runEmbedded(embedded.port()); // JIT warm-up
             }
             for (RedisBenchmark test : tests) {
                 List<Result> own = new ArrayList<>();
                 List<Result> real = new ArrayList<>();
                 for (int i = 0; i < ROUNDS; i++) {
-                    real.add(test.theirs(redis, theirs));
-                    own.add(test.ours(ours.port()));
+                    real.add(test.runProcess(redis, reference));
+                    own.add(test.runEmbedded(embedded.port()));
                 }
                 row(
                         RedisBenchmark.TITLE + pipeline + " " + test.test(),
@@ -232,7 +235,6 @@ public final class CompareWithRedis {
                 Result.median(results, Result::rate) / 1e3, Result.median(results, Result::cpuUs));
     }
 
-
     private static double median(double[] values, int from) {
         double[] sorted = Arrays.copyOfRange(values, from, values.length);
         Arrays.sort(sorted);
@@ -247,7 +249,7 @@ public final class CompareWithRedis {
         return String.format(Locale.ROOT, format, values);
     }
 
-    private static void row(String what, String ours, String theirs, String note) {
-        System.out.printf(Locale.ROOT, "%-38s %-28s %-28s %s%n", what, ours, theirs, note);
+    private static void row(String what, String embedded, String reference, String note) {
+        System.out.printf(Locale.ROOT, "%-38s %-28s %-28s %s%n", what, embedded, reference, note);
     }
 }

@@ -18,7 +18,7 @@ import java.util.Random;
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.EvictionBesideRedis}
  */
 public final class EvictionBesideRedis {
-    private static final int ROOM = 100_000;
+    private static final int CAPACITY = 100_000;
     private static final int KEYS = 300_000;
     private static final int REQUESTS = 3_000_000;
     private static final int PIPELINE = 200;
@@ -33,12 +33,12 @@ public final class EvictionBesideRedis {
         }
         System.out.printf(Locale.ROOT, "%-16s%14s%16s%n", "hit rate, %", "clusterjar", "redis-server");
         for (String policy : new String[] {"allkeys-lru", "allkeys-lfu", "allkeys-random"}) {
-            try (RedisProcesses ours = new RedisProcesses();
-                    RedisProcesses theirs = new RedisProcesses()) {
-                int own = ours.startOurs();
-                int other = theirs.start("redis-server");
-                ours.awaitPongs();
-                theirs.awaitPongs();
+            try (RedisProcesses embedded = new RedisProcesses();
+                    RedisProcesses reference = new RedisProcesses()) {
+                int own = embedded.startEmbedded();
+                int other = reference.start("redis-server");
+                embedded.awaitPongs();
+                reference.awaitPongs();
                 System.out.printf(
                         Locale.ROOT, "%-16s%14.1f%16.1f%n", policy, 100 * hits(own, policy), 100 * hits(other, policy));
             }
@@ -49,7 +49,7 @@ public final class EvictionBesideRedis {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
                 OutputStream out = new BufferedOutputStream(socket.getOutputStream(), 1 << 16);
                 InputStream in = new BufferedInputStream(socket.getInputStream(), 1 << 16)) {
-            for (int i = 0; i < ROOM; i += PIPELINE) {
+            for (int i = 0; i < CAPACITY; i += PIPELINE) {
                 for (int n = i; n < i + PIPELINE; n++) {
                     write(out, "SET", "key:" + n, VALUE);
                 }
@@ -63,14 +63,14 @@ public final class EvictionBesideRedis {
             String used = info.substring(at, info.indexOf('\n', at)).strip();
             RedisProcesses.run(
                     "redis-cli", "-p", "" + port, "CONFIG", "SET", "maxmemory-policy", policy, "maxmemory", used);
-            return play(out, in);
+            return runWorkload(out, in);
         }
     }
 
-    private static double play(OutputStream out, InputStream in) throws IOException {
+    private static double runWorkload(OutputStream out, InputStream in) throws IOException {
         Random random = new Random(1);
         long hits = 0;
-        long asked = 0;
+        long lookups = 0;
         int[] keys = new int[PIPELINE];
         for (int i = 0; i < REQUESTS; i += PIPELINE) {
             for (int n = 0; n < PIPELINE; n++) {
@@ -87,7 +87,7 @@ public final class EvictionBesideRedis {
             }
             if (i >= REQUESTS / 2) {
                 hits += PIPELINE - missing;
-                asked += PIPELINE;
+                lookups += PIPELINE;
             }
             for (int n = 0; n < PIPELINE; n++) {
                 if (!found[n]) {
@@ -99,17 +99,13 @@ public final class EvictionBesideRedis {
                 isFound(in);
             }
         }
-        return (double) hits / asked;
+        return (double) hits / lookups;
     }
 
-    private static void write(OutputStream out, String... words) throws IOException {
-        StringBuilder request = new StringBuilder("*" + words.length + "\r\n");
-        for (String word : words) {
-            request.append('$')
-                    .append(word.length())
-                    .append("\r\n")
-                    .append(word)
-                    .append("\r\n");
+    private static void write(OutputStream out, String... args) throws IOException {
+        StringBuilder request = new StringBuilder("*" + args.length + "\r\n");
+        for (String arg : args) {
+            request.append('$').append(arg.length()).append("\r\n").append(arg).append("\r\n");
         }
         out.write(request.toString().getBytes(StandardCharsets.ISO_8859_1));
     }

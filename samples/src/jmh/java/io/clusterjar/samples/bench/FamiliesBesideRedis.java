@@ -26,7 +26,7 @@ public final class FamiliesBesideRedis {
     private static final int LONG_TESTS_PART = 5;
     private static final int ROUNDS = 3;
     private static final int WARM_UP = 3;
-    private static final int REQUESTS_ALONE = 20_000;
+    private static final int REQUESTS_UNPIPELINED = 20_000;
     private static final int REQUESTS_PIPELINED = 100_000;
     private static final int PIPELINE = 16;
     private static final double LOWEST = 0.7;
@@ -47,7 +47,7 @@ public final class FamiliesBesideRedis {
         double scale = args.length > 0 ? Double.parseDouble(args[0]) : 1;
         FamiliesBesideRedis all =
                 new FamiliesBesideRedis(scale, List.of((args.length > 1 ? args[1] : TESTS).split(",")));
-        all.compare(1, REQUESTS_ALONE);
+        all.compare(1, REQUESTS_UNPIPELINED);
         all.compare(PIPELINE, REQUESTS_PIPELINED);
     }
 
@@ -61,36 +61,36 @@ public final class FamiliesBesideRedis {
                 "rate",
                 "CPU",
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().name("bench").start();
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().name("bench").start();
                 RedisProcesses redis = new RedisProcesses()) {
-            int theirs = redis.start(false);
+            int reference = redis.start(false);
             redis.awaitPongs();
             for (String name : tests) {
                 RedisBenchmark test = new RedisBenchmark(name, pipeline, count(name, requests));
                 for (int i = 0; i < WARM_UP; i++) {
-                    test.ours(ours.port());
+                    test.runEmbedded(embedded.port());
                 }
                 List<Result> own = new ArrayList<>();
                 List<Result> real = new ArrayList<>();
                 for (int i = 0; i < ROUNDS; i++) {
-                    real.add(test.theirs(redis, theirs));
-                    own.add(test.ours(ours.port()));
+                    real.add(test.runProcess(redis, reference));
+                    own.add(test.runEmbedded(embedded.port()));
                 }
                 print(name, own, real);
             }
         }
     }
 
-    private static void print(String test, List<Result> ours, List<Result> theirs) {
-        double rate = Result.ratio(ours, theirs, Result::rate);
+    private static void print(String test, List<Result> embedded, List<Result> reference) {
+        double rate = Result.ratio(embedded, reference, Result::rate);
         System.out.printf(
                 Locale.ROOT,
                 "%-28s %22s %22s %8.2f %8.2f%s%n",
                 test,
-                text(ours),
-                text(theirs),
+                text(embedded),
+                text(reference),
                 rate,
-                Result.ratio(theirs, ours, Result::cpuUs),
+                Result.ratio(reference, embedded, Result::cpuUs),
                 rate < LOWEST ? "   below " + LOWEST : "");
     }
 

@@ -61,7 +61,7 @@ public class FamilyBenchmark {
     })
     public String request = "PING";
 
-    private String[] words = {};
+    private String[] args = {};
 
     /** Starts and populates the node. */
     @Setup(Level.Trial)
@@ -79,7 +79,7 @@ public class FamilyBenchmark {
             opened.execute("XADD", "stream", "*", "f", elements[i]);
         }
         opened.set("string", "value");
-        words = request.equals("SET %") ? new String[] {"SET", "%", "value"} : request.split(" ");
+        args = request.equals("SET %") ? new String[] {"SET", "%", "value"} : request.split(" ");
         redis = started;
         client = opened;
     }
@@ -103,7 +103,7 @@ public class FamilyBenchmark {
             throw new IllegalStateException("not started");
         }
         next = next + 1 & ELEMENTS - 1;
-        String[] line = words.clone();
+        String[] line = args.clone();
         for (int i = 1; i < line.length; i++) {
             if (line[i].equals("%")) {
                 line[i] = elements[next];

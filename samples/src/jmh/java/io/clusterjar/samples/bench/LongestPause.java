@@ -53,12 +53,12 @@ public final class LongestPause {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().name("pause").start()) {
             ClusterNode node = redis.node(0);
             RedisBenchmark write = new RedisBenchmark("set", List.of(), 16, requests, List.of("-r", "" + keys));
-            write.ours(redis.port());
+            write.runEmbedded(redis.port());
             long growingMs = longestMs.getAndSet(0);
             long growing = collections.getAndSet(0);
             node.execute("CONFIG", "SET", "slowlog-log-slower-than", "2000");
             node.execute("SLOWLOG", "RESET");
-            write.ours(redis.port());
+            write.runEmbedded(redis.port());
             System.out.printf(
                     Locale.ROOT,
                     "%s keys; longest GC pause while loading %d ms (of %d), afterwards %d ms (of %d);"
@@ -73,16 +73,16 @@ public final class LongestPause {
             node.execute("FLUSHALL");
             System.out.printf(Locale.ROOT, "FLUSHALL %.2f ms%n", (System.nanoTime() - beganNs) / 1e6);
         }
-        try (Turns turns = new Turns()) {
-            turns.run("warm-up", WARM_UP, i -> turns.client.set("w" + i, "v"));
-            turns.client.execute("FLUSHALL");
+        try (CpuMeter meter = new CpuMeter()) {
+            meter.run("warm-up", WARM_UP, i -> meter.client.set("w" + i, "v"));
+            meter.client.execute("FLUSHALL");
             SplittableRandom random = new SplittableRandom(1);
-            turns.run("growing", keys, i -> turns.client.set("key:" + i, "value"));
-            turns.run(
+            meter.run("growing", keys, i -> meter.client.set("key:" + i, "value"));
+            meter.run(
                     "overwritten",
                     keys,
-                    i -> turns.client.set("key:" + random.nextInt(keys), "x".repeat(random.nextInt(64))));
-            turns.run("deleted", keys, i -> turns.client.del("key:" + i));
+                    i -> meter.client.set("key:" + random.nextInt(keys), "x".repeat(random.nextInt(64))));
+            meter.run("deleted", keys, i -> meter.client.del("key:" + i));
         }
     }
 
@@ -90,7 +90,7 @@ public final class LongestPause {
      * Measures the CPU time of both the event loop and the caller, because in-process commands often run on the
      * caller's thread.
      */
-    private static final class Turns implements AutoCloseable {
+    private static final class CpuMeter implements AutoCloseable {
         private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         private final EmbeddedRedis redis = EmbeddedRedis.builder().start();
         private final long loop = LoopThreads.all().stream()

@@ -19,8 +19,8 @@ import java.util.Map;
 public final class ManyKeysBesideRedis {
     private static final int MILLION = 1_000_000;
     private static final int ROUNDS = 3;
-    private static final int ALONE = 100_000;
-    private static final int FILLING = 16;
+    private static final int REQUESTS_UNPIPELINED = 100_000;
+    private static final int POPULATE_PIPELINE = 16;
 
     private static final Map<String, List<String>> TESTS = tests();
 
@@ -46,7 +46,7 @@ public final class ManyKeysBesideRedis {
         try {
             List<Integer> ports = new ArrayList<>();
             servers.put("clusterjar", new RedisProcesses());
-            ports.add(servers.get("clusterjar").startOurs());
+            ports.add(servers.get("clusterjar").startEmbedded());
             servers.put("redis-server", new RedisProcesses());
             ports.add(servers.get("redis-server").start("redis-server"));
             if (args.length > 1) {
@@ -64,10 +64,10 @@ public final class ManyKeysBesideRedis {
                     if (args.length > 3 && !test.getKey().equals(args[3])) {
                         continue;
                     }
-                    int requests = pipeline == 1 ? ALONE : keys;
+                    int requests = pipeline == 1 ? REQUESTS_UNPIPELINED : keys;
                     List<String> range = List.of("-r", "" + keys);
                     compare(
-                            new RedisBenchmark(test.getKey(), test.getValue(), FILLING, keys, range),
+                            new RedisBenchmark(test.getKey(), test.getValue(), POPULATE_PIPELINE, keys, range),
                             new RedisBenchmark(test.getKey(), test.getValue(), pipeline, requests, range),
                             List.copyOf(servers.values()),
                             ports);
@@ -86,11 +86,11 @@ public final class ManyKeysBesideRedis {
         List<List<Result>> results = new ArrayList<>();
         for (int i = 0; i < servers.size(); i++) {
             results.add(new ArrayList<>());
-            filling.theirs(servers.get(i), ports.get(i));
+            filling.runProcess(servers.get(i), ports.get(i));
         }
         for (int round = 0; round < ROUNDS; round++) {
             for (int i = 0; i < servers.size(); i++) {
-                results.get(i).add(test.theirs(servers.get(i), ports.get(i)));
+                results.get(i).add(test.runProcess(servers.get(i), ports.get(i)));
             }
         }
         System.out.printf(Locale.ROOT, "%-24s", test.test() + " -P " + test.pipeline());

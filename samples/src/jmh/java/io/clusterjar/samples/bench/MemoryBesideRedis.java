@@ -27,24 +27,24 @@ public final class MemoryBesideRedis {
 
     /** A data set, built by requests that each add one key or element. */
     private enum Data {
-        STRINGS("1 M strings, keys of 16, values of 20 bytes", MILLION, i -> words("SET", key(i), value(i))),
-        COUNTERS("1 M counters, keys of 16 bytes", MILLION, i -> words("SET", key(i), "" + (MILLION + i))),
-        EXPIRING("1 M strings with a TTL", MILLION, i -> words("SET", key(i), value(i), "EX", "100000")),
+        STRINGS("1 M strings, keys of 16, values of 20 bytes", MILLION, i -> encode("SET", key(i), value(i))),
+        COUNTERS("1 M counters, keys of 16 bytes", MILLION, i -> encode("SET", key(i), "" + (MILLION + i))),
+        EXPIRING("1 M strings with a TTL", MILLION, i -> encode("SET", key(i), value(i), "EX", "100000")),
         HASH(
                 "a hash of 1 M fields, 13 and 10 bytes",
                 MILLION,
-                i -> words("HSET", "h", "field:" + digits(i), digits(i) + "abc")),
+                i -> encode("HSET", "h", "field:" + digits(i), digits(i) + "abc")),
         SMALL_HASHES("100 k hashes of 10 fields, 7 and 7 bytes", MILLION / FIELDS, MemoryBesideRedis::smallHash),
-        SET("a set of 1 M members of 14 bytes", MILLION, i -> words("SADD", "s", "member:" + digits(i))),
+        SET("a set of 1 M members of 14 bytes", MILLION, i -> encode("SADD", "s", "member:" + digits(i))),
         SORTED_SET(
                 "a sorted set of 1 M members of 14 bytes",
                 MILLION,
-                i -> words("ZADD", "z", "" + i * 7919 % MILLION, "member:" + digits(i))),
-        LIST("a list of 1 M elements of 20 bytes", MILLION, i -> words("RPUSH", "l", value(i))),
+                i -> encode("ZADD", "z", "" + i * 7919 % MILLION, "member:" + digits(i))),
+        LIST("a list of 1 M elements of 20 bytes", MILLION, i -> encode("RPUSH", "l", value(i))),
         STREAM(
                 "a stream of 1 M entries of 2 fields",
                 MILLION,
-                i -> words("XADD", "x", "*", "sensor", digits(i), "value", "20.5"));
+                i -> encode("XADD", "x", "*", "sensor", digits(i), "value", "20.5"));
 
         private final String title;
         private final int count;
@@ -63,13 +63,14 @@ public final class MemoryBesideRedis {
         System.out.printf(
                 Locale.ROOT, "%-44s %12s %14s %8s%n", "bytes per item", "clusterjar", "redis-server", "ratio");
         for (Data data : args.length == 0 ? Data.values() : new Data[] {Data.valueOf(args[0])}) {
-            double ours = ours(data) / data.count;
-            double theirs = installed ? theirs(data) / data.count : Double.NaN;
-            System.out.printf(Locale.ROOT, "%-44s %12.1f %14.1f %8.2f%n", data.title, ours, theirs, ours / theirs);
+            double embedded = embeddedBytes(data) / data.count;
+            double reference = installed ? redisServerBytes(data) / data.count : Double.NaN;
+            System.out.printf(
+                    Locale.ROOT, "%-44s %12.1f %14.1f %8.2f%n", data.title, embedded, reference, embedded / reference);
         }
     }
 
-    private static double ours(Data data) throws IOException, InterruptedException {
+    private static double embeddedBytes(Data data) throws IOException, InterruptedException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().name("memory").start()) {
             long before = UsedHeap.usedBytes();
             load(redis.port(), data);
@@ -77,7 +78,7 @@ public final class MemoryBesideRedis {
         }
     }
 
-    private static double theirs(Data data) throws IOException, InterruptedException {
+    private static double redisServerBytes(Data data) throws IOException, InterruptedException {
         try (RedisProcesses redis = new RedisProcesses()) {
             int port = redis.start(false);
             redis.awaitPongs();
@@ -126,24 +127,20 @@ public final class MemoryBesideRedis {
     }
 
     private static String smallHash(int i) {
-        String[] words = new String[2 + 2 * FIELDS];
-        words[0] = "HSET";
-        words[1] = key(i);
+        String[] args = new String[2 + 2 * FIELDS];
+        args[0] = "HSET";
+        args[1] = key(i);
         for (int n = 0; n < FIELDS; n++) {
-            words[2 + 2 * n] = "field:" + n;
-            words[3 + 2 * n] = "value:" + n;
+            args[2 + 2 * n] = "field:" + n;
+            args[3 + 2 * n] = "value:" + n;
         }
-        return words(words);
+        return encode(args);
     }
 
-    private static String words(String... words) {
-        StringBuilder request = new StringBuilder("*").append(words.length).append("\r\n");
-        for (String word : words) {
-            request.append('$')
-                    .append(word.length())
-                    .append("\r\n")
-                    .append(word)
-                    .append("\r\n");
+    private static String encode(String... args) {
+        StringBuilder request = new StringBuilder("*").append(args.length).append("\r\n");
+        for (String arg : args) {
+            request.append('$').append(arg.length()).append("\r\n").append(arg).append("\r\n");
         }
         return request.toString();
     }

@@ -22,7 +22,7 @@ public final class MigrateBesideRedis {
     private static final int KEYS = 1_000_000;
     private static final int PIPELINE = 500;
     /** The default batch size of redis-cli, and a larger one. */
-    private static final int[] KEYS_AT_ONCE = {10, 100};
+    private static final int[] BATCH_SIZES = {10, 100};
 
     private static final int KINDS = 10;
 
@@ -35,32 +35,32 @@ public final class MigrateBesideRedis {
         }
         int keys = args.length > 0 ? Integer.parseInt(args[0]) : KEYS;
         System.out.printf(Locale.ROOT, "%-24s%14s%16s%n", "keys/s", "clusterjar", "redis-server");
-        for (int atOnce : KEYS_AT_ONCE) {
+        for (int batchSize : BATCH_SIZES) {
             System.out.printf(
                     Locale.ROOT,
                     "%-24s%14.0f%16.0f%n",
-                    atOnce + " keys per command",
-                    rate(true, keys, atOnce),
-                    rate(false, keys, atOnce));
+                    batchSize + " keys per command",
+                    rate(true, keys, batchSize),
+                    rate(false, keys, batchSize));
         }
     }
 
-    private static double rate(boolean ours, int keys, int atOnce) throws IOException, InterruptedException {
+    private static double rate(boolean embedded, int keys, int batchSize) throws IOException, InterruptedException {
         try (RedisProcesses nodes = new RedisProcesses()) {
-            int source = ours ? nodes.startOurs() : nodes.start("redis-server");
-            int target = ours ? nodes.startOurs() : nodes.start("redis-server");
+            int source = embedded ? nodes.startEmbedded() : nodes.start("redis-server");
+            int target = embedded ? nodes.startEmbedded() : nodes.start("redis-server");
             nodes.awaitPongs();
             try (Connection from = new Connection(source);
                     Connection to = new Connection(target)) {
                 fill(from, keys);
                 long beginNs = System.nanoTime();
-                for (int first = 0; first < keys; first += atOnce) {
-                    List<String> words = new ArrayList<>(
+                for (int first = 0; first < keys; first += batchSize) {
+                    List<String> args = new ArrayList<>(
                             List.of("MIGRATE", "127.0.0.1", Integer.toString(target), "", "0", "60000", "KEYS"));
-                    for (int key = first; key < Math.min(keys, first + atOnce); key++) {
-                        words.add("key:" + key);
+                    for (int key = first; key < Math.min(keys, first + batchSize); key++) {
+                        args.add("key:" + key);
                     }
-                    from.send(words.toArray(String[]::new));
+                    from.send(args.toArray(String[]::new));
                     from.expect("+OK");
                 }
                 double seconds = (System.nanoTime() - beginNs) / 1e9;
@@ -107,17 +107,17 @@ public final class MigrateBesideRedis {
             in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
         }
 
-        void write(String... words) throws IOException {
-            StringBuilder request = new StringBuilder("*" + words.length + "\r\n");
-            for (String word : words) {
-                request.append('$').append(word.length()).append("\r\n");
-                request.append(word).append("\r\n");
+        void write(String... args) throws IOException {
+            StringBuilder request = new StringBuilder("*" + args.length + "\r\n");
+            for (String arg : args) {
+                request.append('$').append(arg.length()).append("\r\n");
+                request.append(arg).append("\r\n");
             }
             out.write(request.toString().getBytes(StandardCharsets.ISO_8859_1));
         }
 
-        void send(String... words) throws IOException {
-            write(words);
+        void send(String... args) throws IOException {
+            write(args);
             out.flush();
         }
 
@@ -130,10 +130,10 @@ public final class MigrateBesideRedis {
             return line.startsWith("$") ? line() : line;
         }
 
-        void expect(String wanted) throws IOException {
+        void expect(String expected) throws IOException {
             String reply = read();
-            if (!reply.equals(wanted)) {
-                throw new IOException("reply=" + reply + ", expected " + wanted);
+            if (!reply.equals(expected)) {
+                throw new IOException("reply=" + reply + ", expected " + expected);
             }
         }
 

@@ -1,8 +1,8 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.protocol.Args;
-import io.clusterjar.protocol.ProtocolError;
 import io.clusterjar.protocol.RequestParser;
+import io.clusterjar.protocol.RespProtocolException;
 import io.clusterjar.protocol.RespWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -37,14 +37,14 @@ public class ProtocolBenchmark {
     /** Parses 16 pipelined requests. */
     @Benchmark
     @OperationsPerInvocation(PIPELINE)
-    public int parse() throws ProtocolError {
+    public int parse() throws RespProtocolException {
         parser.feed(requests, 0, requests.length);
-        int words = 0;
+        int argCount = 0;
         for (Args args = parser.next(); args != null; args = parser.next()) {
-            words += args.count();
+            argCount += args.count();
         }
-        parser.keepRest();
-        return words;
+        parser.retainUnread();
+        return argCount;
     }
 
     /** Encodes 16 replies. */

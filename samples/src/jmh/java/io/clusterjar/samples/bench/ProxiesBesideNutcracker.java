@@ -28,16 +28,17 @@ public final class ProxiesBesideNutcracker {
             return;
         }
         try (RedisProcesses servers = new RedisProcesses();
-                RedisProcesses real = new RedisProcesses();
-                EmbeddedRedis world = EmbeddedRedis.builder().name("bench").start()) {
+                RedisProcesses nutcracker = new RedisProcesses();
+                EmbeddedRedis deployment = EmbeddedRedis.builder().name("bench").start()) {
             StringBuilder lines = new StringBuilder();
             for (int i = 0; i < SERVERS; i++) {
                 lines.append("    - 127.0.0.1:").append(servers.start(false)).append(":1\n");
             }
             servers.awaitPongs();
-            ProxyNode ours = world.proxy(Twemproxy.config(file(0, lines)).asWritten());
+            ProxyNode embedded =
+                    deployment.proxy(Twemproxy.config(file(0, lines)).asWritten());
             int port = RedisProcesses.freePort();
-            real.startNutcracker(port, file(port, lines));
+            nutcracker.startNutcracker(port, file(port, lines));
             System.out.printf(
                     Locale.ROOT,
                     "%-38s %-28s %-28s %s%n",
@@ -45,8 +46,8 @@ public final class ProxiesBesideNutcracker {
                     "clusterjar",
                     "nutcracker",
                     "rate ratio, CPU ratio");
-            compare(1, 100_000, ours, real, port);
-            compare(16, 500_000, ours, real, port);
+            compare(1, 100_000, embedded, nutcracker, port);
+            compare(16, 500_000, embedded, nutcracker, port);
         }
     }
 
@@ -54,27 +55,27 @@ public final class ProxiesBesideNutcracker {
         return "pool:\n  listen: 127.0.0.1:" + port + "\n  redis: true\n  servers:\n" + servers;
     }
 
-    private static void compare(int pipeline, int requests, ProxyNode ours, RedisProcesses real, int port)
+    private static void compare(int pipeline, int requests, ProxyNode embedded, RedisProcesses nutcracker, int port)
             throws IOException, InterruptedException {
         for (String name : List.of("set", "get")) {
             RedisBenchmark test = new RedisBenchmark(name, pipeline, requests);
             for (int i = 0; i < WARM_UP; i++) {
-                test.ours(ours.port());
+                test.runEmbedded(embedded.port());
             }
             List<Result> own = new ArrayList<>();
-            List<Result> theirs = new ArrayList<>();
+            List<Result> reference = new ArrayList<>();
             for (int i = 0; i < ROUNDS; i++) {
-                theirs.add(test.theirs(real, port));
-                own.add(test.ours(ours.port()));
+                reference.add(test.runProcess(nutcracker, port));
+                own.add(test.runEmbedded(embedded.port()));
             }
             System.out.printf(
                     Locale.ROOT,
                     "%-38s %-28s %-28s %.2f, %.2f%n",
                     RedisBenchmark.TITLE + pipeline + " " + name,
                     text(own),
-                    text(theirs),
-                    Result.ratio(own, theirs, Result::rate),
-                    Result.ratio(theirs, own, Result::cpuUs));
+                    text(reference),
+                    Result.ratio(own, reference, Result::rate),
+                    Result.ratio(reference, own, Result::cpuUs));
         }
     }
 

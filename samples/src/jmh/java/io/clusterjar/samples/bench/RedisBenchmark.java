@@ -39,29 +39,29 @@ record RedisBenchmark(String test, List<String> request, int pipeline, int reque
      * @param cpuUs server CPU time per request, in microseconds
      */
     record Result(double rate, double cpuUs) {
-        static double median(List<Result> results, ToDoubleFunction<Result> what) {
-            double[] sorted = results.stream().mapToDouble(what).sorted().toArray();
+        static double median(List<Result> results, ToDoubleFunction<Result> metric) {
+            double[] sorted = results.stream().mapToDouble(metric).sorted().toArray();
             return sorted[sorted.length / 2];
         }
 
         /** Returns the median of the pairwise ratios of two series that were measured alternately. */
-        static double ratio(List<Result> results, List<Result> others, ToDoubleFunction<Result> what) {
+        static double ratio(List<Result> results, List<Result> others, ToDoubleFunction<Result> metric) {
             double[] ratios = new double[results.size()];
-            Arrays.setAll(ratios, i -> what.applyAsDouble(results.get(i)) / what.applyAsDouble(others.get(i)));
+            Arrays.setAll(ratios, i -> metric.applyAsDouble(results.get(i)) / metric.applyAsDouble(others.get(i)));
             Arrays.sort(ratios);
             return ratios[ratios.length / 2];
         }
     }
 
     /** Runs against an embedded node, and measures the CPU time of all node threads in this JVM. */
-    Result ours(int port) throws IOException, InterruptedException {
+    Result runEmbedded(int port) throws IOException, InterruptedException {
         long beforeNs = LoopThreads.cpuNs();
         double rate = rate(port);
         return new Result(rate, (LoopThreads.cpuNs() - beforeNs) / 1e3 / requests);
     }
 
     /** Runs against a server process. */
-    Result theirs(RedisProcesses redis, int port) throws IOException, InterruptedException {
+    Result runProcess(RedisProcesses redis, int port) throws IOException, InterruptedException {
         long beforeNs = redis.cpuNs();
         double rate = rate(port);
         return new Result(rate, (redis.cpuNs() - beforeNs) / 1e3 / requests);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Server processes for comparisons, on loopback and without persistence. Closing kills them and deletes their files.
  */
 final class RedisProcesses implements AutoCloseable {
-    private static final long GIVE_UP_NS = 60_000_000_000L;
+    private static final long TIMEOUT_NS = 60_000_000_000L;
 
     private final Path directory;
     private final List<Process> processes = new ArrayList<>();
@@ -71,7 +71,7 @@ final class RedisProcesses implements AutoCloseable {
     /**
      * Starts an embedded node in a new JVM without flags, with additional {@code serve} options, and returns its port.
      */
-    int startOurs(String... options) throws IOException, InterruptedException {
+    int startEmbedded(String... options) throws IOException, InterruptedException {
         int port = freePort();
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -104,31 +104,31 @@ final class RedisProcesses implements AutoCloseable {
     /** Waits until every server replies to {@code PING}. */
     void awaitPongs() throws IOException, InterruptedException {
         for (int port : ports) {
-            awaitAnswer(port, "+PONG", "PING");
+            awaitReply(port, "+PONG", "PING");
         }
     }
 
     /**
      * Forms a cluster of three masters and three replicas, and waits until all nodes report {@code cluster_state:ok}.
      */
-    void join() throws IOException, InterruptedException {
+    void createCluster() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("redis-cli", "--cluster", "create"));
         ports.forEach(port -> command.add("127.0.0.1:" + port));
         command.addAll(List.of("--cluster-replicas", "1", "--cluster-yes"));
         run(command.toArray(String[]::new));
         for (int port : ports) {
-            awaitAnswer(port, "cluster_state:ok", "CLUSTER INFO");
+            awaitReply(port, "cluster_state:ok", "CLUSTER INFO");
         }
     }
 
-    private static void awaitAnswer(int port, String wanted, String request) throws IOException, InterruptedException {
-        long endNs = System.nanoTime() + GIVE_UP_NS;
+    private static void awaitReply(int port, String expected, String request) throws IOException, InterruptedException {
+        long endNs = System.nanoTime() + TIMEOUT_NS;
         while (System.nanoTime() - endNs < 0) {
             try (java.net.Socket socket = new java.net.Socket(java.net.InetAddress.getLoopbackAddress(), port)) {
                 socket.getOutputStream().write((request + "\r\n").getBytes(StandardCharsets.US_ASCII));
-                byte[] answer = new byte[2048];
-                int length = socket.getInputStream().read(answer);
-                if (new String(answer, 0, Math.max(0, length), StandardCharsets.US_ASCII).contains(wanted)) {
+                byte[] reply = new byte[2048];
+                int length = socket.getInputStream().read(reply);
+                if (new String(reply, 0, Math.max(0, length), StandardCharsets.US_ASCII).contains(expected)) {
                     return;
                 }
             } catch (java.net.ConnectException e) {
@@ -136,7 +136,7 @@ final class RedisProcesses implements AutoCloseable {
             }
             Thread.sleep(1);
         }
-        throw new IllegalStateException("Timed out waiting for port " + port + " to reply with " + wanted);
+        throw new IllegalStateException("Timed out waiting for port " + port + " to reply with " + expected);
     }
 
     /** Returns the total CPU time of the processes. */

@@ -56,7 +56,7 @@ public final class SavingBesideRedis {
             int replica = start(servers, binary);
             servers.awaitPongs();
             try (Client client = new Client(master);
-                    Client follower = new Client(replica)) {
+                    Client replicaClient = new Client(replica)) {
                 client.call(
                         "CONFIG SET repl-diskless-sync-delay 0"); // the default waits five seconds for more replicas
                 client.call("DEBUG POPULATE " + keys + " some:key 50");
@@ -73,13 +73,13 @@ public final class SavingBesideRedis {
                 }
                 double loadMs = time(() -> client.call("DEBUG RELOAD NOSAVE"));
                 double syncMs = time(() -> {
-                    follower.call("REPLICAOF 127.0.0.1 " + master);
-                    while (!follower.call("INFO replication").contains("master_link_status:up")) {
-                        follower.sleep(2);
+                    replicaClient.call("REPLICAOF 127.0.0.1 " + master);
+                    while (!replicaClient.call("INFO replication").contains("master_link_status:up")) {
+                        replicaClient.sleep(2);
                     }
                 });
-                if (!follower.call("DBSIZE").equals(":" + keys)) {
-                    throw new IllegalStateException("the replica has " + follower.call("DBSIZE") + " keys");
+                if (!replicaClient.call("DBSIZE").equals(":" + keys)) {
+                    throw new IllegalStateException("the replica has " + replicaClient.call("DBSIZE") + " keys");
                 }
                 System.out.printf(
                         Locale.ROOT,
@@ -97,7 +97,7 @@ public final class SavingBesideRedis {
 
     private static int start(RedisProcesses servers, String binary) throws IOException, InterruptedException {
         return binary.equals("clusterjar")
-                ? servers.startOurs("--directory", "data")
+                ? servers.startEmbedded("--directory", "data")
                 : servers.start(binary, "--enable-debug-command", "yes");
     }
 
@@ -121,11 +121,11 @@ public final class SavingBesideRedis {
 
     /** Returns the maximum latency of another client that writes continuously while {@code step} runs. */
     private static long longestWait(int port, Step step) throws IOException, InterruptedException {
-        AtomicBoolean over = new AtomicBoolean();
+        AtomicBoolean done = new AtomicBoolean();
         AtomicLong longestNs = new AtomicLong();
         Thread other = new Thread(() -> {
             try (Client client = new Client(port)) {
-                for (int i = 0; !over.get(); i++) {
+                for (int i = 0; !done.get(); i++) {
                     long beganNs = System.nanoTime();
                     client.call("SET some:key:" + i * 7919 % MILLION + " another");
                     longestNs.accumulateAndGet(System.nanoTime() - beganNs, Math::max);
@@ -136,7 +136,7 @@ public final class SavingBesideRedis {
         });
         other.start();
         step.run();
-        over.set(true);
+        done.set(true);
         other.join();
         return longestNs.get();
     }
@@ -144,9 +144,9 @@ public final class SavingBesideRedis {
     /** Samples the peak memory growth of the servers and their child processes. */
     private static final class MemoryWatch {
         private final RedisProcesses servers;
-        private final AtomicBoolean over = new AtomicBoolean();
+        private final AtomicBoolean done = new AtomicBoolean();
         private final long beforeKb;
-        private final AtomicLong mostKb = new AtomicLong();
+        private final AtomicLong peakKb = new AtomicLong();
         private final Thread thread;
 
         MemoryWatch(RedisProcesses servers) {
@@ -157,16 +157,16 @@ public final class SavingBesideRedis {
         }
 
         private void watch() {
-            while (!over.get()) {
-                mostKb.accumulateAndGet(servers.memoryKb(), Math::max);
+            while (!done.get()) {
+                peakKb.accumulateAndGet(servers.memoryKb(), Math::max);
                 java.util.concurrent.locks.LockSupport.parkNanos(10_000_000);
             }
         }
 
         long stop() throws InterruptedException {
-            over.set(true);
+            done.set(true);
             thread.join();
-            return Math.max(0, mostKb.get() - beforeKb);
+            return Math.max(0, peakKb.get() - beforeKb);
         }
     }
 

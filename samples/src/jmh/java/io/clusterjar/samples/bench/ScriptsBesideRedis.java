@@ -76,16 +76,16 @@ public final class ScriptsBesideRedis {
             return;
         }
         ScriptsBesideRedis all = new ScriptsBesideRedis(args.length > 0 ? Double.parseDouble(args[0]) : 1);
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().name("bench").start();
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().name("bench").start();
                 RedisProcesses redis = new RedisProcesses()) {
-            int theirs = redis.start(false);
+            int redisPort = redis.start(false);
             redis.awaitPongs();
             for (int pipeline : new int[] {PIPELINE, 1}) {
                 System.out.printf(
                         "%n%-28s %22s %22s %8s %8s%n",
                         RedisBenchmark.TITLE + pipeline, "clusterjar k/s (us)", "redis k/s (us)", "rate", "CPU");
                 for (Sample sample : Sample.values()) {
-                    all.compare(sample, pipeline, ours.port(), redis, theirs);
+                    all.compare(sample, pipeline, embedded.port(), redis, redisPort);
                 }
             }
         }
@@ -104,21 +104,21 @@ public final class ScriptsBesideRedis {
                 Locale.ROOT, "first EVAL of a cold JVM: %.0f ms, at best %.0f%n", waits[COLD_STARTS / 2], waits[0]);
     }
 
-    private void compare(Sample sample, int pipeline, int port, RedisProcesses redis, int theirs)
+    private void compare(Sample sample, int pipeline, int port, RedisProcesses redis, int redisPort)
             throws IOException, InterruptedException {
         String sha = load(port, sample);
-        load(theirs, sample);
+        load(redisPort, sample);
         RedisBenchmark test = new RedisBenchmark(
                 sample.toString(), List.of("evalsha", sha, "1", sample + ":__rand_int__", "1000"), pipeline, (int)
                         (sample.requests * scale * (pipeline > 1 ? 5 : 1)));
         for (int i = 0; i < WARM_UP; i++) {
-            test.ours(port);
+            test.runEmbedded(port);
         }
         List<Result> own = new ArrayList<>();
         List<Result> real = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
-            real.add(test.theirs(redis, theirs));
-            own.add(test.ours(port));
+            real.add(test.runProcess(redis, redisPort));
+            own.add(test.runEmbedded(port));
         }
         System.out.printf(
                 Locale.ROOT,
@@ -128,7 +128,7 @@ public final class ScriptsBesideRedis {
                 text(real),
                 Result.ratio(own, real, Result::rate),
                 Result.ratio(real, own, Result::cpuUs),
-                sample == Sample.LOOP ? besideLua(Result.median(own, Result::cpuUs)) : "");
+                sample == Sample.LOOP ? compareWithLua(Result.median(own, Result::cpuUs)) : "");
     }
 
     private static String load(int port, Sample sample) throws IOException, InterruptedException {
@@ -137,7 +137,7 @@ public final class ScriptsBesideRedis {
     }
 
     /** Compares the loop's time with the standalone lua5.1 interpreter, if it is installed. */
-    private static String besideLua(double ownUs) throws IOException, InterruptedException {
+    private static String compareWithLua(double ownUs) throws IOException, InterruptedException {
         String program = "local f = function() " + Sample.LOOP.source + " end local c = os.clock() for i = 1, "
                 + LUA_LOOPS + " do f() end print((os.clock() - c) * 1e6 / " + LUA_LOOPS + ")";
         try {

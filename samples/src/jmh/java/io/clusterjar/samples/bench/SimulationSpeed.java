@@ -37,23 +37,24 @@ public final class SimulationSpeed {
 
     /** Prints one line per result. */
     public static void main(String[] args) {
-        Set<String> wanted = args.length == 0 ? Set.of("start", "idle", "commands", "failover", "seeds") : Set.of(args);
-        if (wanted.contains("start")) {
+        Set<String> selected =
+                args.length == 0 ? Set.of("start", "idle", "commands", "failover", "seeds") : Set.of(args);
+        if (selected.contains("start")) {
             start();
         }
-        if (wanted.contains("idle")) {
+        if (selected.contains("idle")) {
             idle();
         }
-        if (wanted.contains("commands")) {
+        if (selected.contains("commands")) {
             commands();
         }
-        if (wanted.contains("failover")) {
+        if (selected.contains("failover")) {
             failover();
         }
-        if (wanted.contains("seeds")) {
+        if (selected.contains("seeds")) {
             seeds();
         }
-        if (wanted.contains("large")) {
+        if (selected.contains("large")) {
             large();
         }
     }
@@ -63,7 +64,7 @@ public final class SimulationSpeed {
     }
 
     /** Measures wall-clock and CPU time from its creation. */
-    private static final class Watch {
+    private static final class Stopwatch {
         private final OperatingSystemMXBean machine =
                 (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         private final long wallNs = System.nanoTime();
@@ -96,7 +97,7 @@ public final class SimulationSpeed {
 
     private static void start() {
         for (int round = 0; round <= WARM_UPS; round++) {
-            Watch watch = new Watch();
+            Stopwatch watch = new Stopwatch();
             for (int seed = 0; seed < STARTS; seed++) {
                 sixNodes().startStepped(seed).close();
             }
@@ -109,7 +110,7 @@ public final class SimulationSpeed {
     private static void idle() {
         try (EmbeddedCluster cluster = sixNodes().startStepped(1)) {
             for (int round = 0; round <= WARM_UPS; round++) {
-                Watch watch = new Watch();
+                Stopwatch watch = new Stopwatch();
                 cluster.clock().advance(Duration.ofSeconds(IDLE_SECONDS));
                 if (round == WARM_UPS) {
                     watch.perSecond("six nodes idle", IDLE_SECONDS);
@@ -123,7 +124,7 @@ public final class SimulationSpeed {
         try (EmbeddedCluster cluster = sixNodes().startStepped(1);
                 LocalClient client = cluster.client()) {
             for (int round = 0; round <= WARM_UPS; round++) {
-                Watch watch = new Watch();
+                Stopwatch watch = new Stopwatch();
                 for (int i = 0; i < COMMAND_SECONDS * COMMANDS_A_SECOND; i++) {
                     client.set("key" + i % 5000, "value" + i);
                     cluster.clock().advance(gap);
@@ -137,7 +138,7 @@ public final class SimulationSpeed {
 
     private static void failover() {
         for (int round = 0; round <= WARM_UPS; round++) {
-            Watch watch = new Watch();
+            Stopwatch watch = new Stopwatch();
             for (int seed = 0; seed < FAILOVERS; seed++) {
                 try (EmbeddedCluster cluster = sixNodes().startStepped(seed)) {
                     ClusterNode old = cluster.node(0);
@@ -163,7 +164,7 @@ public final class SimulationSpeed {
                 .duration(Duration.ofSeconds(20))
                 .parallelism(2);
         splitBrain.seedRange(-200, -1).run().assertPassed();
-        Watch watch = new Watch();
+        Stopwatch watch = new Stopwatch();
         SimulationResult result = splitBrain.seedRange(1, SEEDS).run();
         result.assertPassed();
         watch.each(SEEDS + " seeds of a split brain, all invariants, two threads", SEEDS);
@@ -187,13 +188,13 @@ public final class SimulationSpeed {
     }
 
     private static void large() {
-        Watch watch = new Watch();
+        Stopwatch watch = new Stopwatch();
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(LARGE_MASTERS).replicas(1).startStepped(1)) {
             print("%-44s %9.1f s", 2 * LARGE_MASTERS + " nodes, start", watch.wallMs() / 1000);
             ClusterNode old = cluster.node(0);
             old.crash();
-            Watch minute = new Watch();
+            Stopwatch minute = new Stopwatch();
             cluster.clock().advance(Duration.ofSeconds(LARGE_SECONDS));
             boolean replaced = cluster.masterOfSlot(0) != old;
             print(

@@ -33,17 +33,18 @@ public final class TlsBesideRedis {
     }
 
     private static void benchmark(int pipeline, int requests) throws IOException, InterruptedException {
-        try (EmbeddedRedis ours = EmbeddedRedis.builder().name("bench").tls().start();
+        try (EmbeddedRedis embedded =
+                        EmbeddedRedis.builder().name("bench").tls().start();
                 RedisProcesses redis = new RedisProcesses()) {
-            Tls tls = ours.tls();
+            Tls tls = embedded.tls();
             String ca = tls.caCertificate().toString();
             String certificate = tls.clientCertificate().toString();
             String key = tls.clientKey().toString();
-            int theirs = RedisProcesses.freePort();
+            int redisPort = RedisProcesses.freePort();
             redis.start(
                     false,
                     "--tls-port",
-                    "" + theirs,
+                    "" + redisPort,
                     "--tls-cert-file",
                     certificate,
                     "--tls-key-file",
@@ -54,12 +55,12 @@ public final class TlsBesideRedis {
             List<String> options = List.of("--tls", "--cacert", ca, "--cert", certificate, "--key", key);
             for (String name : List.of("set", "get")) {
                 RedisBenchmark test = new RedisBenchmark(name, List.of(), pipeline, requests, options);
-                test.ours(ours.port()); // JIT warm-up
+                test.runEmbedded(embedded.port()); // JIT warm-up
                 List<Result> own = new ArrayList<>();
                 List<Result> real = new ArrayList<>();
                 for (int i = 0; i < ROUNDS; i++) {
-                    real.add(test.theirs(redis, theirs));
-                    own.add(test.ours(ours.port()));
+                    real.add(test.runProcess(redis, redisPort));
+                    own.add(test.runEmbedded(embedded.port()));
                 }
                 System.out.printf(
                         Locale.ROOT,

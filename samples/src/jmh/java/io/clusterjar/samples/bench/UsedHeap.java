@@ -8,7 +8,7 @@ import java.lang.ref.ReferenceQueue;
 /** Measures the live heap of this JVM. */
 final class UsedHeap {
     private static final int MAX_COLLECTIONS = 10;
-    private static final long GIVE_UP_MS = 60_000;
+    private static final long TIMEOUT_MS = 60_000;
 
     private UsedHeap() {}
 
@@ -32,7 +32,7 @@ final class UsedHeap {
         PhantomReference<Object> probe = new PhantomReference<>(new Object(), freed);
         try {
             System.gc();
-            if (freed.remove(GIVE_UP_MS) == null) {
+            if (freed.remove(TIMEOUT_MS) == null) {
                 throw new IllegalStateException("System.gc() had no effect; remove -XX:+DisableExplicitGC");
             }
         } finally {

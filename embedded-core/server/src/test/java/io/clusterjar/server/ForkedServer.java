@@ -1,0 +1,106 @@
+package io.clusterjar.server;
+
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import redis.clients.jedis.Jedis;
+
+/** Runs the server in a child JVM and captures its output. */
+final class ForkedServer implements AutoCloseable {
+    final Process process;
+    final List<String> printed = new ArrayList<>();
+    private final BufferedReader out;
+
+    private ForkedServer(Process process) {
+        this.process = process;
+        out = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+    }
+
+    /** Starts the server in {@code directory}, with stderr merged into stdout. */
+    static ForkedServer start(Path directory, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx64m",
+                "-cp",
+                absolute(System.getProperty("java.class.path")),
+                Main.class.getName()));
+        command.addAll(List.of(arguments));
+        return new ForkedServer(new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start());
+    }
+
+    private static String absolute(String classPath) {
+        List<String> entries = new ArrayList<>();
+        for (String entry : classPath.split(File.pathSeparator)) {
+            entries.add(Path.of(entry).toAbsolutePath().toString());
+        }
+        return String.join(File.pathSeparator, entries);
+    }
+
+    /** Reads output until a line contains {@code text}. Fails if the process exits first. */
+    ForkedServer awaitLine(String text) {
+        try {
+            for (String line = out.readLine(); line != null; line = out.readLine()) {
+                printed.add(line);
+                if (line.contains(text)) {
+                    return this;
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        throw new AssertionError("it has ended without \"" + text + "\": " + String.join("\n", printed));
+    }
+
+    /** Reads the remaining output and returns the exit status. */
+    int awaitExit() throws IOException, InterruptedException {
+        for (String line = out.readLine(); line != null; line = out.readLine()) {
+            printed.add(line);
+        }
+        if (!process.waitFor(60, TimeUnit.SECONDS)) {
+            throw new AssertionError("it does not end: " + String.join("\n", printed));
+        }
+        return process.exitValue();
+    }
+
+    static Jedis client(int port) {
+        return new Jedis("127.0.0.1", port, 60_000);
+    }
+
+    /** Returns ports that were free a moment ago, as were their cluster bus ports. */
+    static List<Integer> freePorts(int count) throws IOException {
+        List<Integer> free = new ArrayList<>();
+        for (int port = 21_000 + (int) (ProcessHandle.current().pid() % 1000) * 10; free.size() < count; port++) {
+            if (isFree(port) && isFree(port + 10_000)) {
+                free.add(port);
+            }
+        }
+        return free;
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+    }
+}

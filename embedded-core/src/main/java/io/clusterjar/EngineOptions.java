@@ -1,0 +1,27 @@
+package io.clusterjar;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A builder's engine options. Unset options are read from system properties at the start.
+ *
+ * @param engine the engine, or null if unset
+ * @param addresses the addresses of external servers, or empty if unset
+ * @param data the permitted changes to external servers, or null if unset
+ */
+record EngineOptions(
+        @Nullable NodeEngine engine,
+        List<String> addresses,
+        @Nullable ExternalData data) {
+    static final EngineOptions DEFAULT = new EngineOptions(null, List.of(), null);
+
+    EngineOptions withEngine(NodeEngine newEngine) {
+        return new EngineOptions(newEngine, addresses, data);
+    }
+
+    /** Returns the configured engine, or else the current value of the system property. */
+    NodeEngine resolve() {
+        return engine != null ? engine : SystemSettings.findEnum(NodeEngine.PROPERTY, NodeEngine.EMBEDDED);
+    }
+}

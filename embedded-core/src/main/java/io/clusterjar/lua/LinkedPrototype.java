@@ -1,0 +1,40 @@
+package io.clusterjar.lua;
+
+import io.clusterjar.lua.compiler.Prototype;
+import io.clusterjar.lua.value.LuaString;
+import org.jspecify.annotations.Nullable;
+
+/** A prototype prepared for execution, with its constants in register layout. Shared by all its closures. */
+final class LinkedPrototype {
+    final Prototype prototype;
+    /** The chunk name: {@code @file}, {@code =name} or the source text. */
+    final LuaString source;
+
+    final int[] instructions;
+    /**
+     * The array that the interpreter executes. It is {@link #instructions} unless a {@link LineHook} hook is installed.
+     */
+    final int[] executable;
+    /** Same layout as {@link CallFrame#refs}. */
+    final @Nullable Object[] constants;
+
+    final double[] numbers;
+    final LinkedPrototype[] functions;
+
+    LinkedPrototype(Prototype prototype, LuaString source, boolean hooked) {
+        this.source = source;
+        this.prototype = prototype;
+        instructions = prototype.code();
+        executable = hooked ? LineHook.trapCode(instructions.length) : instructions;
+        @Nullable Object[] values = prototype.constants();
+        constants = new Object[values.length];
+        numbers = new double[values.length];
+        for (int i = 0; i < values.length; i++) {
+            CallFrame.put(constants, numbers, i, values[i]);
+        }
+        functions = new LinkedPrototype[prototype.functions().length];
+        for (int i = 0; i < functions.length; i++) {
+            functions[i] = new LinkedPrototype(prototype.functions()[i], source, hooked);
+        }
+    }
+}

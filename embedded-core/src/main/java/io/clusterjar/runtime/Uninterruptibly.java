@@ -1,0 +1,26 @@
+package io.clusterjar.runtime;
+
+/** Waits without reacting to interrupts, and restores the interrupt flag afterwards. */
+final class Uninterruptibly {
+    private Uninterruptibly() {}
+
+    /** A blocking operation that can be retried. */
+    interface Wait {
+        void run() throws InterruptedException;
+    }
+
+    static void await(Wait wait) {
+        boolean interrupted = false;
+        while (true) {
+            try {
+                wait.run();
+                break;
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

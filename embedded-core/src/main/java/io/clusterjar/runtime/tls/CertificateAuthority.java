@@ -1,0 +1,146 @@
+package io.clusterjar.runtime.tls;
+
+import java.io.ByteArrayInputStream;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A certificate authority for tests. The JDK has no API to create certificates and {@code keytool} needs a process, so
+ * this class writes the minimum that RFC 5280 requires. It uses P-256 keys, which take about a millisecond to generate.
+ */
+public final class CertificateAuthority {
+    private static final String CURVE = "secp256r1";
+    private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
+    private static final Duration BACKDATE = Duration.ofDays(1);
+    /** Some systems reject certificates with a longer lifetime. */
+    private static final Duration VALIDITY = Duration.ofDays(800);
+
+    private static final Pattern IP = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
+    private static final int DNS_FIELD = 2;
+    private static final int IP_FIELD = 7;
+
+    private final String name;
+    private final KeyPairGenerator generator;
+    private final KeyPair keys;
+    private final X509Certificate certificate;
+    private int issued;
+
+    /** Creates a root CA. */
+    public CertificateAuthority(String name) {
+        this(name, null);
+    }
+
+    /** Creates an intermediate CA, or a root CA if {@code parent} is null. */
+    CertificateAuthority(String name, @Nullable CertificateAuthority parent) {
+        this.name = name;
+        try {
+            generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec(CURVE));
+            keys = generator.generateKeyPair();
+            CertificateAuthority signer = parent == null ? this : parent;
+            certificate = signer.certificate(
+                    name,
+                    keys.getPublic(),
+                    extension("2.5.29.19", true, Der.sequence(Der.booleanTrue())), // basicConstraints: CA
+                    extension("2.5.29.15", true, Der.bits(1, (byte) 0x06))); // keyUsage: keyCertSign, cRLSign
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Cannot generate certificates on this JVM: " + e, e);
+        }
+    }
+
+    public X509Certificate certificate() {
+        return certificate;
+    }
+
+    /**
+     * Issues a key and a certificate for both server and client authentication.
+     *
+     * @param hosts the subject alternative names; empty for a client
+     */
+    public Credentials issue(String subject, Collection<String> hosts) {
+        try {
+            KeyPair pair = generator.generateKeyPair();
+            List<byte[]> extensions = new ArrayList<>();
+            extensions.add(extension("2.5.29.15", true, Der.bits(7, (byte) 0x80))); // keyUsage: digitalSignature
+            extensions.add(extension(
+                    "2.5.29.37", false, Der.sequence(Der.oid("1.3.6.1.5.5.7.3.1"), Der.oid("1.3.6.1.5.5.7.3.2"))));
+            if (!hosts.isEmpty()) {
+                byte[][] names = hosts.stream().map(CertificateAuthority::host).toArray(byte[][]::new);
+                extensions.add(extension("2.5.29.17", false, Der.sequence(names)));
+            }
+            return new Credentials(
+                    pair.getPrivate(),
+                    List.of(certificate(subject, pair.getPublic(), extensions.toArray(new byte[0][]))));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Cannot generate certificates on this JVM: " + e, e);
+        }
+    }
+
+    private static byte[] host(String host) {
+        if (!IP.matcher(host).matches()) {
+            return Der.field(DNS_FIELD, false, host.getBytes(StandardCharsets.US_ASCII));
+        }
+        try {
+            return Der.field(IP_FIELD, false, InetAddress.getByName(host).getAddress());
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException("host=" + host + " is not a valid IP address", e);
+        }
+    }
+
+    private X509Certificate certificate(String subject, PublicKey key, byte[]... extensions)
+            throws GeneralSecurityException {
+        Instant now = Instant.now(); // clients validate against the real date, not the cluster clock
+        byte[][] all = Arrays.copyOf(extensions, extensions.length + 2);
+        all[extensions.length] = extension("2.5.29.14", false, Der.octets(keyId(key)));
+        all[extensions.length + 1] =
+                extension("2.5.29.35", false, Der.sequence(Der.field(0, false, keyId(keys.getPublic()))));
+        byte[] content = Der.sequence(
+                Der.field(0, true, Der.integer(BigInteger.TWO)), // version 3
+                Der.integer(BigInteger.valueOf(now.toEpochMilli()).shiftLeft(16).add(BigInteger.valueOf(++issued))),
+                ECDSA_WITH_SHA256,
+                name(name),
+                Der.sequence(Der.time(now.minus(BACKDATE)), Der.time(now.plus(VALIDITY))),
+                name(subject),
+                key.getEncoded(),
+                Der.field(3, true, Der.sequence(all)));
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(keys.getPrivate());
+        signature.update(content);
+        byte[] encoded = Der.sequence(content, ECDSA_WITH_SHA256, Der.bits(0, signature.sign()));
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
+    }
+
+    private static byte[] name(String name) {
+        return Der.sequence(Der.set(Der.sequence(Der.oid("2.5.4.3"), Der.text(name))));
+    }
+
+    private static byte[] extension(String id, boolean critical, byte[] value) {
+        return critical
+                ? Der.sequence(Der.oid(id), Der.booleanTrue(), Der.octets(value))
+                : Der.sequence(Der.oid(id), Der.octets(value));
+    }
+
+    private static byte[] keyId(PublicKey key) throws GeneralSecurityException {
+        return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), 20);
+    }
+}

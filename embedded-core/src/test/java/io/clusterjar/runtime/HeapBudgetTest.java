@@ -1,0 +1,52 @@
+package io.clusterjar.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests filling memory in parallel with a helper thread that may be unavailable or fail. */
+class HeapBudgetTest {
+    private final List<String> done = new ArrayList<>();
+
+    private static void runOnNewThread(Runnable task) {
+        new Thread(task).start();
+    }
+
+    private static void neverRun(Runnable task) {}
+
+    @Test
+    void shouldRunBothTasksWhenNoThreadIsFree() {
+        new HeapBudget(HeapBudgetTest::neverRun).share().runInParallel(() -> done.add("mine"), () -> done.add("other"));
+
+        assertThat(done).containsExactly("mine", "other");
+    }
+
+    @Test
+    void shouldRethrowTheFailureOfTheHelperTask() {
+        IllegalStateException failure = new IllegalStateException("damaged");
+
+        assertThatThrownBy(() -> new HeapBudget(HeapBudgetTest::runOnNewThread)
+                        .share()
+                        .runInParallel(() -> done.add("mine"), () -> {
+                            throw failure;
+                        }))
+                .isSameAs(failure);
+        assertThat(done).containsExactly("mine");
+    }
+
+    @Test
+    void shouldWaitForTheHelperWhenItsOwnTaskFails() {
+        assertThatThrownBy(() -> new HeapBudget(HeapBudgetTest::runOnNewThread)
+                        .share()
+                        .runInParallel(
+                                () -> {
+                                    throw new OutOfMemoryError("mine");
+                                },
+                                () -> done.add("other")))
+                .isInstanceOf(OutOfMemoryError.class);
+        assertThat(done).containsExactly("other");
+    }
+}

@@ -1,0 +1,112 @@
+package io.clusterjar.junit5;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Finds the nearest deployment annotation: on the method, the class, its supertypes, then the enclosing classes.
+ * JUnit's own search would give a standalone subclass the cluster annotation of its parent as well.
+ */
+final class DeploymentAnnotations {
+    private DeploymentAnnotations() {}
+
+    /** A deployment request and the context of the class or method that declares it. */
+    record Declaration(DeploymentRequest request, ExtensionContext context) {
+        boolean isShared() {
+            return context.getTestMethod().isEmpty() && request.lifecycle() != DeploymentLifecycle.PER_METHOD;
+        }
+    }
+
+    static Optional<Declaration> find(ExtensionContext context) {
+        for (Optional<ExtensionContext> current =
+                        context.getParent().isPresent() ? Optional.of(context) : Optional.empty();
+                current.isPresent();
+                current = current.get().getParent()) {
+            ExtensionContext found = current.get();
+            Optional<DeploymentRequest> request = found.getElement().flatMap(DeploymentAnnotations::findOn);
+            if (request.isPresent()) {
+                return Optional.of(new Declaration(request.get(), outermostOfSameElement(found)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Each invocation of a class template has a nested context for the same class. Returns the outermost. */
+    private static ExtensionContext outermostOfSameElement(ExtensionContext context) {
+        ExtensionContext outermost = context;
+        while (outermost.getTestMethod().isEmpty()
+                && outermost.getParent().flatMap(ExtensionContext::getElement).equals(outermost.getElement())) {
+            outermost = outermost.getParent().orElseThrow();
+        }
+        return outermost;
+    }
+
+    static Optional<DeploymentRequest> findOn(AnnotatedElement element) {
+        if (element instanceof Class<?> type) {
+            return findOnClass(type);
+        }
+        if (element instanceof Method method) {
+            return findDirect(method, method.getDeclaringClass().getSimpleName() + "." + method.getName() + "()");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<DeploymentRequest> findOnClass(Class<?> type) {
+        Optional<DeploymentRequest> own = findDirect(type, type.getSimpleName());
+        if (own.isPresent()) {
+            return own;
+        }
+        for (Class<?> parent : type.getInterfaces()) {
+            Optional<DeploymentRequest> inherited = findOnClass(parent);
+            if (inherited.isPresent()) {
+                return inherited;
+            }
+        }
+        Class<?> parent = type.getSuperclass();
+        return parent == null ? Optional.empty() : findOnClass(parent);
+    }
+
+    private static Optional<DeploymentRequest> findDirect(AnnotatedElement element, String site) {
+        List<Annotation> found = new ArrayList<>();
+        collect(element, found, new HashSet<>());
+        if (found.size() > 1) {
+            throw new ExtensionConfigurationException(site + " declares more than one deployment: "
+                    + found.stream().map(DeploymentAnnotations::text).toList() + "; keep only one");
+        }
+        return found.stream().map(annotation -> request(annotation, site)).findFirst();
+    }
+
+    private static DeploymentRequest request(Annotation annotation, String site) {
+        if (annotation instanceof RedisCluster cluster) {
+            return DeploymentRequest.of(cluster, site);
+        }
+        return annotation instanceof RedisSentinel sentinel
+                ? DeploymentRequest.of(sentinel, site)
+                : DeploymentRequest.of((RedisStandalone) annotation, site);
+    }
+
+    private static String text(Annotation annotation) {
+        return "@" + annotation.annotationType().getSimpleName();
+    }
+
+    private static void collect(AnnotatedElement element, List<Annotation> found, Set<Class<?>> seen) {
+        for (Annotation annotation : element.getDeclaredAnnotations()) {
+            Class<? extends Annotation> type = annotation.annotationType();
+            if (annotation instanceof RedisCluster
+                    || annotation instanceof RedisStandalone
+                    || annotation instanceof RedisSentinel) {
+                found.add(annotation);
+            } else if (!type.getName().startsWith("java.") && seen.add(type)) {
+                collect(type, found, seen);
+            }
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.clusterjar.junit5;
+
+import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.Store;
+
+/** Finds the deployment of a context, and starts it on first use. */
+final class DeploymentStore {
+    private static final Namespace NAMESPACE = Namespace.create(DeploymentStore.class);
+    /** The prefix of the last segment of a test template's ID. */
+    private static final String TEMPLATE = "[test-template:";
+
+    private DeploymentStore() {}
+
+    /**
+     * Returns the declared deployment and, in a test, reserves it. Returns empty for a per-test deployment outside a
+     * test.
+     */
+    static Optional<DeploymentHolder> of(ExtensionContext context, Declaration declared) {
+        boolean isTest = isTest(context);
+        if (declared.isShared()) {
+            return Optional.of(isTest ? reserve(context, declared) : outsideTests(declared));
+        }
+        return isTest ? Optional.of(getOrStart(context, declared)) : Optional.empty();
+    }
+
+    /** Excludes template contexts, which outlive all their invocations. */
+    private static boolean isTest(ExtensionContext context) {
+        String id = context.getUniqueId();
+        return context.getTestMethod().isPresent() && !id.startsWith(TEMPLATE, id.lastIndexOf("/[") + 1);
+    }
+
+    /** Returns the running deployments, annotated ones first, without starting or reserving any. */
+    static List<DeploymentHolder> running(ExtensionContext context) {
+        List<Declaration> declared =
+                new ArrayList<>(DeploymentAnnotations.find(context).stream().toList());
+        Registrations.active(context).forEach(registered -> declared.add(registered.declared()));
+        return declared.stream()
+                .flatMap(declaration -> running(context, declaration).stream())
+                .toList();
+    }
+
+    private static Optional<DeploymentHolder> running(ExtensionContext context, Declaration declared) {
+        if (declared.isShared() && declared.request().isPerRun()) {
+            return Optional.ofNullable(
+                    sessionStore(context).get(declared.request().declared(), DeploymentHolder.class));
+        }
+        Optional<ExtensionContext> owner = declared.isShared() ? Optional.of(declared.context()) : testContext(context);
+        return owner.flatMap(current -> find(current, key(declared, current), DeploymentHolder.class));
+    }
+
+    /** Returns the enclosing test context; for a dynamic test, that of its factory. */
+    static Optional<ExtensionContext> testContext(ExtensionContext context) {
+        return context.getTestMethod().isPresent()
+                ? Optional.of(context)
+                : context.getParent().flatMap(DeploymentStore::testContext);
+    }
+
+    static void start(Declaration declared) {
+        getOrStart(declared.context(), declared);
+    }
+
+    private static DeploymentHolder outsideTests(Declaration declared) {
+        DeploymentHolder holder = getOrStart(declared.context(), declared);
+        holder.markDirty();
+        return holder;
+    }
+
+    private static DeploymentHolder reserve(ExtensionContext test, Declaration declared) {
+        DeploymentHolder holder = getOrStart(declared.context(), declared);
+        return getOrCompute(
+                        test,
+                        key("turn with " + key(declared, declared.context()), test),
+                        DeploymentHolder.Reservation.class,
+                        () -> holder.reserve(test.getDisplayName(), declared.request()))
+                .holder();
+    }
+
+    private static DeploymentHolder getOrStart(ExtensionContext owner, Declaration declared) {
+        if (declared.isShared() && declared.request().isPerRun()) {
+            return getOrCompute(
+                    sessionStore(owner),
+                    declared.request().declared(),
+                    DeploymentHolder.class,
+                    () -> new DeploymentHolder(declared.request()));
+        }
+        return getOrCompute(
+                owner, key(declared, owner), DeploymentHolder.class, () -> new DeploymentHolder(declared.request()));
+    }
+
+    private static String key(Declaration declared, ExtensionContext owner) {
+        return key(declared.request().toString(), owner);
+    }
+
+    /** Qualifies a key with the context, because store lookups fall back to the parent. */
+    static String key(String name, ExtensionContext context) {
+        return name + " of " + context.getUniqueId();
+    }
+
+    static <T> T getOrCompute(ExtensionContext context, String key, Class<T> type, Supplier<T> factory) {
+        return getOrCompute(store(context), key, type, factory);
+    }
+
+    @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
+    private static <T> T getOrCompute(Store store, Object key, Class<T> type, Supplier<T> factory) {
+        return Objects.requireNonNull(store.getOrComputeIfAbsent(key, absent -> factory.get(), type));
+    }
+
+    static <T> Optional<T> find(ExtensionContext context, String key, Class<T> type) {
+        return Optional.ofNullable(store(context).get(key, type));
+    }
+
+    /** Uses the launcher session, because build tools execute each class separately within one session. */
+    private static Store sessionStore(ExtensionContext context) {
+        try {
+            return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, NAMESPACE);
+        } catch (LinkageError e) {
+            throw new ExtensionConfigurationException("lifecycle=PER_RUN requires JUnit 5.13 or later", e);
+        }
+    }
+
+    private static Store store(ExtensionContext context) {
+        return context.getStore(NAMESPACE);
+    }
+}

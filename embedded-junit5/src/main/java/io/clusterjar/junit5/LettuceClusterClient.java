@@ -1,0 +1,111 @@
+package io.clusterjar.junit5;
+
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.cluster.ClusterClientOptions;
+import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
+import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.lettuce.core.cluster.models.partitions.Partitions;
+import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
+import io.lettuce.core.cluster.topology.ClusterTopologyRefresh;
+import io.lettuce.core.resource.ClientResources;
+import io.netty.util.concurrent.EventExecutor;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A Lettuce cluster client that shuts down without logging. Lettuce logs stack traces if it is shut down during a
+ * topology refresh, and a warning for each node connection that is already closed.
+ */
+final class LettuceClusterClient extends RedisClusterClient {
+    /** The maximum wait for a running topology refresh. */
+    private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
+
+    private final LettuceTopologyLoader loader;
+
+    LettuceClusterClient(ClientResources resources, List<RedisURI> nodes, LettuceTopologyLoader loader) {
+        super(resources, nodes);
+        this.loader = loader;
+    }
+
+    /** Runs in the constructor of the superclass, so only the returned function may read {@link #loader}. */
+    @Override
+    protected ClusterTopologyRefresh createTopologyRefresh() {
+        ClusterTopologyRefresh refresh = super.createTopologyRefresh();
+        return (seeds, connectTimeout, discovery) -> loader.load(refresh, seeds, connectTimeout, discovery);
+    }
+
+    /** Prefers the views that know the latest election. Lettuce itself does not compare configuration epochs. */
+    @Override
+    protected Partitions determinePartitions(Partitions current, Map<RedisURI, Partitions> views) {
+        long newest = views.values().stream()
+                .mapToLong(LettuceClusterClient::slotEpochSum)
+                .max()
+                .orElse(0);
+        Map<RedisURI, Partitions> newestViews = new LinkedHashMap<>(views);
+        newestViews.values().removeIf(view -> slotEpochSum(view) < newest);
+        return super.determinePartitions(current, newestViews);
+    }
+
+    private static long slotEpochSum(Partitions view) {
+        return view.stream()
+                .mapToLong(node -> node.getConfigEpoch() * node.getSlots().size())
+                .sum();
+    }
+
+    /** Stops topology refreshes and closes the cluster connections before shutdown. */
+    void prepareShutdown() {
+        setOptions(ClusterClientOptions.builder()
+                .topologyRefreshOptions(new NoRefresh())
+                .build());
+        suspendTopologyRefresh();
+        drainExecutors(); // Pending refresh requests are now queued.
+        drainExecutors(); // The queued refresh has now started.
+        long deadline = System.nanoTime() + REFRESH_TIMEOUT.toNanos();
+        while (isTopologyRefreshInProgress() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos()); // Lettuce has no completion callback.
+        }
+        for (Closeable resource : List.copyOf(closeableResources)) {
+            if (resource instanceof StatefulRedisClusterConnection
+                    || resource instanceof StatefulRedisClusterPubSubConnection) {
+                close(resource);
+            }
+        }
+    }
+
+    /** Waits until each executor thread has run its queued tasks. */
+    private void drainExecutors() {
+        for (EventExecutor thread : getResources().eventExecutorGroup()) {
+            thread.submit(() -> {}).awaitUninterruptibly(REFRESH_TIMEOUT.toMillis());
+        }
+    }
+
+    private static void close(Closeable resource) {
+        try {
+            resource.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Disables periodic and adaptive refresh. The default triggers differ between Lettuce versions. */
+    private static final class NoRefresh extends ClusterTopologyRefreshOptions {
+        NoRefresh() {
+            super(ClusterTopologyRefreshOptions.builder());
+        }
+
+        @Override
+        public Set<RefreshTrigger> getAdaptiveRefreshTriggers() {
+            return Set.of();
+        }
+    }
+}

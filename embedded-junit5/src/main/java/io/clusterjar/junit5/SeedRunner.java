@@ -1,0 +1,165 @@
+package io.clusterjar.junit5;
+
+import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.integration.AnnotationAttributes;
+import io.clusterjar.simulation.PreparedRun;
+import io.clusterjar.simulation.Run;
+import io.clusterjar.simulation.SeedResult;
+import io.clusterjar.simulation.Simulation;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.opentest4j.TestAbortedException;
+
+/** Runs one seed: starts the cluster, resolves parameters, runs the method in the simulation and reports a failure. */
+final class SeedRunner implements ParameterResolver, InvocationInterceptor {
+    private static final Namespace NAMESPACE = Namespace.create(SeedRunner.class);
+    private static final String WORKLOAD = "workload";
+
+    private final SimulationRequest request;
+    private final Function<Simulation, PreparedRun> preparer;
+    private @Nullable SeedShrinker shrinker;
+
+    /** @param preparer prepares the run */
+    SeedRunner(SimulationRequest request, Function<Simulation, PreparedRun> preparer) {
+        this.request = request;
+        this.preparer = preparer;
+    }
+
+    /** Creates an instance per seed, so that its constructor can receive that seed's cluster. */
+    @Override
+    public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+        return ExtensionContextScope.TEST_METHOD;
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return SimulatedParameters.supports(parameter);
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        RunResource resource = runResource(context);
+        SeedShrinker shrinking = shrinker;
+        Run current = shrinking == null ? null : shrinking.current();
+        return shrinking == null || current == null
+                ? SimulatedParameters.resolve(
+                        parameter, context, resource.prepared.run(), request.toString(), resource.closeables)
+                : SimulatedParameters.resolve(parameter, context, current, request.toString(), shrinking.closeables());
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        PreparedRun prepared = runResource(context).prepared;
+        SeedResult result =
+                prepared.play(run -> run.thread(method.getExecutable().getName(), () -> {
+                    try {
+                        invocation.proceed();
+                    } catch (Exception | Error e) {
+                        throw e;
+                    } catch (Throwable e) {
+                        throw new IllegalStateException(e);
+                    }
+                }));
+        if (result.passed()) {
+            result.remark().ifPresent(remark -> context.publishReportEntry(SimulatedSeeds.REPLAY_PARAMETER, remark));
+        } else {
+            Throwable failure = cause(result.violation().orElseThrow());
+            throw failure instanceof TestAbortedException
+                    ? failure
+                    : FailureReport.withReport(
+                            failure,
+                            shrink(result, failure, method.getExecutable(), context)
+                                    + describe(result, prepared, failure, context),
+                            context);
+        }
+    }
+
+    /** Returns the shrunk failure, if shrinking is enabled and there are at least two faults. */
+    private String shrink(SeedResult result, Throwable failure, Method method, ExtensionContext context) {
+        int faults = result.plan().steps().size();
+        if (faults < 2 || !SeedShrinker.isEnabled(context)) {
+            return "";
+        }
+        shrinker = new SeedShrinker(context, method);
+        return shrinker.shrink(request.simulation(), result, failure) + "before shrinking:\n";
+    }
+
+    /** Unwraps exceptions thrown by the test's own code. */
+    static Throwable cause(InvariantViolation violation) {
+        Throwable cause = violation.getCause();
+        return cause != null && violation.invariant().equals(WORKLOAD)
+                ? cause
+                : new AssertionError(violation.toString(), violation);
+    }
+
+    private static String describe(
+            SeedResult result, PreparedRun prepared, Throwable failure, ExtensionContext context) {
+        StringBuilder out = new StringBuilder();
+        out.append("seed ").append(result.seed());
+        out.append(" failed after ")
+                .append(AnnotationAttributes.format(result.violatedAt()))
+                .append("; reproduce with -D");
+        out.append(
+                        result.hasFaultsOfItsSeed()
+                                ? SimulatedSeeds.SEED_PARAMETER + "=" + result.seed() + " or CLUSTERJAR_SEED="
+                                        + result.seed()
+                                : SimulatedSeeds.REPLAY_PARAMETER + " set to")
+                .append('\n');
+        result.remark().ifPresent(remark -> out.append(remark).append('\n'));
+        out.append(result.replayLine()).append('\n');
+        result.plan()
+                .steps()
+                .forEach(step -> out.append("  fault ").append(step).append('\n'));
+        int faults = result.plan().steps().size();
+        if (faults >= 2 && !SeedShrinker.isEnabled(context)) {
+            out.append("to shrink the " + faults + " faults, run with -D" + SeedShrinker.PARAMETER + "=true\n");
+        }
+        out.append(prepared.run().cluster().describe());
+        out.append(TimelineReport.ofSeed(prepared.run().cluster().timeline(), result.seed(), failure, context));
+        return out.toString();
+    }
+
+    private PreparedRun start() {
+        try {
+            return preparer.apply(request.simulation());
+        } catch (IllegalArgumentException e) {
+            throw new ExtensionConfigurationException(request + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Keyed by this player, because JUnit before 5.12 resolves constructor parameters in the shared class context. */
+    @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
+    private RunResource runResource(ExtensionContext context) {
+        return context.getStore(NAMESPACE)
+                .getOrComputeIfAbsent(this, key -> new RunResource(start()), RunResource.class);
+    }
+
+    @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
+    private static final class RunResource implements ExtensionContext.Store.CloseableResource, AutoCloseable {
+        private final PreparedRun prepared;
+        private final List<AutoCloseable> closeables = new ArrayList<>();
+
+        RunResource(PreparedRun prepared) {
+            this.prepared = prepared;
+        }
+
+        @Override
+        public void close() {
+            try (prepared) {
+                SimulatedParameters.close(closeables);
+            }
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.clusterjar.spring;
+
+import io.clusterjar.Backstage;
+import io.clusterjar.RedisDeployment;
+import java.util.List;
+
+/** A bean that records the state of a deployment after its last cleanup. */
+final class CleanupBaseline {
+    private volatile Snapshot last;
+
+    /**
+     * A snapshot for change detection.
+     *
+     * @param events the recent node events
+     * @param faults the number of network faults so far, including healed ones
+     */
+    private record Snapshot(List<String> events, long faults) {
+        static Snapshot of(RedisDeployment deployment) {
+            return new Snapshot(deployment.recentEvents(), Backstage.faultsBegun(deployment));
+        }
+    }
+
+    CleanupBaseline(RedisDeployment deployment) {
+        last = Snapshot.of(deployment);
+    }
+
+    void update(RedisDeployment deployment) {
+        last = Snapshot.of(deployment);
+    }
+
+    /** Returns true if nothing has happened since then that could have broken client connections. */
+    boolean isUnchanged(RedisDeployment deployment) {
+        return deployment.faults().isEmpty() && Snapshot.of(deployment).equals(last);
+    }
+}

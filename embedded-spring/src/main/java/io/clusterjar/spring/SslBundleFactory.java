@@ -1,0 +1,29 @@
+package io.clusterjar.spring;
+
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.Tls;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+
+/** Converts the certificates of a deployment to an SSL bundle. */
+final class SslBundleFactory {
+    private SslBundleFactory() {}
+
+    /** Returns null if the deployment does not use TLS. */
+    static @Nullable SslBundle of(RedisDeployment deployment) {
+        if (!deployment.usesTls()) {
+            return null;
+        }
+        Tls tls = deployment.tls();
+        PemSslStoreDetails keyStore = tls.hasClientCertificate()
+                ? PemSslStoreDetails.forCertificate(
+                                tls.clientCertificate().toUri().toString())
+                        .withPrivateKey(tls.clientKey().toUri().toString())
+                : null;
+        PemSslStoreDetails trustStore =
+                PemSslStoreDetails.forCertificate(tls.caCertificate().toUri().toString());
+        return SslBundle.of(new PemSslStoreBundle(keyStore, trustStore));
+    }
+}

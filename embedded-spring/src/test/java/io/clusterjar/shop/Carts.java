@@ -1,9 +1,0 @@
-package io.clusterjar.shop;
-
-import java.util.List;
-import org.springframework.data.repository.CrudRepository;
-
-/** The Spring Data repository for carts. */
-interface Carts extends CrudRepository<Cart, String> {
-    List<Cart> findByOwner(String owner);
-}
