@@ -2,16 +2,17 @@ package io.clusterjar.lua;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.library.RealLua;
+import io.clusterjar.lua.value.Latin1;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** Compares library calls in complete programs with the reference Lua, including names and positions in errors. */
 class LibrariesInScriptsLikeLuaTest {
     private static void assertSameOutput(String program) {
-        byte[] source = Bytes.utf8(program);
-        String real = Bytes.text(RealLua.run(source, Bytes.EMPTY));
-        assertEquals(real, Bytes.text(LuaProgram.run("program.lua", source)));
+        byte[] source = program.getBytes(StandardCharsets.UTF_8);
+        String real = Latin1.text(RealLua.run(source, Latin1.EMPTY));
+        assertEquals(real, Latin1.text(LuaProgram.run("program.lua", source)));
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.clusterjar.lua;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.library.MathLibrary;
 import io.clusterjar.lua.library.StringLibrary;
 import io.clusterjar.lua.library.TableLibrary;
 import io.clusterjar.lua.value.JavaFunction;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaFunction;
 import io.clusterjar.lua.value.LuaString;
@@ -46,7 +46,7 @@ public final class LuaProgram {
             if (inSandbox) {
                 runner.protectGlobals();
             }
-            printed.add(runner.print("user_script", Bytes.latin1(program), callers));
+            printed.add(runner.print("user_script", Latin1.bytes(program), callers));
         }
         return printed;
     }
@@ -127,18 +127,18 @@ public final class LuaProgram {
             lua.call(called, out);
         } catch (LuaError error) {
             String text = error.value() instanceof LuaString message
-                    ? Bytes.text(message.bytes())
+                    ? Latin1.text(message.bytes())
                     : "(error object is not a string)";
-            printed.writeBytes(Bytes.latin1("error: " + text + "\n"));
+            printed.writeBytes(Latin1.bytes("error: " + text + "\n"));
         } catch (ScriptAbortedException stopped) {
             return LuaRunner.TOO_LONG;
         }
-        return Bytes.text(printed.toByteArray());
+        return Latin1.text(printed.toByteArray());
     }
 
     /** Returns the output of a program, followed by the error that ended it, if any. */
     public static byte[] run(String name, byte[] source) {
-        return Bytes.latin1(new LuaProgram(Long.MAX_VALUE, Integer.MAX_VALUE).print(name, source, AS_LUA_COMMAND));
+        return Latin1.bytes(new LuaProgram(Long.MAX_VALUE, Integer.MAX_VALUE).print(name, source, AS_LUA_COMMAND));
     }
 
     public static void main(String[] args) throws IOException {

@@ -2,7 +2,7 @@ package io.clusterjar.lua;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -19,7 +19,7 @@ class ManualLikeReferenceTest {
 
     static Stream<Arguments> rules() throws IOException {
         try (InputStream in = ManualLikeReferenceTest.class.getResourceAsStream("manual.programs")) {
-            String all = Bytes.text(in.readAllBytes());
+            String all = Latin1.text(in.readAllBytes());
             return Stream.of(all.substring(all.indexOf(MARK) + MARK.length()).split(MARK))
                     .map(rule -> Arguments.of(
                             rule.substring(0, rule.indexOf('\n')), rule.substring(rule.indexOf('\n') + 1)));

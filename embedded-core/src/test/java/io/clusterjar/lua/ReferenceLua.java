@@ -1,7 +1,7 @@
 package io.clusterjar.lua;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.library.RealLua;
+import io.clusterjar.lua.value.Latin1;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,9 +88,9 @@ final class ReferenceLua implements LuaRunner {
     private List<String> tryToRun(List<String> programs) {
         ByteArrayOutputStream sources = new ByteArrayOutputStream();
         for (String program : programs) {
-            sources.writeBytes(Bytes.latin1(program.length() + "\n" + program + "\n"));
+            sources.writeBytes(Latin1.bytes(program.length() + "\n" + program + "\n"));
         }
-        return parseOutputs(Bytes.text(RealLua.run(Bytes.latin1(driver), sources.toByteArray())));
+        return parseOutputs(Latin1.text(RealLua.run(Latin1.bytes(driver), sources.toByteArray())));
     }
 
     private static List<String> parseOutputs(String output) {

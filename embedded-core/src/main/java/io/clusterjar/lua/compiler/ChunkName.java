@@ -1,6 +1,6 @@
 package io.clusterjar.lua.compiler;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaString;
 
 /**
@@ -30,21 +30,21 @@ final class ChunkName {
             end++;
         }
         if (end > 0 && bytes[0] == '=') {
-            return Bytes.text(bytes, 1, Math.min(end - 1, maxBytes - 1));
+            return Latin1.text(bytes, 1, Math.min(end - 1, maxBytes - 1));
         }
         if (end > 0 && bytes[0] == '@') {
             int maxLength = maxBytes - " '...' ".length() - 1;
             int length = end - 1;
             return length <= maxLength
-                    ? Bytes.text(bytes, 1, length)
-                    : "..." + Bytes.text(bytes, end - maxLength, maxLength);
+                    ? Latin1.text(bytes, 1, length)
+                    : "..." + Latin1.text(bytes, end - maxLength, maxLength);
         }
         int line = 0;
         while (line < end && bytes[line] != '\n' && bytes[line] != '\r') {
             line++;
         }
         int maxLength = maxBytes - " [string \"...\"] ".length() - 1;
-        String start = Bytes.text(bytes, 0, Math.min(line, maxLength));
+        String start = Latin1.text(bytes, 0, Math.min(line, maxLength));
         return "[string \"" + start + (line < end || line > maxLength ? "...\"]" : "\"]");
     }
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.lua.compiler;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaNumbers;
 import io.clusterjar.lua.value.LuaString;
@@ -193,7 +193,7 @@ final class Lexer {
     LuaError error(String message, int near) {
         String where = ChunkName.forSyntaxError(name) + ":" + line + ": " + message;
         String text = near == NO_TOKEN ? where : where + " near '" + tokenText(near) + "'";
-        return LuaError.handled(LuaString.of(Bytes.latin1(text)));
+        return LuaError.handled(LuaString.of(Latin1.bytes(text)));
     }
 
     private String tokenText(int near) {

@@ -2,8 +2,8 @@ package io.clusterjar.lua.compiler;
 
 import static io.clusterjar.lua.compiler.Expression.NO_JUMP;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.compiler.Expression.Kind;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaString;
 import java.util.Iterator;
@@ -30,7 +30,7 @@ public final class LuaParser extends ExpressionParser {
     /** Compiles a complete source string. See {@link #compile(LuaString, Supplier, int)}. */
     public static Prototype compile(LuaString name, LuaString source, int depth) {
         Iterator<byte[]> once = List.of(source.bytes()).iterator();
-        return compile(name, () -> once.hasNext() ? once.next() : Bytes.EMPTY, depth);
+        return compile(name, () -> once.hasNext() ? once.next() : Latin1.EMPTY, depth);
     }
 
     /**

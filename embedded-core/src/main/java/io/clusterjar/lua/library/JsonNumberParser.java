@@ -1,6 +1,6 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 
 /**
  * Parses the longest number at a position, like {@code strtod}. Unlike JSON, it accepts {@code inf}, {@code nan},
@@ -19,7 +19,7 @@ final class JsonNumberParser {
 
     private static final int MAX_EXPONENT = 100_000;
 
-    private byte[] text = Bytes.EMPTY;
+    private byte[] text = Latin1.EMPTY;
     private int end;
     private double value;
 
@@ -131,7 +131,7 @@ final class JsonNumberParser {
             return false;
         }
         end = skipExponent(at, 'p');
-        String number = Bytes.text(text, start, end - start);
+        String number = Latin1.text(text, start, end - start);
         value = Double.parseDouble(end == at ? number + "p0" : number);
         return true;
     }
@@ -178,7 +178,7 @@ final class JsonNumberParser {
         if (count <= LONG_DIGITS && digits <= EXACT && Math.abs(power) < POWERS_OF_TEN.length) {
             value = power < 0 ? digits / POWERS_OF_TEN[-power] : digits * POWERS_OF_TEN[power];
         } else {
-            value = Double.parseDouble(Bytes.text(text, start, end - start));
+            value = Double.parseDouble(Latin1.text(text, start, end - start));
         }
         return true;
     }

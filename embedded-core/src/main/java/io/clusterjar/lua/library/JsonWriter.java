@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.library.JsonSettings.InvalidNumbers;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaNumbers;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Encodes Lua values as JSON. It does not recurse, because a script can allow more nesting than the Java stack holds.
  */
 final class JsonWriter {
-    private static final byte[] NULL = Bytes.latin1("null");
-    private static final byte[] TRUE = Bytes.latin1("true");
-    private static final byte[] FALSE = Bytes.latin1("false");
-    private static final byte[] NAN = Bytes.latin1("nan");
+    private static final byte[] NULL = Latin1.bytes("null");
+    private static final byte[] TRUE = Latin1.bytes("true");
+    private static final byte[] FALSE = Latin1.bytes("false");
+    private static final byte[] NAN = Latin1.bytes("nan");
     /** Maximum length of a formatted number. */
     private static final int MAX_NUMBER = 24;
     /** The escape sequence for each byte, or null if it needs none. */
@@ -40,9 +40,9 @@ final class JsonWriter {
     private static byte[] @Nullable [] escapes() {
         byte[] @Nullable [] escapes = new byte[256][];
         for (int i = 0; i < 0x20; i++) {
-            escapes[i] = Bytes.latin1(String.format("\\u%04x", i));
+            escapes[i] = Latin1.bytes(String.format("\\u%04x", i));
         }
-        escapes[0x7f] = Bytes.latin1("\\u007f");
+        escapes[0x7f] = Latin1.bytes("\\u007f");
         String named = "\b\t\n\f\r\"\\/";
         for (int i = 0; i < named.length(); i++) {
             escapes[named.charAt(i)] = new byte[] {'\\', (byte) "btnfr\"\\/".charAt(i)};

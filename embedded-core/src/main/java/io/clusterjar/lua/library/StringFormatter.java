@@ -1,6 +1,6 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaNumbers;
 import io.clusterjar.lua.value.LuaString;
@@ -41,7 +41,7 @@ final class StringFormatter {
     private int precision;
 
     /** Scratch buffer for a number before it is padded. */
-    private byte[] text = Bytes.EMPTY;
+    private byte[] text = Latin1.EMPTY;
 
     StringFormatter(LuaCall call) {
         this.call = call;
@@ -199,7 +199,7 @@ final class StringFormatter {
     // ---- numbers
 
     private byte[] sign(boolean negative) {
-        return negative ? MINUS : hasFlag(PLUS) ? POSITIVE : hasFlag(SPACE) ? BLANK : Bytes.EMPTY;
+        return negative ? MINUS : hasFlag(PLUS) ? POSITIVE : hasFlag(SPACE) ? BLANK : Latin1.EMPTY;
     }
 
     private void putSigned(long value) {
@@ -207,9 +207,9 @@ final class StringFormatter {
     }
 
     private void putUnsigned(long value, int conversion) {
-        byte[] prefix = Bytes.EMPTY;
+        byte[] prefix = Latin1.EMPTY;
         if (hasFlag(ALTERNATIVE) && value != 0) {
-            prefix = conversion == 'x' ? HEXADECIMAL : conversion == 'X' ? HEXADECIMAL_CAPITAL : Bytes.EMPTY;
+            prefix = conversion == 'x' ? HEXADECIMAL : conversion == 'X' ? HEXADECIMAL_CAPITAL : Latin1.EMPTY;
         }
         putInteger(prefix, value, conversion == 'u' ? 10 : conversion == 'o' ? 8 : 16, conversion);
     }
@@ -239,7 +239,7 @@ final class StringFormatter {
         byte[] sign = sign(Double.doubleToRawLongBits(value) < 0);
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             String name = Double.isNaN(value) ? upperCase ? "NAN" : "nan" : upperCase ? "INF" : "inf";
-            putPadded(sign, 0, Bytes.latin1(name), 0, name.length());
+            putPadded(sign, 0, Latin1.bytes(name), 0, name.length());
             return;
         }
         int places = precision < 0 ? DEFAULT_PRECISION : precision;

@@ -1,6 +1,5 @@
 package io.clusterjar.lua.value;
 
-import io.clusterjar.base.Bytes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -77,7 +76,7 @@ final class DecimalDigits {
             }
         }
         BigDecimal exact = new BigDecimal(magnitude).round(new MathContext(count, RoundingMode.HALF_EVEN));
-        byte[] all = Bytes.latin1(exact.unscaledValue().toString());
+        byte[] all = Latin1.bytes(exact.unscaledValue().toString());
         int known = Math.min(all.length, count);
         System.arraycopy(all, 0, digits, 0, known);
         java.util.Arrays.fill(digits, known, count, (byte) '0');
@@ -101,7 +100,7 @@ final class DecimalDigits {
             put(scaled, count, digits);
             return digits;
         }
-        byte[] all = Bytes.latin1(new BigDecimal(magnitude)
+        byte[] all = Latin1.bytes(new BigDecimal(magnitude)
                 .setScale(places, RoundingMode.HALF_EVEN)
                 .unscaledValue()
                 .toString());

@@ -1,12 +1,11 @@
 package io.clusterjar.lua.value;
 
-import io.clusterjar.base.Bytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable Lua string, which can contain any bytes. */
 public final class LuaString implements Comparable<LuaString> {
-    public static final LuaString EMPTY = new LuaString(Bytes.EMPTY);
+    public static final LuaString EMPTY = new LuaString(Latin1.EMPTY);
 
     private final byte[] bytes;
     private int hash;
@@ -22,7 +21,7 @@ public final class LuaString implements Comparable<LuaString> {
 
     /** Encodes text as ISO 8859-1; the inverse of {@link #toString}. */
     public static LuaString of(String text) {
-        return of(Bytes.latin1(text));
+        return of(Latin1.bytes(text));
     }
 
     public static LuaString copyOf(byte[] bytes, int offset, int length) {
@@ -77,6 +76,6 @@ public final class LuaString implements Comparable<LuaString> {
     /** Decodes as ISO 8859-1, so that the bytes survive in messages. */
     @Override
     public String toString() {
-        return Bytes.text(bytes);
+        return Latin1.text(bytes);
     }
 }

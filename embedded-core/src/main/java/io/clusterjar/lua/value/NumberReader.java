@@ -1,6 +1,5 @@
 package io.clusterjar.lua.value;
 
-import io.clusterjar.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +118,7 @@ final class NumberReader {
                 return digits / EXACT_TENS[-scale];
             }
         }
-        return Double.parseDouble(Bytes.text(text, start, at - start));
+        return Double.parseDouble(Latin1.text(text, start, at - start));
     }
 
     /** Parses the exponent after its marker. A marker without digits makes the input invalid. */
@@ -167,7 +166,7 @@ final class NumberReader {
         if (!fraction && !scaled && count < 16) {
             return digits;
         }
-        return Double.parseDouble("0x" + Bytes.text(text, start, at - start) + (scaled ? "" : "p0"));
+        return Double.parseDouble("0x" + Latin1.text(text, start, at - start) + (scaled ? "" : "p0"));
     }
 
     private double infOrNan() {

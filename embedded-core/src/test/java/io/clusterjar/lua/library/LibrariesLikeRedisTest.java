@@ -2,7 +2,7 @@ package io.clusterjar.lua.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
@@ -123,7 +123,7 @@ class LibrariesLikeRedisTest {
         if (values.oneIn(20)) {
             format = new StringBuilder(values.string().toString() + format);
         }
-        LuaString text = LuaString.of(Bytes.latin1(format.toString()));
+        LuaString text = LuaString.of(Latin1.bytes(format.toString()));
         LibraryCallSequence calls = new LibraryCallSequence("struct");
         calls.call("size", text);
         arguments.add(0, text);
@@ -148,7 +148,7 @@ class LibrariesLikeRedisTest {
             arguments[i] = values.value(3);
         }
         Object[] packed = calls.call("pack", arguments);
-        byte[] data = packed == null ? Bytes.EMPTY : ((LuaString) packed[0]).bytes();
+        byte[] data = packed == null ? Latin1.EMPTY : ((LuaString) packed[0]).bytes();
         String marks =
                 "\u0001\u007f\u0081\u0082\u0091\u0092\u00a1\u00c0\u00c1\u00c2\u00c3\u00ca\u00cb\u00cc\u00cd\u00ce"
                         + "\u00cf\u00d0\u00d1\u00d2\u00d3\u00d9\u00da\u00db\u00dc\u00dd\u00de\u00df\u00ff\u0000\u0000";
@@ -177,7 +177,7 @@ class LibrariesLikeRedisTest {
         }
         Object[] encoded = calls.call("encode", values.value(4));
         byte[] text = encoded == null
-                ? Bytes.latin1("{\"a\":[1,-2.5e3,true,null,{}],\"b\":\"\\u20ac\\ud83d\\ude00\"}")
+                ? Latin1.bytes("{\"a\":[1,-2.5e3,true,null,{}],\"b\":\"\\u20ac\\ud83d\\ude00\"}")
                 : ((LuaString) encoded[0]).bytes();
         calls.call("decode", LuaString.of(values.mutate(text, "{}[],:\"\\\\u0123456789abcdef.-+eExpinftrul \n\0")));
         return calls;

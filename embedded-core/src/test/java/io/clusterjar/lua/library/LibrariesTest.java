@@ -3,7 +3,7 @@ package io.clusterjar.lua.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
@@ -21,7 +21,7 @@ class LibrariesTest {
     private final LuaTable messages = MessagePackLibrary.open();
 
     private static LuaString text(String text) {
-        return LuaString.of(Bytes.latin1(text));
+        return LuaString.of(Latin1.bytes(text));
     }
 
     private static @Nullable Object first(Object function, @Nullable Object... arguments) {

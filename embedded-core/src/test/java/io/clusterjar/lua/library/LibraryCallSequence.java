@@ -1,6 +1,6 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaFunction;
 import io.clusterjar.lua.value.LuaPointer;
@@ -197,7 +197,7 @@ final class LibraryCallSequence {
     }
 
     private void write(byte[] text) {
-        source.append('"').append(printable(Bytes.text(text))).append('"');
+        source.append('"').append(printable(Latin1.text(text))).append('"');
     }
 
     /** Escapes Latin-1 text for a Lua string literal. */

@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.value.JavaFunction;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaNumbers;
 import io.clusterjar.lua.value.LuaString;
 import java.util.Random;
@@ -95,10 +95,10 @@ class NumbersLikeLuaTest {
     @Test
     void shouldReadNumbersLikeLua() {
         for (String literal : LITERALS) {
-            cases.add("tonumber", TO_NUMBER, LuaString.of(Bytes.latin1(literal)));
+            cases.add("tonumber", TO_NUMBER, LuaString.of(Latin1.bytes(literal)));
         }
         while (cases.count() < CASES) {
-            cases.add("tonumber", TO_NUMBER, LuaString.of(Bytes.latin1(randomLiteral())));
+            cases.add("tonumber", TO_NUMBER, LuaString.of(Latin1.bytes(randomLiteral())));
         }
         cases.compare();
     }

@@ -1,6 +1,6 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaFunction;
 import io.clusterjar.lua.value.LuaPointer;
 import io.clusterjar.lua.value.LuaString;
@@ -131,9 +131,9 @@ final class RandomValues {
             if (oneIn(2)) {
                 damaged[at] = b;
             } else {
-                String text = Bytes.text(damaged);
+                String text = Latin1.text(damaged);
                 String rest = text.substring(oneIn(2) ? at : Math.min(text.length(), at + random.nextInt(4)));
-                damaged = Bytes.latin1(text.substring(0, at) + (char) (b & 0xff) + rest);
+                damaged = Latin1.bytes(text.substring(0, at) + (char) (b & 0xff) + rest);
             }
         }
         return damaged;

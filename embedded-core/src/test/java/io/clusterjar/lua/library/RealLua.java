@@ -1,6 +1,6 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.testing.OptionalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,8 +77,8 @@ public final class RealLua {
 
     /** Returns the output of each line. Each line calls {@code r} with a function and its arguments. */
     static List<String> answers(List<String> lines) {
-        byte[] cases = Bytes.latin1(String.join("\n", lines));
-        return Bytes.text(run(Bytes.latin1(PROGRAM), cases)).lines().toList();
+        byte[] cases = Latin1.bytes(String.join("\n", lines));
+        return Latin1.text(run(Latin1.bytes(PROGRAM), cases)).lines().toList();
     }
 
     /** Runs {@code program.lua} with a file as its argument and returns its output. Kills it on timeout. */

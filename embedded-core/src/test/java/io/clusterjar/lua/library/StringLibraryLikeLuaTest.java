@@ -1,7 +1,7 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.value.JavaFunction;
+import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaNumbers;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
@@ -62,7 +62,7 @@ class StringLibraryLikeLuaTest {
             }
         }
         pattern.append(random.nextInt(20) == 0 ? "" : ")".repeat(open)).append(random.nextInt(8) == 0 ? "$" : "");
-        return LuaString.of(Bytes.latin1(pattern.toString()));
+        return LuaString.of(Latin1.bytes(pattern.toString()));
     }
 
     private double position() {
@@ -82,7 +82,7 @@ class StringLibraryLikeLuaTest {
             case 0 -> new LuaCases.Literal("{a='<A>',b=false,aa=7.5,c=true}", table);
             case 1 ->
                 new LuaCases.Literal("function(...) return select('#',...)..':'..tostring(...) end", (JavaFunction)
-                        call -> call.returns(LuaString.of(Bytes.latin1(call.count() + ":" + format(call.get(1))))));
+                        call -> call.returns(LuaString.of(Latin1.bytes(call.count() + ":" + format(call.get(1))))));
             case 2 -> new LuaCases.Literal("function() end", (JavaFunction) call -> call.returns());
             case 3 ->
                 new LuaCases.Literal("function() return {} end", (JavaFunction) call -> call.returns(new LuaTable()));
