@@ -40,11 +40,8 @@
 
   <modules>
     <module>embedded-core</module>
-    <module>embedded-core/bom</module>
-    <module>embedded-core/chronicle</module>
     <module>embedded-junit5</module>
     <module>embedded-spring</module>
-    <module>embedded-core/server</module>
     <module>samples</module>
     <module>samples/shop</module>
   </modules>
@@ -129,6 +126,21 @@
       <dependency>
         <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-lua</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -504,7 +516,7 @@
               <failOnWarnings>true</failOnWarnings>
               <show>protected</show>
               <!-- Exported to the modules of ours only. -->
-              <excludePackageNames>io.clusterjar.integration,io.clusterjar.time</excludePackageNames>
+              <excludePackageNames>io.clusterjar.internal.*</excludePackageNames>
               <quiet>true</quiet>
               <additionalOptions>-Xmaxwarns 1000</additionalOptions>
               <notimestamp>true</notimestamp>

@@ -10,72 +10,83 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>clusterjar-core</artifactId>
-  <name>clusterjar-core</name>
-  <description>The cluster, its network and its faults: everything that needs no test framework.</description>
+  <artifactId>clusterjar-core-parent</artifactId>
+  <packaging>pom</packaging>
+  <name>clusterjar-core-parent</name>
+  <description>Parent of the modules that need no test framework.</description>
+
+  <modules>
+    <module>lua</module>
+    <module>engine</module>
+    <module>runtime</module>
+    <module>api</module>
+    <module>server</module>
+    <module>chronicle</module>
+    <module>bom</module>
+  </modules>
 
   <properties>
-    <module.name>io.clusterjar.core</module.name>
+    <!-- A module without a public API sets this to "package". -->
+    <internal-docs.phase>none</internal-docs.phase>
   </properties>
 
-  <dependencies>
-    <dependency>
-      <groupId>org.agrona</groupId>
-      <artifactId>agrona</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jctools</groupId>
-      <artifactId>jctools-core-jdk11</artifactId>
-    </dependency>
-    <!-- Four kilobytes of annotations: on the class path so that no user's compiler warns that they are missing. -->
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
-    <!-- Reads nutcracker.yml; whoever has one brings it. -->
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-      <optional>true</optional>
-    </dependency>
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${project.basedir}/../..</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+          <include>NOTICE</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-      <version>${jedis.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <version>${lettuce.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.redisson</groupId>
-      <artifactId>redisson</artifactId>
-      <version>${redisson.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
+  <profiles>
+    <!-- -Dmaven.test.skip builds no test jars, so the modules declare them in a profile with this activation. -->
+    <profile>
+      <id>test-modules</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <modules>
+        <module>test-support</module>
+        <module>integration-tests</module>
+      </modules>
+    </profile>
+    <!-- Maven Central requires a Javadoc jar. That of an internal module contains the architecture page. -->
+    <profile>
+      <id>docs</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>internal-docs</id>
+                <phase>${internal-docs.phase}</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>${project.basedir}/../..</classesDirectory>
+                  <includes>
+                    <include>ARCHITECTURE.md</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -42,6 +42,21 @@
       </dependency>
       <dependency>
         <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-lua</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-chronicle</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>io.clusterjar</groupId>
-    <artifactId>clusterjar-parent</artifactId>
+    <artifactId>clusterjar-core-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>clusterjar-chronicle</artifactId>
@@ -77,19 +76,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>${project.basedir}/../..</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <!-- Makes the class that Chronicle Map would compile each time it starts. -->
       <plugin>

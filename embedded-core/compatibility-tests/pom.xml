@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>io.clusterjar</groupId>
-    <artifactId>clusterjar-parent</artifactId>
+    <artifactId>clusterjar-core-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>clusterjar-compatibility-tests</artifactId>

@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>io.clusterjar</groupId>
-    <artifactId>clusterjar-parent</artifactId>
+    <artifactId>clusterjar-core-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>clusterjar-server</artifactId>
@@ -52,16 +51,6 @@
 
   <build>
     <finalName>clusterjar-server</finalName>
-    <resources>
-      <resource>
-        <directory>${project.basedir}/../..</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,7 +1,7 @@
 package io.clusterjar.assertj;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.integration.DeploymentState;
+import io.clusterjar.internal.integration.DeploymentState;
 
 /** Formats assertion failure messages. */
 final class FailureMessage {

@@ -4,7 +4,7 @@ import io.clusterjar.Backstage;
 import io.clusterjar.ClientView;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.integration.MasterSuccessor;
+import io.clusterjar.internal.integration.MasterSuccessor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;

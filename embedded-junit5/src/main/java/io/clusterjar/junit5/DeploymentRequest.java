@@ -2,9 +2,9 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.integration.DeclaredDeployment;
-import io.clusterjar.integration.DeclaredNodes;
-import io.clusterjar.integration.DeclaredSentinels;
+import io.clusterjar.internal.integration.DeclaredDeployment;
+import io.clusterjar.internal.integration.DeclaredNodes;
+import io.clusterjar.internal.integration.DeclaredSentinels;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.assertj.StateInMessage;
-import io.clusterjar.integration.DeploymentState;
+import io.clusterjar.internal.integration.DeploymentState;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;

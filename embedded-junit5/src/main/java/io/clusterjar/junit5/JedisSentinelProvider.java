@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.integration.MasterSuccessor;
+import io.clusterjar.internal.integration.MasterSuccessor;
 import java.util.Set;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.CommandArguments;

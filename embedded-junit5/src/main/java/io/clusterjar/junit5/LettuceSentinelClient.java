@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.integration.MasterSuccessor;
+import io.clusterjar.internal.integration.MasterSuccessor;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.RedisCodec;

@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.integration.AnnotationAttributes;
+import io.clusterjar.internal.integration.AnnotationAttributes;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;

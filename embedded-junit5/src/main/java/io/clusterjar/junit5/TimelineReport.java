@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Timeline;
-import io.clusterjar.integration.FailedTest;
+import io.clusterjar.internal.integration.FailedTest;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Writes the timeline of a failed test to {@link Timeline#DIRECTORY_PROPERTY} and formats it for the message. */

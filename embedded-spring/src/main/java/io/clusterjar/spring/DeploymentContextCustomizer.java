@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.integration.DeclaredDeployment;
+import io.clusterjar.internal.integration.DeclaredDeployment;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextCustomizer;

@@ -1,8 +1,8 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.integration.DeclaredDeployment;
-import io.clusterjar.integration.DeclaredNodes;
-import io.clusterjar.integration.DeclaredSentinels;
+import io.clusterjar.internal.integration.DeclaredDeployment;
+import io.clusterjar.internal.integration.DeclaredNodes;
+import io.clusterjar.internal.integration.DeclaredSentinels;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
-import io.clusterjar.integration.DeploymentState;
-import io.clusterjar.integration.FailedTest;
+import io.clusterjar.internal.integration.DeploymentState;
+import io.clusterjar.internal.integration.FailedTest;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

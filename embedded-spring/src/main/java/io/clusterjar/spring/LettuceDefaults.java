@@ -2,7 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.integration.MasterSuccessor;
+import io.clusterjar.internal.integration.MasterSuccessor;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
 import io.lettuce.core.internal.HostAndPort;

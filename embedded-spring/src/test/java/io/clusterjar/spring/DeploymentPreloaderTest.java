@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.integration.DeclaredDeployment;
-import io.clusterjar.integration.DeclaredNodes;
+import io.clusterjar.internal.integration.DeclaredDeployment;
+import io.clusterjar.internal.integration.DeclaredNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

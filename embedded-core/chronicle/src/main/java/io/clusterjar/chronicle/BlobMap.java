@@ -1,8 +1,8 @@
 package io.clusterjar.chronicle;
 
-import io.clusterjar.base.Bytes;
-import io.clusterjar.base.LazyLogger;
-import io.clusterjar.persistence.BlobStore.CorruptBlobStoreException;
+import io.clusterjar.engine.port.disk.BlobStore.CorruptBlobStoreException;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.LazyLogger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

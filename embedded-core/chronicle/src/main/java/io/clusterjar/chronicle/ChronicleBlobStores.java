@@ -1,7 +1,7 @@
 package io.clusterjar.chronicle;
 
-import io.clusterjar.persistence.BlobStore;
-import io.clusterjar.persistence.BlobStoreProvider;
+import io.clusterjar.engine.port.disk.BlobStore;
+import io.clusterjar.engine.port.disk.BlobStoreProvider;
 import java.nio.file.Path;
 import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import org.jspecify.annotations.Nullable;

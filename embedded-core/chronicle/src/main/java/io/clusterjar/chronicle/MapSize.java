@@ -1,6 +1,6 @@
 package io.clusterjar.chronicle;
 
-import io.clusterjar.persistence.BlobStore;
+import io.clusterjar.engine.port.disk.BlobStore;
 
 /**
  * The planned capacity of one map.

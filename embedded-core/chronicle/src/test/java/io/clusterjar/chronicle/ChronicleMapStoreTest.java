@@ -2,7 +2,7 @@ package io.clusterjar.chronicle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.persistence.BlobStore;
+import io.clusterjar.engine.port.disk.BlobStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

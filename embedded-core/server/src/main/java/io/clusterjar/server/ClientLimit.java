@@ -1,9 +1,9 @@
 package io.clusterjar.server;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.InvalidConfigException;
-import io.clusterjar.config.ServerConfig;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.InvalidConfigException;
+import io.clusterjar.engine.config.ServerConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;

@@ -1,6 +1,6 @@
 package io.clusterjar.server;
 
-import io.clusterjar.base.Bytes;
+import io.clusterjar.engine.util.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.FileDescriptor;

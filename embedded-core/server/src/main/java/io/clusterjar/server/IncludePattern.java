@@ -1,7 +1,7 @@
 package io.clusterjar.server;
 
-import io.clusterjar.base.Bytes;
-import io.clusterjar.base.Glob;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Glob;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

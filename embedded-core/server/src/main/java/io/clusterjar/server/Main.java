@@ -1,11 +1,11 @@
 package io.clusterjar.server;
 
-import io.clusterjar.base.RedisVersion;
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ConfigSource;
-import io.clusterjar.config.ServerConfig;
-import io.clusterjar.engine.InvalidRenameException;
-import io.clusterjar.launch.ConfigFiles;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.InvalidRenameException;
+import io.clusterjar.engine.util.RedisVersion;
+import io.clusterjar.runtime.os.ConfigFiles;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.clusterjar.server;
 
-import io.clusterjar.persistence.ByteSource;
-import io.clusterjar.persistence.Disk;
-import io.clusterjar.runtime.real.FileDisk;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.runtime.os.FileDisk;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,19 +1,19 @@
 package io.clusterjar.server;
 
-import static io.clusterjar.config.ConfigSource.readable;
+import static io.clusterjar.engine.config.ConfigSource.readable;
 
-import io.clusterjar.base.Bytes;
-import io.clusterjar.base.QuotedText;
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ConfigNames;
-import io.clusterjar.config.ConfigSource;
-import io.clusterjar.config.IncludeStack;
-import io.clusterjar.config.InvalidConfigException;
-import io.clusterjar.config.ServerConfig;
-import io.clusterjar.launch.ConfigFiles;
-import io.clusterjar.persistence.Disk;
-import io.clusterjar.protocol.InlineArgs;
-import io.clusterjar.protocol.RespProtocolException;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigNames;
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.IncludeStack;
+import io.clusterjar.engine.config.InvalidConfigException;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.protocol.InlineArgs;
+import io.clusterjar.engine.protocol.RespProtocolException;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.QuotedText;
+import io.clusterjar.runtime.os.ConfigFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

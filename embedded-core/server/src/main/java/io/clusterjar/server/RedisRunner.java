@@ -1,13 +1,13 @@
 package io.clusterjar.server;
 
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.InvalidConfigException;
-import io.clusterjar.config.ServerConfig;
-import io.clusterjar.net.Address;
-import io.clusterjar.node.ClientListeners;
-import io.clusterjar.node.NodePorts;
-import io.clusterjar.node.RedisNode;
-import io.clusterjar.persistence.Disk;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.InvalidConfigException;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.ClientListeners;
+import io.clusterjar.engine.node.NodePorts;
+import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.runtime.NodeHost;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package io.clusterjar.server;
 
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ConfigSource;
-import io.clusterjar.config.ServerConfig;
-import io.clusterjar.launch.SystemSentinelEnvironment;
-import io.clusterjar.net.Address;
-import io.clusterjar.node.NodePorts;
-import io.clusterjar.persistence.Disk;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.NodePorts;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.sentinel.SentinelServer;
+import io.clusterjar.engine.sentinel.monitor.SentinelTrace;
 import io.clusterjar.runtime.NodeHost;
-import io.clusterjar.runtime.real.FileDisk;
-import io.clusterjar.sentinel.SentinelServer;
-import io.clusterjar.sentinel.brain.SentinelTrace;
+import io.clusterjar.runtime.os.FileDisk;
+import io.clusterjar.runtime.os.SystemSentinelEnvironment;
 import java.nio.file.Path;
 import java.util.List;
 

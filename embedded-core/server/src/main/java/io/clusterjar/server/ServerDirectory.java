@@ -1,7 +1,7 @@
 package io.clusterjar.server;
 
-import io.clusterjar.config.InvalidConfigException;
-import io.clusterjar.config.WorkingDirectory;
+import io.clusterjar.engine.config.InvalidConfigException;
+import io.clusterjar.engine.config.WorkingDirectory;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,19 +1,19 @@
 package io.clusterjar.server;
 
-import io.clusterjar.base.CleanupSteps;
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ServerConfig;
-import io.clusterjar.launch.ConfigFiles;
-import io.clusterjar.net.Address;
-import io.clusterjar.node.ClientListeners;
-import io.clusterjar.node.NodePorts;
-import io.clusterjar.node.ProcessControl;
-import io.clusterjar.persistence.Disk;
-import io.clusterjar.persistence.FaultyDisk;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.ClientListeners;
+import io.clusterjar.engine.node.NodePorts;
+import io.clusterjar.engine.node.ProcessControl;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.runtime.RuntimeClosedException;
-import io.clusterjar.runtime.real.FileDisk;
+import io.clusterjar.runtime.disk.FaultyDisk;
+import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -248,7 +248,7 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
 
     @Override
     public void crash() {
-        log.warning("Redis " + io.clusterjar.base.RedisVersion.TEXT + " crashed by signal: 11 (DEBUG SEGFAULT)");
+        log.warning("Redis " + io.clusterjar.engine.util.RedisVersion.TEXT + " crashed by signal: 11 (DEBUG SEGFAULT)");
         exitLater(CRASHED);
     }
 

@@ -1,8 +1,8 @@
 package io.clusterjar.server;
 
-import io.clusterjar.cluster.ClusterTrace;
-import io.clusterjar.election.VoteDecision;
-import io.clusterjar.gossip.KnownNode;
+import io.clusterjar.engine.cluster.ClusterTrace;
+import io.clusterjar.engine.cluster.election.VoteDecision;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
 import java.util.Locale;
 
 /** Logs a node's cluster events with Redis' messages. */

@@ -1,7 +1,7 @@
 package io.clusterjar.server;
 
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ServerConfig;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

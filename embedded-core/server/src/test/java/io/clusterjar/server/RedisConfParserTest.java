@@ -3,10 +3,10 @@ package io.clusterjar.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ConfigSource;
-import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.acl.AclSyntax;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ServerConfig;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.launch.SystemSentinelEnvironment;
-import io.clusterjar.sentinel.brain.ScriptProcess;
+import io.clusterjar.engine.sentinel.monitor.ScriptProcess;
+import io.clusterjar.runtime.os.SystemSentinelEnvironment;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

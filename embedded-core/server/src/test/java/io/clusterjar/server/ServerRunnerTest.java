@@ -3,8 +3,8 @@ package io.clusterjar.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ServerConfig;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

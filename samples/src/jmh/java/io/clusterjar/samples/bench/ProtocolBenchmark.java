@@ -1,9 +1,9 @@
 package io.clusterjar.samples.bench;
 
-import io.clusterjar.protocol.Args;
-import io.clusterjar.protocol.RequestParser;
-import io.clusterjar.protocol.RespProtocolException;
-import io.clusterjar.protocol.RespWriter;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RequestParser;
+import io.clusterjar.engine.protocol.RespProtocolException;
+import io.clusterjar.engine.protocol.RespWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,6 +1,6 @@
 package io.clusterjar.samples.bench;
 
-import io.clusterjar.net.Address;
+import io.clusterjar.engine.port.net.Address;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

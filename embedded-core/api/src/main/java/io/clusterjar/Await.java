@@ -1,0 +1,366 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.runtime.NodeRuntime;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for a state of the deployment. Built-in conditions are evaluated after every event-loop iteration, so a wait
+ * returns as soon as its condition holds.
+ *
+ * <pre>{@code
+ * cluster.await().masterOf("cart:42").isNot(old);
+ * cluster.await().atMost(Duration.ofSeconds(5)).converged();
+ * cluster.await().fastForward().masterOf("cart:42").isNot(old); // node timeouts pass in milliseconds
+ * }</pre>
+ *
+ * <p>The timeout is measured in real time. In virtual time it is measured in cluster time, and {@link #fastForward()}
+ * replaces it with {@link #FAST_FORWARD_LIMIT}. A wait that times out throws {@link AwaitTimeoutException}.
+ *
+ * <p>Immutable and thread-safe. Do not wait on a node's event-loop thread.
+ *
+ * @since 0.1.0
+ */
+public final class Await {
+    /** The default timeout, 60 seconds. */
+    public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(60);
+
+    /** The maximum cluster time that {@link #fastForward()} skips in one wait, one hour. */
+    public static final Duration FAST_FORWARD_LIMIT = Duration.ofHours(1);
+
+    private final RedisDeployment deployment;
+    private final Duration timeout;
+    private final boolean fastForward;
+
+    Await(RedisDeployment deployment, Duration timeout, boolean fastForward) {
+        this.deployment = deployment;
+        this.timeout = timeout;
+        this.fastForward = fastForward;
+    }
+
+    /**
+     * Returns a copy with a different timeout. The timeout also ends nested waits on this deployment, such as a
+     * {@link LocalClient} call in a condition. Other blocking code in a condition is not interrupted and needs its own
+     * timeout.
+     *
+     * @param realTime positive, at most 50 years; in virtual time it is measured in cluster time
+     */
+    public Await atMost(Duration realTime) {
+        Objects.requireNonNull(realTime, "realTime");
+        if (realTime.isZero() || realTime.isNegative()) {
+            throw new IllegalArgumentException("realTime=" + Durations.format(realTime) + " must be positive");
+        }
+        return new Await(deployment, TimeLimits.checkMagnitude("realTime", realTime), fastForward);
+    }
+
+    /**
+     * Returns a copy that advances the cluster clock from event to event while it waits. A node timeout of 15 seconds
+     * then passes in milliseconds, and keys expire accordingly.
+     *
+     * <p>Built-in conditions time out after {@link #FAST_FORWARD_LIMIT} of cluster time. {@link #until},
+     * {@link #untilAsserted} and {@link #resultOf} may depend on other threads, so they continue at normal speed until
+     * the timeout.
+     */
+    public Await fastForward() {
+        return new Await(deployment, timeout, true);
+    }
+
+    /**
+     * Returns the conditions on the master of a key's slot. With Sentinel, {@code key} is the name of a master.
+     *
+     * @throws ClusterjarException if the deployment has several standalone masters, so that the key is ambiguous
+     */
+    public MasterAwait masterOf(String key) {
+        Objects.requireNonNull(key, "key");
+        deployment.requireKeyIdentifiesMaster(key);
+        return new MasterAwait("master of key \"" + key + "\"", () -> deployment.masterOrNull(key));
+    }
+
+    /**
+     * Returns the conditions on the master that the sentinels monitor under {@code name}.
+     *
+     * @throws ClusterjarException if the deployment has no sentinels
+     */
+    public MasterAwait masterNamed(String name) {
+        Objects.requireNonNull(name, "name");
+        if (!(deployment instanceof EmbeddedSentinel)) {
+            throw new ClusterjarException(
+                    "Cannot wait for the master named \"" + name + "\" without sentinels. Use masterOf(key).");
+        }
+        return new MasterAwait("master \"" + name + "\"", () -> deployment.masterOrNull(name));
+    }
+
+    /**
+     * Returns the conditions on the master of a slot.
+     *
+     * @param slot 0 to 16383
+     * @throws ClusterjarException if the deployment has several masters and is not a cluster
+     */
+    public MasterAwait masterOfSlot(int slot) {
+        EmbeddedCluster.checkSlot(slot);
+        deployment.requireSlotIdentifiesMaster(slot);
+        return new MasterAwait("master of slot " + slot, () -> deployment.masterOfSlotOrNull(slot));
+    }
+
+    /** Returns the conditions on one node. */
+    public NodeAwait node(ClusterNode node) {
+        ClusterNode.requireIn(deployment, "node", node);
+        return new NodeAwait(node);
+    }
+
+    /**
+     * Waits until at least one Redis node is running and every running node reports {@code cluster_state:ok}. A node
+     * without cluster mode is OK while it is running.
+     */
+    public void clusterOk() {
+        waitFor("cluster_state:ok on every running node", deployment::clusterOk);
+    }
+
+    /**
+     * Waits until the deployment has converged. In a cluster, all running nodes agree on the owner of every slot and
+     * report {@code cluster_state:ok}, no running node is suspected, no slot is migrating, and every running replica of
+     * a running master has caught up. If the owner of a slot is down or paused, this waits for the failover.
+     *
+     * <p>A standalone deployment has converged when each master, or a replica that replaced it, is running, and every
+     * running replica is in sync with a running master.
+     *
+     * <p>An isolated node is still running, so this can return before the other nodes detect a network fault. Use
+     * {@code masterOf(key).isNot(master)} to wait for the failover of an isolated master.
+     */
+    public void converged() {
+        waitFor("the deployment to converge", deployment::converged);
+    }
+
+    /**
+     * Waits until at least one Redis node is running and every running replica of a running master has caught up with
+     * it. Nodes that are down or paused, and their replicas, are skipped. Use {@link #converged} to require running
+     * masters as well. To ensure that a write survives a failover, call this before stopping the master.
+     */
+    public void replicated() {
+        waitFor("the replicas to catch up", deployment::runningAndReplicated);
+    }
+
+    /**
+     * Waits until a condition is true. The nodes keep running, so the condition may use a real client. To read several
+     * values consistently, use {@link RedisDeployment#atOneMoment}.
+     *
+     * <pre>{@code
+     * cluster.await().fastForward().until("the cart is back", () -> "book".equals(jedis.get("cart:42")));
+     * }</pre>
+     *
+     * @param description completes the timeout message "Timed out after 60s waiting until ..."
+     * @param condition evaluated after every event-loop iteration and ten times per second, or every 50 ms of cluster
+     *     time with {@link #fastForward}; an exception counts as false
+     * @throws AwaitTimeoutException on timeout; the cause is the exception of the last attempt, if any
+     * @throws IllegalStateException if the thread is interrupted
+     */
+    public void until(String description, Condition condition) {
+        Objects.requireNonNull(condition, "condition");
+        Objects.requireNonNull(description, "description");
+        ConditionEvaluator evaluator = new ConditionEvaluator(condition);
+        try {
+            deployment.checkOpen();
+            requireMet("until " + description, InternalCalls.call(() -> runtime()
+                    .poll(evaluator, timeout, fastForwardLimit())));
+        } catch (AwaitTimeoutException e) {
+            throw evaluator.withLastFailure(e);
+        }
+    }
+
+    /**
+     * Waits for a future, such as an asynchronous client command, and returns its result. Cluster time passes as it
+     * does in {@link #until}.
+     *
+     * @throws CompletionException if the future failed
+     * @throws java.util.concurrent.CancellationException if the future was cancelled
+     */
+    public <T extends @Nullable Object> T resultOf(Future<T> future) {
+        Objects.requireNonNull(future, "future");
+        until("the result of " + future + " is available", future::isDone);
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while reading the result of a completed future", e);
+        }
+    }
+
+    /** Waits for a condition on node state. It is evaluated at safepoints, so it sees a consistent snapshot. */
+    void untilAtSafepoint(String description, BooleanSupplier condition) {
+        waitAtSafepoints("until " + description, condition);
+    }
+
+    private void waitFor(String description, BooleanSupplier condition) {
+        waitAtSafepoints("for " + description, condition);
+    }
+
+    private void waitAtSafepoints(String description, BooleanSupplier condition) {
+        deployment.checkOpen();
+        requireMet(description, InternalCalls.call(() -> runtime().await(condition, timeout, fastForwardLimit())));
+    }
+
+    private NodeRuntime runtime() {
+        return deployment.launcher().runtime();
+    }
+
+    private Duration fastForwardLimit() {
+        return fastForward && !deployment.usesRedisServer() ? FAST_FORWARD_LIMIT : Duration.ZERO;
+    }
+
+    private void requireMet(String description, boolean met) {
+        if (!met) {
+            String clusterLimit = fastForwardLimit().isZero()
+                    ? ""
+                    : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
+            throw new AwaitTimeoutException("Timed out after " + Durations.format(timeout) + clusterLimit + " waiting "
+                    + description + "\n" + deployment.describe());
+        }
+    }
+
+    /**
+     * Retries assertions of any library until they pass.
+     *
+     * <pre>{@code
+     * cluster.await().fastForward().untilAsserted(() -> assertThat(cluster).masterOf("cart:42").isNot(old));
+     * }</pre>
+     *
+     * @param assertions run as often as the condition of {@link #until}
+     * @throws AwaitTimeoutException on timeout; the cause is the last failure
+     */
+    public void untilAsserted(Assertions assertions) {
+        Objects.requireNonNull(assertions, "assertions");
+        until("the assertions pass", () -> {
+            assertions.run();
+            return true;
+        });
+    }
+
+    /** A condition for {@link #until}. */
+    @FunctionalInterface
+    public interface Condition {
+        /**
+         * Returns whether the condition is true.
+         *
+         * @throws Exception any exception, which counts as false
+         */
+        boolean holds() throws Exception;
+    }
+
+    /** Assertions for {@link #untilAsserted}. */
+    @FunctionalInterface
+    public interface Assertions {
+        /**
+         * Runs the assertions.
+         *
+         * @throws Exception any exception, which causes a retry, as an {@link AssertionError} does
+         */
+        void run() throws Exception;
+    }
+
+    /** Conditions on the master of a slot or of a Sentinel master name. */
+    public final class MasterAwait {
+        private final String subject;
+        private final Supplier<@Nullable ClusterNode> master;
+
+        private MasterAwait(String subject, Supplier<@Nullable ClusterNode> master) {
+            this.subject = subject;
+            this.master = master;
+        }
+
+        /** Waits until a running node other than {@code old} is the master, and returns that node. */
+        public ClusterNode isNot(ClusterNode old) {
+            ClusterNode.requireIn(deployment, "old", old);
+            boolean hasReplicas = deployment.nodes().stream()
+                    .anyMatch(node -> !node.managedNode().startsAsMaster());
+            String hint = hasReplicas ? "" : ". There is no replica to promote; configure replicas = 1";
+            return awaitMaster("the " + subject + " to change from " + old.name() + hint, node -> node != old);
+        }
+
+        /** Waits until {@code node} is the master, and returns it. */
+        public ClusterNode is(ClusterNode node) {
+            ClusterNode.requireIn(deployment, "node", node);
+            return awaitMaster("the " + subject + " to be " + node.name(), found -> found == node);
+        }
+
+        /** Waits until any running node is the master, and returns that node. */
+        public ClusterNode isKnown() {
+            return awaitMaster("a running " + subject, node -> true);
+        }
+
+        private ClusterNode awaitMaster(String description, java.util.function.Predicate<ClusterNode> predicate) {
+            AtomicReference<@Nullable ClusterNode> found = new AtomicReference<>();
+            waitFor(description, () -> {
+                ClusterNode node = master.get();
+                found.set(node);
+                return node != null && predicate.test(node);
+            });
+            return Objects.requireNonNull(found.get());
+        }
+    }
+
+    /** Conditions on one node. */
+    public final class NodeAwait {
+        private final ClusterNode node;
+
+        private NodeAwait(ClusterNode node) {
+            this.node = node;
+        }
+
+        /** Waits until the node is running. */
+        public void isRunning() {
+            waitFor(node.name() + " to be running", node::isRunning);
+        }
+
+        /** Waits until the node has crashed or stopped. */
+        public void isDown() {
+            waitFor(node.name() + " to be down", () -> node.state() == NodeState.DOWN);
+        }
+
+        /** Waits until the node is a running master. */
+        public void isMaster() {
+            waitFor(node.name() + " to be a master", () -> node.isRunning() && node.role() == NodeRole.MASTER);
+        }
+
+        /** Waits until the node is a running replica. */
+        public void isReplica() {
+            waitFor(node.name() + " to be a replica", () -> node.isRunning() && node.role() == NodeRole.REPLICA);
+        }
+
+        /** Waits until the node is a replica of {@code master} and its replication link is up. */
+        public void isReplicaOf(ClusterNode master) {
+            ClusterNode.requireIn(deployment, "master", master);
+            waitFor(
+                    node.name() + " to be a replica of " + master.name(),
+                    () -> node.isRunning() && node.isLinkedTo(master));
+        }
+
+        /** Waits until the node reports {@code cluster_state:ok}. */
+        public void isClusterOk() {
+            waitFor(node.name() + " to report cluster_state:ok", () -> node.isRunning() && node.isClusterOk());
+        }
+
+        /** Waits until the node reports {@code cluster_state:fail}. */
+        public void isClusterDown() {
+            waitFor(node.name() + " to report cluster_state:fail", () -> node.isRunning() && !node.isClusterOk());
+        }
+
+        /** Waits until the node marks {@code other} as {@code FAIL}. */
+        public void seesFailed(ClusterNode other) {
+            ClusterNode.requireIn(deployment, "other", other);
+            waitFor(
+                    node.name() + " to mark " + other.name() + " as FAIL",
+                    () -> node.isRunning() && node.seesFailed(other));
+        }
+    }
+}

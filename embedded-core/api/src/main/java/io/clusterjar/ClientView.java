@@ -1,0 +1,123 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.runtime.ViewPorts;
+import io.clusterjar.runtime.VirtualTimeRuntime;
+import java.net.Socket;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A separate network endpoint for a client, so that faults can affect this client alone. Every node has an additional
+ * address in the view. Redirects, {@code CLUSTER SLOTS} and {@code INFO} return these addresses to the view's clients.
+ * Two clients can therefore be on different sides of a partition.
+ *
+ * <p>Use {@link #addresses()} as the seed nodes of a real client. Callers that use the same name share one view. A view
+ * is thread-safe, ends with its deployment and need not be closed.
+ *
+ * @since 0.1.0
+ */
+public final class ClientView implements Endpoint, AutoCloseable {
+    private final RedisDeployment deployment;
+    private final String name;
+    private final ViewPorts ports;
+
+    ClientView(RedisDeployment deployment, String name, ViewPorts ports) {
+        this.deployment = deployment;
+        this.name = name;
+        this.ports = ports;
+    }
+
+    @Override
+    public RedisDeployment deployment() {
+        return deployment;
+    }
+
+    /** Returns the endpoint name in the virtual network. */
+    String endpoint() {
+        return ports.endpoint();
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    /**
+     * Places the client on the same side of the network as {@code node}. Faults that name the node also apply to the
+     * client, and the two can still reach each other when the node is isolated.
+     *
+     * @return this view
+     */
+    public ClientView placeWith(ServerNode node) {
+        ServerNode.requireIn(deployment, "node", node);
+        InternalCalls.run(() -> ports.colocateWith(node.name()));
+        return this;
+    }
+
+    /**
+     * Restores the initial placement, in which the client cannot reach isolated nodes.
+     *
+     * @return this view
+     */
+    public ClientView placeAlone() {
+        InternalCalls.run(() -> ports.colocateWith(null));
+        return this;
+    }
+
+    /** Returns the addresses of all nodes in this view as {@code host:port}, in node order. */
+    public List<String> addresses() {
+        return deployment.nodes().stream().map(this::addressOf).toList();
+    }
+
+    /** Returns the address of a node in this view as {@code host:port}. */
+    public String addressOf(ServerNode node) {
+        Objects.requireNonNull(node, "node");
+        return viewAddress(node).toString();
+    }
+
+    /** Returns the port of a node in this view. */
+    public int portOf(ServerNode node) {
+        Objects.requireNonNull(node, "node");
+        return viewAddress(node).port();
+    }
+
+    private Address viewAddress(ServerNode node) {
+        return ports.addressOf(node.managedNode().address());
+    }
+
+    /**
+     * Creates an unconnected socket on the virtual network, for client libraries that accept a socket factory. Connects
+     * and reads block in virtual time and honour {@code SO_TIMEOUT}; writes never block. Faults appear as on a real
+     * socket: as a refused connection, a reset or a timeout. Use the socket only on simulation threads or on the thread
+     * that owns the deployment.
+     *
+     * @throws IllegalStateException if the deployment runs in real time; connect an ordinary socket to
+     *     {@link #addresses()} instead
+     */
+    public Socket socket() {
+        if (deployment.launcher().runtime() instanceof VirtualTimeRuntime runtime) {
+            return runtime.client(name).socket();
+        }
+        throw new ClusterjarException(deployment.launcher().name()
+                + " runs in real time, and socket() requires virtual time. Connect to addresses() instead.");
+    }
+
+    /**
+     * Frees the ports of this view. Open connections stay open, and the next {@link RedisDeployment#clientView} call
+     * with this name creates a new view. Does nothing if the view or its deployment is already closed.
+     *
+     * @deprecated Remove the call: a view ends with its deployment.
+     * @since 0.1.0
+     */
+    @Deprecated(since = "0.1.0")
+    @Override
+    public void close() {
+        deployment.views().remove(this, ports);
+    }
+
+    @Override
+    public String toString() {
+        return "client view " + name;
+    }
+}

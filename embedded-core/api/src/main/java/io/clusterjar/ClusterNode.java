@@ -1,0 +1,170 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.node.NodeStatus;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Redis node of a cluster, Sentinel or standalone deployment. This class exposes the node's state and runs commands
+ * on it. The methods that inject faults are inherited from {@link ServerNode}.
+ *
+ * @since 0.1.0
+ */
+public final class ClusterNode extends ServerNode {
+    ClusterNode(RedisDeployment deployment, ManagedNode managedNode) {
+        super(deployment, managedNode);
+    }
+
+    /** Returns the zero-based index in {@link RedisDeployment#nodes()}, or -1 if the node was removed. */
+    public int index() {
+        return deployment().nodes().indexOf(this);
+    }
+
+    /**
+     * Returns the node ID, 40 hexadecimal digits, or the run ID without cluster mode. The ID changes when the node
+     * restarts without data.
+     */
+    public String id() {
+        return status().id();
+    }
+
+    /** Returns the role that the node reports, or its last role if it is down. */
+    public NodeRole role() {
+        return status().master() ? NodeRole.MASTER : NodeRole.REPLICA;
+    }
+
+    /** Returns whether {@link #role()} is {@link NodeRole#MASTER}. */
+    public boolean isMaster() {
+        return role() == NodeRole.MASTER;
+    }
+
+    /** Returns the node's master, or empty if it is not a replica of a node of this deployment. */
+    public Optional<ClusterNode> master() {
+        return status().masterAddress().flatMap(deployment()::nodeAt);
+    }
+
+    /** Returns whether it is a replica of {@code master} and its replication link is up. False while it is down. */
+    public boolean isLinkedTo(ClusterNode master) {
+        requireIn(deployment(), "master", master);
+        NodeStatus status = status();
+        return state() != NodeState.DOWN
+                && !status.master()
+                && status.linkUp()
+                && status.masterAddress()
+                        .flatMap(deployment()::nodeAt)
+                        .filter(node -> node == master)
+                        .isPresent();
+    }
+
+    /** Returns the replication offset in bytes, or -1 for a real server that does not respond. */
+    public long replicationOffset() {
+        return status().offset();
+    }
+
+    /**
+     * Returns {@code master_replid}: 40 hexadecimal digits, or an empty string if the node is down. Two nodes with the
+     * same ID and {@linkplain #replicationOffset offset} hold the same data. A promoted replica gets a new ID.
+     */
+    public String replicationId() {
+        return deployment().queryEvenIfClosed(managedNode()::replicationId);
+    }
+
+    /**
+     * Same as {@link #replicationId}.
+     *
+     * @deprecated Use {@link #replicationId}.
+     */
+    @Deprecated(since = "0.1.0")
+    public String historyId() {
+        return replicationId();
+    }
+
+    /** Returns the number of keys in all databases. */
+    public long keyCount() {
+        return status().keys();
+    }
+
+    /** Returns the node's {@code configEpoch}, its master's if it is a replica, or 0 without cluster mode. */
+    public long configEpoch() {
+        return status().configEpoch();
+    }
+
+    /** Returns the highest epoch that the node has seen, or 0 without cluster mode. */
+    public long currentEpoch() {
+        return status().currentEpoch();
+    }
+
+    /** Returns the slots that the node claims, in ascending order. */
+    public List<SlotRange> slots() {
+        return status().slots().stream().map(SlotRange::parse).toList();
+    }
+
+    /**
+     * Returns whether the node is running and claims a slot.
+     *
+     * @param slot 0 to 16383
+     */
+    public boolean owns(int slot) {
+        EmbeddedCluster.checkSlot(slot);
+        return deployment().queryEvenIfClosed(() -> isRunning() && managedNode().owns(slot));
+    }
+
+    /** Returns whether it reports {@code cluster_state:ok}: true without cluster mode, false while down or loading. */
+    public boolean isClusterOk() {
+        return deployment()
+                .queryEvenIfClosed(
+                        () -> state() != NodeState.DOWN && !managedNode().isLoading() && status().clusterOk());
+    }
+
+    /** Returns whether this node marks {@code other} as {@code FAIL}. */
+    public boolean seesFailed(ClusterNode other) {
+        requireIn(deployment(), "other", other);
+        return status().failed().contains(other.managedNode().address());
+    }
+
+    /** Returns whether this node marks {@code other} as {@code PFAIL} or {@code FAIL}. */
+    public boolean suspects(ClusterNode other) {
+        requireIn(deployment(), "other", other);
+        return status().suspected().contains(other.managedNode().address()) || seesFailed(other);
+    }
+
+    NodeStatus status() {
+        return deployment().queryEvenIfClosed(managedNode()::status);
+    }
+
+    /**
+     * Runs a command directly on this node. Network faults do not apply, and redirects are not followed.
+     *
+     * <p>As for a client, a replica rejects writes, and keys of other nodes are rejected with {@code MOVED}. Unlike a
+     * client, the caller needs no password and no {@code READONLY}, and {@code DEBUG} is always allowed. Blocking
+     * commands return immediately, as in a transaction. Commands that change the connection state, such as
+     * {@code MULTI} and {@code SUBSCRIBE}, are rejected: use {@link #client()}. The call waits for a running script
+     * and, with {@code appendfsync always}, for the fsync.
+     *
+     * @param words the command name and its arguments
+     * @return a {@code String}, {@code Long}, {@code Double}, {@code Boolean}, {@code List}, {@code Map}, {@code Set}
+     *     or null
+     * @throws RedisErrorException if the node replies with an error
+     * @throws IllegalStateException if the node is not running
+     */
+    public @Nullable Object execute(String... words) {
+        return deployment().execute(this, words);
+    }
+
+    /** Creates an in-process client for this node. It does not follow redirects. The caller must close it. */
+    public LocalClient client() {
+        deployment().checkOpen();
+        return new LocalClient(deployment(), this);
+    }
+
+    /**
+     * Creates an in-process client for this node that authenticates as an ACL user. If the password is wrong, the first
+     * command throws {@link RedisErrorException}. The caller must close the client.
+     */
+    public LocalClient client(String user, String password) {
+        deployment().checkOpen();
+        return new LocalClient(deployment(), this, user, password);
+    }
+}

@@ -1,0 +1,228 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.LinkVerifier;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Adds and removes cluster nodes and rebalances slots. */
+final class ClusterOperator {
+    private final EmbeddedCluster cluster;
+    private final Launcher launcher;
+
+    ClusterOperator(EmbeddedCluster cluster) {
+        this.cluster = cluster;
+        this.launcher = cluster.launcher();
+    }
+
+    /** Adds a replica of {@code master}, or a new master if it is null. */
+    ClusterNode add(@Nullable ClusterNode master) {
+        if (cluster.nodes().size() >= EmbeddedClusterBuilder.MAX_NODES) {
+            throw new ClusterjarException("Cannot add a node: the cluster already has the maximum of "
+                    + EmbeddedClusterBuilder.MAX_NODES + " nodes");
+        }
+        if (master != null) {
+            requireClockRunning("synchronise a replica");
+        }
+        ClusterNode[] added = new ClusterNode[1];
+        InternalCalls.atSafepoint(launcher, () -> {
+            if (master != null) {
+                requireRunningMaster(master);
+            }
+            try {
+                ManagedNode managedNode = launcher.add(master == null ? null : master.managedNode());
+                added[0] = (ClusterNode) cluster.serverOf(managedNode);
+            } catch (java.io.UncheckedIOException | LinkVerifier.RejectedLinkException e) {
+                throw new StartFailedException("The new node cannot start: " + e.getMessage(), e);
+            }
+            cluster.refreshServers();
+        });
+        if (master != null) {
+            cluster.await()
+                    .untilAtSafepoint(added[0].name() + " is in sync with " + master.name(), () -> isInSync(added[0]));
+            cluster.propagateTopology();
+        }
+        return added[0];
+    }
+
+    private void requireClockRunning(String operation) {
+        if (cluster.clock().isFrozen()) {
+            throw new ClusterjarException("Cannot " + operation + " while the clock is frozen. Unfreeze it first.");
+        }
+    }
+
+    private static void requireRunningMaster(ClusterNode master) {
+        if (!master.isMaster()) {
+            throw new IllegalArgumentException("master=" + master + " is a replica; pass a master");
+        }
+        if (!master.isRunning()) {
+            throw new ClusterjarException("Cannot add a replica: " + master + " is " + master.stateText());
+        }
+    }
+
+    private static boolean isInSync(ClusterNode replica) {
+        return replica.master().filter(replica::isLinkedTo).isPresent() && replica.replicationOffset() > 0;
+    }
+
+    /** Removes a node permanently. */
+    void remove(ClusterNode node) {
+        if (!cluster.nodes().contains(node)) {
+            return;
+        }
+        List<ClusterNode> orphans = cluster.replicasOf(node);
+        List<ClusterNode> remaining =
+                cluster.masters().stream().filter(master -> master != node).toList();
+        if (remaining.isEmpty()) {
+            throw new IllegalArgumentException("node=" + node + " is the last master and cannot be removed");
+        }
+        if (!orphans.isEmpty()) {
+            requireClockRunning("reassign the replicas of " + node.name());
+        }
+        cancelMigrationsTo(node);
+        if (node.isRunning() && node.isMaster()) {
+            List<ClusterNode> masters = cluster.masters();
+            move(masters, SlotBalancer.drain(slotsOf(masters), masters.indexOf(node)), progress -> {});
+        }
+        requireNoSlots(node);
+        for (ClusterNode orphan : orphans) {
+            ClusterNode newMaster = remaining.stream()
+                    .filter(ClusterNode::isMaster)
+                    .min(Comparator.comparingInt(
+                            (ClusterNode master) -> cluster.replicasOf(master).size()))
+                    .orElseThrow();
+            if (orphan.isRunning()) {
+                InternalCalls.atSafepoint(
+                        launcher, () -> LinkVerifier.verifyReplica(orphan.managedNode(), newMaster.managedNode()));
+            }
+            var unused = Backstage.administer(orphan, "CLUSTER", "REPLICATE", newMaster.id());
+        }
+        InternalCalls.atSafepoint(launcher, () -> {
+            launcher.remove(node.managedNode());
+            cluster.nodeController().clearProcessFaults(node);
+            cluster.refreshServers();
+        });
+        cluster.pausedMigrationsTo(node).forEach(Resharding::cancel);
+        cluster.await()
+                .untilAtSafepoint(
+                        "the replicas of " + node.name() + " are in sync with their new masters",
+                        () -> orphans.stream().allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
+        cluster.propagateTopology();
+    }
+
+    /** Cancels unfinished migrations to a node and returns their keys to the slot owners. */
+    private void cancelMigrationsTo(ClusterNode node) {
+        List<Integer> slots = cluster.query(() -> {
+            SlotSet all = slotsMigratingTo(node);
+            if (node.isRunning() && node.isMaster()) {
+                NodeInspector inspector = node.managedNode().redisNode().inspector();
+                IntStream.range(0, Slots.COUNT)
+                        .filter(slot -> inspector.countKeysInSlot(slot) > 0
+                                || inspector.openSlots().get(slot) && cluster.masterOfSlotOrNull(slot) != null)
+                        .forEach(all::set);
+                all.removeAll(node.managedNode().redisNode().ownSlots());
+            }
+            return IntStream.range(0, Slots.COUNT).filter(all::get).boxed().toList();
+        });
+        try (SlotMover mover = new SlotMover(cluster)) {
+            mover.move(
+                    slots.stream()
+                            .map(slot -> new SlotMover.Move(slot, cluster.masterOfSlot(slot)))
+                            .toList(),
+                    progress -> {});
+        }
+    }
+
+    /**
+     * Returns the slots that are migrating to a node, even if it has since been failed over. A failover of the source
+     * loses the migration state, so held slots are also detected by the location of their keys.
+     */
+    private SlotSet slotsMigratingTo(ClusterNode node) {
+        SlotSet paused = new SlotSet();
+        cluster.pausedMigrationsTo(node)
+                .forEach(resharding -> resharding.slots().forEach(paused::set));
+        SlotSet all = new SlotSet();
+        SlotSet migratingElsewhere = new SlotSet();
+        String id = node.id();
+        for (ClusterNode master : cluster.masters()) {
+            NodeInspector inspector = master.managedNode().redisNode().inspector();
+            SlotSet open = inspector.openSlots();
+            for (int slot = open.next(0); slot >= 0; slot = open.next(slot + 1)) {
+                if (inspector.isMigrating(slot, id)) {
+                    all.set(slot);
+                } else if (master.managedNode().owns(slot)) {
+                    migratingElsewhere.set(slot);
+                }
+            }
+            for (int slot = paused.next(0); slot >= 0; slot = paused.next(slot + 1)) {
+                if (inspector.countKeysInSlot(slot) > 0 && !master.managedNode().owns(slot)) {
+                    all.set(slot);
+                }
+            }
+        }
+        all.removeAll(migratingElsewhere);
+        return all;
+    }
+
+    private void requireNoSlots(ClusterNode node) {
+        boolean hasSlots = cluster.query(() -> cluster.masters().stream()
+                .map(master -> master.managedNode().redisNode().inspector())
+                .anyMatch(inspector -> inspector.slotCountOf(node.id()) > 0
+                        || !node.isRunning()
+                                && !inspector.slotsStrandedAt(node.id()).isEmpty()));
+        if (hasSlots) {
+            throw new ClusterjarException(node + " is " + node.stateText()
+                    + " and still owns or imports slots, so it cannot be removed. "
+                    + "Restart it, or wait for a failover.\n"
+                    + cluster.describe());
+        }
+    }
+
+    /** Distributes the slots among the running masters by weight. */
+    ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
+        List<ClusterNode> masters = cluster.masters();
+        double[] shares = new double[masters.size()];
+        boolean anyPositive = false;
+        for (int i = 0; i < shares.length; i++) {
+            ClusterNode master = masters.get(i);
+            shares[i] = weights.getOrDefault(master, 1.0);
+            if (!(shares[i] >= 0) || Double.isInfinite(shares[i])) {
+                throw new IllegalArgumentException(
+                        "weight=" + shares[i] + " of " + master + " must be finite and at least 0");
+            }
+            anyPositive |= shares[i] > 0;
+        }
+        weights.keySet().stream().filter(node -> !masters.contains(node)).forEach(node -> {
+            throw new IllegalArgumentException("weights contains " + node + ", which is not a running master");
+        });
+        if (!anyPositive) {
+            throw new IllegalArgumentException(
+                    "weights=" + weights + " must give at least one master a positive weight");
+        }
+        return move(masters, SlotBalancer.balance(slotsOf(masters), shares), listener);
+    }
+
+    private List<SlotSet> slotsOf(List<ClusterNode> masters) {
+        return cluster.query(() -> masters.stream()
+                .map(master -> master.managedNode().redisNode().ownSlots())
+                .toList());
+    }
+
+    private ReshardProgress move(
+            List<ClusterNode> masters, List<SlotBalancer.Move> moves, Consumer<ReshardProgress> listener) {
+        try (SlotMover mover = new SlotMover(cluster)) {
+            return mover.move(
+                    moves.stream()
+                            .map(move -> new SlotMover.Move(move.slot(), masters.get(move.to())))
+                            .toList(),
+                    listener);
+        }
+    }
+}

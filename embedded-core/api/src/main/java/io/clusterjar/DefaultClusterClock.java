@@ -1,0 +1,102 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.runtime.ClusterTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+
+/** The {@link ClusterClock} of a deployment, backed by the time of its runtime. */
+final class DefaultClusterClock implements ClusterClock {
+    private static final double MAX_SPEED = 10_000;
+    /** The longest advance with real servers, where the call has to wait in real time. */
+    private static final Duration MAX_REAL_WAIT = Duration.ofMinutes(5);
+
+    private final RedisDeployment deployment;
+    private final ClusterTime time;
+
+    DefaultClusterClock(RedisDeployment deployment, ClusterTime time) {
+        this.deployment = deployment;
+        this.time = time;
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.ofEpochMilli(time.nowMs());
+    }
+
+    @Override
+    public void advance(Duration duration) {
+        deployment.checkOpen();
+        TimeLimits.check("duration", Objects.requireNonNull(duration, "duration"));
+        deployment.launcher().recordAdvance(duration);
+        if (deployment.usesRedisServer()) {
+            waitInRealTime(() -> false, duration);
+        } else {
+            InternalCalls.run(() -> time.advance(duration));
+        }
+    }
+
+    @Override
+    public boolean advanceUntil(BooleanSupplier condition, Duration atMost) {
+        deployment.checkOpen();
+        Objects.requireNonNull(condition, "condition");
+        TimeLimits.check("atMost", Objects.requireNonNull(atMost, "atMost"));
+        return deployment.usesRedisServer()
+                ? waitInRealTime(condition, atMost)
+                : InternalCalls.call(() -> time.advanceUntil(condition, atMost));
+    }
+
+    /** Waits in real time, because the clocks of real servers cannot be advanced. */
+    private boolean waitInRealTime(BooleanSupplier condition, Duration atMost) {
+        if (atMost.compareTo(MAX_REAL_WAIT) > 0) {
+            throw EngineLimitException.embeddedOnly(
+                    "Advancing the clock by " + Durations.format(atMost) + " (more than "
+                            + Durations.format(MAX_REAL_WAIT) + ")",
+                    deployment.engine());
+        }
+        return InternalCalls.call(() -> deployment.launcher().runtime().await(condition, atMost, Duration.ZERO));
+    }
+
+    @Override
+    public Fault speed(double factor) {
+        deployment.checkOpen();
+        if (!(factor > 0 && factor <= MAX_SPEED)) {
+            throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most " + MAX_SPEED);
+        }
+        deployment.requireEmbedded("speed(..)");
+        String description = "cluster time at " + factor + " times real time";
+        NodeFaultRegistry faults = deployment.nodeFaults();
+        return factor == 1
+                ? faults.clear(NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(1))
+                : faults.inject(
+                        NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(factor), () -> time.setSpeed(1));
+    }
+
+    @Override
+    public double speed() {
+        return time.unfrozenSpeed();
+    }
+
+    @Override
+    public Fault freeze() {
+        deployment.checkOpen();
+        deployment.requireEmbedded("freeze()");
+        return deployment
+                .nodeFaults()
+                .inject(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::freeze, time::unfreeze);
+    }
+
+    @Override
+    public void unfreeze() {
+        deployment.checkOpen();
+        deployment.nodeFaults().clear(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::unfreeze);
+    }
+
+    @Override
+    public boolean isFrozen() {
+        return deployment.nodeFaults().find(NodeFault.Kind.FREEZE, null) != null;
+    }
+}

@@ -1,0 +1,71 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.launch.MachineFaults;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+
+/** The clock of one node. Skew and drift persist across restarts. */
+final class DefaultNodeClock implements NodeClock {
+    private static final double MAX_RATE = 100;
+
+    private final RedisDeployment deployment;
+    private final ServerNode node;
+    private final ManagedNode managedNode;
+
+    DefaultNodeClock(RedisDeployment deployment, ServerNode node) {
+        this.deployment = deployment;
+        this.node = node;
+        this.managedNode = node.managedNode();
+    }
+
+    @Override
+    public Instant now() {
+        return deployment.query(
+                () -> Instant.ofEpochMilli(managedNode.host().clock().nowMs()));
+    }
+
+    @Override
+    public Fault skew(Duration difference) {
+        deployment.checkOpen();
+        deployment.requireEmbedded("skew(..)");
+        TimeLimits.checkMagnitude("difference", Objects.requireNonNull(difference, "difference"));
+        MachineFaults machines = deployment.launcher().machineFaults();
+        NodeFaultRegistry faults = deployment.nodeFaults();
+        String description = "skew of " + node.name() + " by " + Durations.format(difference);
+        Runnable heal = () -> machines.skew(managedNode, Duration.ZERO);
+        return difference.isZero()
+                ? faults.clear(NodeFault.Kind.SKEW, node, description, heal)
+                : faults.inject(
+                        NodeFault.Kind.SKEW, node, description, () -> machines.skew(managedNode, difference), heal);
+    }
+
+    @Override
+    public Duration skew() {
+        return deployment.queryEvenIfClosed(managedNode.clock()::skew);
+    }
+
+    @Override
+    public Fault drift(double rate) {
+        deployment.checkOpen();
+        deployment.requireEmbedded("drift(..)");
+        if (!(rate > 0 && rate <= MAX_RATE)) {
+            throw new IllegalArgumentException("rate=" + rate + " must be greater than 0 and at most " + MAX_RATE);
+        }
+        MachineFaults machines = deployment.launcher().machineFaults();
+        NodeFaultRegistry faults = deployment.nodeFaults();
+        String description = "drift of " + node.name() + " at rate " + rate;
+        Runnable heal = () -> machines.drift(managedNode, 1);
+        return rate == 1
+                ? faults.clear(NodeFault.Kind.DRIFT, node, description, heal)
+                : faults.inject(NodeFault.Kind.DRIFT, node, description, () -> machines.drift(managedNode, rate), heal);
+    }
+
+    @Override
+    public double drift() {
+        return deployment.queryEvenIfClosed(managedNode.clock()::rate);
+    }
+}

@@ -1,0 +1,390 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.launch.LaunchSpec;
+import io.clusterjar.internal.launch.NodeDefinition;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The options common to cluster, standalone and Sentinel deployments. Builders are not thread-safe. A method throws
+ * {@link IllegalArgumentException} if its argument is outside the documented range.
+ *
+ * @param <B> the concrete builder type
+ * @since 0.1.0
+ */
+public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
+        permits EmbeddedClusterBuilder, EmbeddedRedisBuilder, EmbeddedSentinelBuilder {
+    private static final int MAX_EVENT_LOOPS = 64;
+    private static final Map<String, String> RESERVED_PARAMETERS = Map.of(
+            "port", "use port(..) or ports(..)",
+            "tls-port", "use tls(), and port(..) or ports(..); to open a second port, use CONFIG SET on a running node",
+            "cluster-enabled", "use EmbeddedCluster for yes and EmbeddedRedis for no");
+
+    private final ServerConfig config = new ServerConfig();
+    private int[] ports = {};
+    private boolean consecutivePorts;
+    private Storage storage = Storage.memory();
+    private String name = "clusterjar";
+    private long seed;
+    private boolean seeded;
+    private int eventLoops = 1;
+    private boolean journal;
+    private boolean tls;
+    private boolean openBus;
+    private EngineOptions engine = EngineOptions.DEFAULT;
+    private boolean hasTlsAuthClients;
+    private boolean hasAppendOnly;
+    private boolean hasSavePoints;
+
+    DeploymentBuilder() {}
+
+    abstract B self();
+
+    /**
+     * Returns an immutable snapshot of the current options.
+     *
+     * @throws IllegalArgumentException if options conflict, such as three ports for six nodes
+     */
+    public abstract DeploymentSpec spec();
+
+    /**
+     * Sets a Redis configuration parameter on every node. Names are those of {@code CONFIG GET}.
+     *
+     * <p>{@code user} defines an ACL user with the rules of {@code ACL SETUSER}, as in
+     * {@code config("user", "alice on >secret ~cart:* +@read")}. Each call, and each line of the value, adds a user.
+     * Invalid rules are rejected at the start. {@code rename-command} renames a command for clients;
+     * {@code config("rename-command", "CONFIG \"\"")} disables it, as many hosted services do.
+     *
+     * <p>A value may be quoted as in {@code redis.conf}: {@code "\"\""} is the empty value. Other quotes in passwords
+     * are literal. Deprecated directives that Redis ignores, such as {@code lua-replicate-commands}, are ignored.
+     *
+     * @throws IllegalArgumentException if the parameter is unknown or the value is invalid, and for {@code port},
+     *     {@code tls-port} and {@code cluster-enabled}, which other builder options control
+     */
+    public B config(String name, String value) {
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(value, "value");
+        String hint = RESERVED_PARAMETERS.get(name.toLowerCase(Locale.ROOT));
+        if (hint != null) {
+            throw new IllegalArgumentException(name + "=" + value + ": " + hint);
+        }
+        ConfigValues.apply(config, name, value);
+        hasTlsAuthClients |= name.equalsIgnoreCase(ConfigKey.TLS_AUTH_CLIENTS.configName());
+        hasAppendOnly |= name.equalsIgnoreCase(ConfigKey.APPENDONLY.configName());
+        hasSavePoints |= name.equalsIgnoreCase(ConfigKey.SAVE.configName());
+        return self();
+    }
+
+    /** Sets several parameters on every node, like {@link #config(String, String)}. */
+    public B config(Map<String, String> values) {
+        Objects.requireNonNull(values, "values");
+        values.forEach(this::config);
+        return self();
+    }
+
+    /**
+     * Sets {@code min-replicas-to-write}: the number of healthy replicas that a master needs to accept writes. The
+     * default is 0.
+     *
+     * @param replicas 0 or more
+     */
+    public B minReplicasToWrite(int replicas) {
+        if (replicas < 0) {
+            throw new IllegalArgumentException("minReplicasToWrite=" + replicas + " must be 0 or more");
+        }
+        return config("min-replicas-to-write", Integer.toString(replicas));
+    }
+
+    /** Sets the password for clients and for replication: {@code requirepass} and {@code masterauth}. */
+    public B password(String password) {
+        Objects.requireNonNull(password, "password");
+        config.set("requirepass", password);
+        config.set("masterauth", password);
+        return self();
+    }
+
+    /**
+     * Makes the client ports accept TLS connections only. This sets {@code port 0}, {@code tls-port},
+     * {@code tls-replication} and {@code tls-cluster}. {@link RedisDeployment#tls()} returns the certificates for
+     * clients.
+     *
+     * <p>Certificates are generated at the start and deleted on close. They are valid for {@code localhost}, the
+     * loopback addresses, the {@code bind} addresses and the announced hosts. To use your own, set
+     * {@code tls-cert-file}, {@code tls-key-file} and {@code tls-ca-cert-file}.
+     *
+     * <p>Client certificates are optional unless you set {@code tls-auth-clients} to {@code yes}, Redis' default.
+     *
+     * <p>Links between the nodes of a deployment stay inside the JVM and are not encrypted. In virtual time, clients
+     * connect without TLS as well.
+     */
+    public B tls() {
+        tls = true;
+        return self();
+    }
+
+    /**
+     * Assigns consecutive ports to the nodes. By default, free ports are chosen.
+     *
+     * @param firstPort the port of the first node, 1 to 65535
+     */
+    public B port(int firstPort) {
+        ports = new int[] {checkPort(firstPort)};
+        consecutivePorts = true;
+        return self();
+    }
+
+    /**
+     * Assigns a port to each node, masters first.
+     *
+     * @param ports one distinct port per node, 1 to 65535
+     */
+    public B ports(int... ports) {
+        Objects.requireNonNull(ports, "ports");
+        for (int port : ports) {
+            checkPort(port);
+        }
+        if (Arrays.stream(ports).distinct().count() != ports.length) {
+            throw new IllegalArgumentException("ports=" + Arrays.toString(ports) + " contains a duplicate port");
+        }
+        this.ports = ports.clone();
+        consecutivePorts = false;
+        return self();
+    }
+
+    private static int checkPort(int port) {
+        if (port < 1 || port > Address.MAX_PORT) {
+            throw new IllegalArgumentException("port=" + port + " is not within 1 to " + Address.MAX_PORT);
+        }
+        return port;
+    }
+
+    /**
+     * Sets where nodes store their files: {@link Storage#memory()} (the default), {@link Storage#directory(Path)}, or
+     * {@link ChronicleStorage} for data sets larger than the heap.
+     *
+     * <p>In a directory, nodes write RDB snapshots at Redis' default save points and on a clean shutdown, which
+     * includes closing the deployment. {@code config("save", "60 1")} changes the save points and
+     * {@code config("save", "")} removes them. In memory there are none by default. With
+     * {@code config("appendonly", "yes")}, nodes use an AOF instead and also recover their data after a crash.
+     *
+     * <p>A deployment that reopens a directory resumes from the stored state, on the ports of the new start.
+     * {@link RedisDeployment#reset} still discards that state. The following rules apply:
+     *
+     * <ul>
+     *   <li>Cluster nodes keep the IDs, roles, slots and epochs in their {@code nodes.conf}. All nodes start, including
+     *       those that were down. A master that was replaced becomes a replica of its successor. A master that was not
+     *       replaced resumes with its saved data, possibly none, and its replicas copy that, as in Redis. Therefore let
+     *       a failover finish before you close the deployment.
+     *   <li>Without cluster mode, each replica keeps its master, unlike in Redis. A master that was replaced while it
+     *       was down becomes a replica of its successor.
+     *   <li>A cluster must have the stored numbers of masters and replicas, or the start throws
+     *       {@link IllegalArgumentException}. Without cluster mode, the number of replicas may change as long as the
+     *       master is among the nodes.
+     *   <li>Cluster nodes that were added or removed at run time stay added or removed.
+     *   <li>If the stored deployment was incomplete, for example with an unassigned slot, the start does not wait for
+     *       the missing part.
+     * </ul>
+     */
+    public B storage(Storage storage) {
+        this.storage = Objects.requireNonNull(storage, "storage");
+        return self();
+    }
+
+    /** Stores the nodes' files in a directory. Same as {@link #storage storage(Storage.directory(directory))}. */
+    public B directory(Path directory) {
+        return storage(Storage.directory(directory));
+    }
+
+    /** Sets the name used in thread names and messages. The default is {@code clusterjar}. */
+    public B name(String name) {
+        Objects.requireNonNull(name, "name");
+        this.name = name;
+        return self();
+    }
+
+    /** Sets the seed for all randomness in the nodes. By default, a random seed is chosen and shown in messages. */
+    public B seed(long seed) {
+        this.seed = seed;
+        seeded = true;
+        return self();
+    }
+
+    /**
+     * Sets the number of event loop threads that run the nodes. The default of 1 is best for tests. More loops let a
+     * busy deployment use more cores.
+     *
+     * @param loops 1 to 64
+     */
+    public B eventLoops(int loops) {
+        if (loops < 1 || loops > MAX_EVENT_LOOPS) {
+            throw new IllegalArgumentException("eventLoops=" + loops + " is not within 1 to " + MAX_EVENT_LOOPS);
+        }
+        eventLoops = loops;
+        return self();
+    }
+
+    /**
+     * Sets whether all client requests are recorded from the start. {@link RedisDeployment#journal} returns them, and
+     * {@link RedisDeployment#describe} includes the latest. The default is false, because recording costs a few hundred
+     * nanoseconds per request and up to 32 MB.
+     */
+    public B journal(boolean isKept) {
+        journal = isKept;
+        return self();
+    }
+
+    /**
+     * Sets the engine that runs the nodes. The default is the value of the system property
+     * {@value NodeEngine#PROPERTY}, or else {@link NodeEngine#EMBEDDED}.
+     */
+    public B engine(NodeEngine engine) {
+        this.engine = this.engine.withEngine(Objects.requireNonNull(engine, "engine"));
+        return self();
+    }
+
+    /**
+     * Uses servers that are already running ({@link NodeEngine#EXTERNAL}). Set their password with {@link #password}
+     * and the permitted changes with {@link #externalData}.
+     *
+     * @param addresses seed addresses as {@code host:port}; other cluster nodes and replicas are discovered
+     */
+    public B external(String... addresses) {
+        Objects.requireNonNull(addresses, "addresses");
+        RedisServerSpecs.parseAddresses("addresses", List.of(addresses));
+        engine = new EngineOptions(NodeEngine.EXTERNAL, List.of(addresses), engine.data());
+        return self();
+    }
+
+    /**
+     * Sets what tests may change on external servers. The default is the value of the system property
+     * {@value NodeEngine#EXTERNAL_DATA_PROPERTY}, or else {@link ExternalData#REFUSE}.
+     */
+    public B externalData(ExternalData data) {
+        engine = new EngineOptions(engine.engine(), engine.addresses(), Objects.requireNonNull(data, "data"));
+        return self();
+    }
+
+    final EngineOptions engine() {
+        return engine;
+    }
+
+    /** Allows nodes in other processes to connect to the cluster bus. */
+    void enableOpenBus() {
+        openBus = true;
+    }
+
+    /** Injects a bug into every node, to test that the checkers detect it. */
+    B injectBug(InjectedBug bug) {
+        config.inject(bug);
+        return self();
+    }
+
+    LaunchSpec launchSpec(int nodes, boolean clusterMode) {
+        ServerConfig effective = effectiveConfig(config);
+        effective.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
+        applyPersistenceDefaults(effective);
+        if (!config.text(ConfigKey.REQUIREPASS).isEmpty()
+                && config.text(ConfigKey.MASTERAUTH).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "requirepass without masterauth: replicas cannot authenticate to their masters; use password(..)");
+        }
+        if (nodes > 1 && config.text(ConfigKey.MASTERAUTH).isEmpty() && !isDefaultUserOpen(config.users())) {
+            throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas "
+                    + "cannot authenticate. Set masterauth, and masteruser for a user other than default");
+        }
+        if (clusterMode && nodes > 1 && config.number(ConfigKey.CLUSTER_PORT) != 0) {
+            throw new IllegalArgumentException("cluster-port=" + config.number(ConfigKey.CLUSTER_PORT)
+                    + " cannot be shared by " + nodes + " nodes. Remove it: each bus port is then "
+                    + Address.BUS_PORT_OFFSET
+                    + " above the client port");
+        }
+        int[] nodePorts = portsFor(nodes);
+        if (clusterMode && config.number(ConfigKey.CLUSTER_PORT) == 0) {
+            checkBusPorts(nodePorts);
+        }
+        List<NodeDefinition> definitions = LaunchSpec.uniformNodes(effective, nodePorts);
+        return new LaunchSpec(name, definitions, storage.disks(), seeded ? seed : null, eventLoops, journal, openBus);
+    }
+
+    /** Enables persistence by default if the storage is a directory. */
+    private void applyPersistenceDefaults(ServerConfig effective) {
+        if (storage instanceof ChronicleStorage) {
+            if (!hasAppendOnly) {
+                effective.set(ConfigKey.APPENDONLY, true);
+            }
+        } else if (!hasSavePoints
+                && !effective.flag(ConfigKey.APPENDONLY)
+                && storage.disks().directory().isPresent()) {
+            effective.set(ConfigKey.SAVE, ConfigKey.SAVE.defaultValue());
+        }
+    }
+
+    /** Returns a copy with the settings of {@link #tls()} applied. */
+    ServerConfig effectiveConfig(ServerConfig configured) {
+        ServerConfig effective = configured.copy();
+        if (tls) {
+            applyTls(effective);
+        }
+        return effective;
+    }
+
+    /** A node with {@code port 0} listens for clients on a {@code tls-port}. */
+    private void applyTls(ServerConfig effective) {
+        effective.set(ConfigKey.PORT, 0);
+        effective.set(ConfigKey.TLS_CLUSTER, true);
+        effective.set(ConfigKey.TLS_REPLICATION, true);
+        if (!hasTlsAuthClients) {
+            effective.set(ConfigKey.TLS_AUTH_CLIENTS, "optional");
+        }
+    }
+
+    /** Returns true if the default user needs no password. */
+    private static boolean isDefaultUserOpen(List<String> users) {
+        for (String user : users) {
+            List<String> rules = List.of(user.toLowerCase(Locale.ROOT).split("\\s+"));
+            if (rules.get(0).equals("default")) {
+                return rules.contains("on") && rules.contains("nopass");
+            }
+        }
+        return true;
+    }
+
+    private static void checkBusPorts(int[] ports) {
+        for (int port : ports) {
+            if (port + Address.BUS_PORT_OFFSET > Address.MAX_PORT) {
+                throw new IllegalArgumentException("port=" + port + " is too high: the cluster bus port is "
+                        + Address.BUS_PORT_OFFSET + " higher and must not exceed " + Address.MAX_PORT);
+            }
+        }
+    }
+
+    /** Returns the port of each node, or 0 where a free port is to be chosen. */
+    private int[] portsFor(int nodes) {
+        if (ports.length == 0) {
+            return new int[nodes];
+        }
+        if (!consecutivePorts) {
+            if (ports.length != nodes) {
+                throw new IllegalArgumentException(
+                        "ports=" + Arrays.toString(ports) + " has " + ports.length + " ports for " + nodes + " nodes");
+            }
+            return ports.clone();
+        }
+        int last = ports[0] + nodes - 1;
+        if (last > Address.MAX_PORT) {
+            throw new IllegalArgumentException(
+                    "port=" + ports[0] + " is too high for " + nodes + " nodes: ports end at " + Address.MAX_PORT);
+        }
+        int[] all = new int[nodes];
+        Arrays.setAll(all, i -> ports[0] + i);
+        return all;
+    }
+}

@@ -1,0 +1,383 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.time.SeededRandom;
+import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.launch.DeploymentLayout;
+import io.clusterjar.internal.launch.LaunchSpec;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.internal.launch.StandaloneLayout;
+import io.clusterjar.internal.process.ExternalServerException;
+import io.clusterjar.internal.process.ProcessClusterFormation;
+import io.clusterjar.runtime.DiskFactory;
+import io.clusterjar.runtime.NodeRuntime;
+import io.clusterjar.runtime.RealTimeRuntime;
+import io.clusterjar.runtime.VirtualTimeRuntime;
+import io.clusterjar.runtime.tls.KeyRing;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot of a builder's options. It can be started any number of times, each time on new ports unless the ports are
+ * fixed.
+ *
+ * <pre>{@code
+ * DeploymentSpec spec = EmbeddedCluster.builder().masters(3).replicas(1).spec();
+ * try (RedisDeployment first = spec.start(); RedisDeployment second = spec.start()) { ... }
+ * }</pre>
+ *
+ * <p>Instances are immutable and thread-safe. Two are equal if their options are equal.
+ *
+ * @since 0.1.0
+ */
+public final class DeploymentSpec {
+    private final boolean cluster;
+    private final ClusterLayout shape;
+    private final LaunchSpec launch;
+    private final @Nullable SentinelGroupSpec sentinels;
+    private final EngineOptions engine;
+
+    /** Creates the specification of a Sentinel deployment. */
+    DeploymentSpec(ClusterLayout shape, LaunchSpec launch, SentinelGroupSpec sentinels, EngineOptions engine) {
+        this(false, shape, launch, sentinels, engine);
+    }
+
+    DeploymentSpec(
+            boolean cluster,
+            ClusterLayout shape,
+            LaunchSpec launch,
+            @Nullable SentinelGroupSpec sentinels,
+            EngineOptions engine) {
+        this.cluster = cluster;
+        this.shape = shape;
+        this.launch = launch;
+        this.sentinels = sentinels;
+        this.engine = engine;
+    }
+
+    /** Returns true for a cluster, and false for a standalone or Sentinel deployment. */
+    public boolean isCluster() {
+        return cluster;
+    }
+
+    /** Returns the number of masters, which are the first nodes. In an unformed cluster, every node is a master. */
+    public int masters() {
+        return shape.masters();
+    }
+
+    /** Returns the number of replicas of each master. */
+    public int replicasPerMaster() {
+        return shape.replicasPerMaster();
+    }
+
+    /** Returns the number of Redis nodes, excluding sentinels. */
+    public int nodes() {
+        return shape.nodes();
+    }
+
+    /** Returns the number of sentinels, or 0 if there are none. */
+    public int sentinels() {
+        return sentinels == null ? 0 : sentinels.ports().size();
+    }
+
+    /**
+     * Returns the failure detection timeout: {@code cluster-node-timeout}, or {@code down-after-milliseconds} for a
+     * Sentinel deployment.
+     */
+    public Duration nodeTimeout() {
+        if (sentinels != null) {
+            return sentinels.downAfter();
+        }
+        return Duration.ofMillis(config().number(ConfigKey.CLUSTER_NODE_TIMEOUT));
+    }
+
+    /**
+     * Returns the sentinels' {@code failover-timeout}, or empty for a deployment without sentinels.
+     *
+     * @since 0.1.0
+     */
+    public Optional<Duration> failoverTimeout() {
+        return Optional.ofNullable(sentinels).map(SentinelGroupSpec::failoverTimeout);
+    }
+
+    private ServerConfig config() {
+        return launch.definitions().get(0).config();
+    }
+
+    /** Returns the storage directory, or empty if files are stored in memory. */
+    public Optional<Path> directory() {
+        return launch.disks().directory();
+    }
+
+    /**
+     * Returns a copy with different numbers of nodes, on free ports.
+     *
+     * @param masters 1 or more; exactly 1 for a standalone deployment with one master, and at most the number of master
+     *     names for a Sentinel deployment
+     * @param replicasPerMaster 0 or more
+     */
+    public DeploymentSpec resized(int masters, int replicasPerMaster) {
+        if (!cluster && sentinels == null && masters != 1 && masters() == 1) {
+            throw new IllegalArgumentException("masters=" + masters
+                    + ": a standalone deployment with one master can only be resized to masters=1");
+        }
+        ClusterLayout requested = EmbeddedClusterBuilder.shape(masters, replicasPerMaster);
+        ClusterLayout other = shape.joined() ? requested : new ClusterLayout(requested.nodes(), 0, false);
+        return new DeploymentSpec(
+                cluster,
+                other,
+                launch.onFreePorts(other.nodes()),
+                sentinels == null ? null : sentinels.resized(masters, replicasPerMaster),
+                engine);
+    }
+
+    /** Returns the engine that {@link #start()} uses. */
+    public NodeEngine engine() {
+        return engine.resolve();
+    }
+
+    /**
+     * Starts the deployment in real time, on TCP ports.
+     *
+     * @return an {@link EmbeddedCluster}, an {@link EmbeddedRedis} or an {@link EmbeddedSentinel}
+     * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
+     */
+    public RedisDeployment start() {
+        if (engine() != NodeEngine.EMBEDDED) {
+            return startRedisServers();
+        }
+        Long seed = launch.seed();
+        KeyRing ring = needsCertificates() ? KeyRing.generate(hosts()) : null;
+        try {
+            LaunchSpec all = launchWithSentinels(true);
+            if (ring != null) {
+                StartChecks.requireNoCertificateFiles(all);
+            }
+            LaunchSpec resolved =
+                    all.with(ring == null ? this::shareCertificates : config -> applyCertificates(ring, config));
+            RedisDeployment deployment = start(
+                    resolved,
+                    formation(),
+                    new RealTimeRuntime(
+                            launch.name(), seed == null ? RealTimeRuntime.randomSeed() : seed, launch.eventLoops()),
+                    ring == null ? userCertificates() : new Tls(ring));
+            if (ring == null) {
+                StartChecks.checkCertificates(resolved, cluster, shape.replicasPerMaster() > 0);
+            }
+            return deployment;
+        } catch (RuntimeException | Error e) {
+            if (ring != null) {
+                ring.delete();
+            }
+            throw e;
+        }
+    }
+
+    private RedisDeployment startRedisServers() {
+        NodeEngine selectedEngine = engine();
+        requireSupported(selectedEngine);
+        boolean external = selectedEngine == NodeEngine.EXTERNAL;
+        LaunchSpec servers =
+                external ? RedisServerSpecs.forExternal(launch, shape, engine) : RedisServerSpecs.forProcesses(launch);
+        if (external) {
+            StartChecks.requirePorts(launch, servers);
+        }
+        DeploymentLayout formation = external
+                ? nodes -> {} // external servers keep their topology
+                : cluster
+                        ? new ProcessClusterFormation(shape, new SeededRandom(RealTimeRuntime.randomSeed()))
+                        : formation();
+        Long seed = launch.seed();
+        return start(
+                servers,
+                formation,
+                new RealTimeRuntime(launch.name(), seed == null ? RealTimeRuntime.randomSeed() : seed),
+                null);
+    }
+
+    /** Rejects options that real servers do not support. */
+    private void requireSupported(NodeEngine selectedEngine) {
+        Map<String, Boolean> features = new LinkedHashMap<>();
+        features.put("sentinels", sentinels != null);
+        features.put("tls()", config().number(ConfigKey.PORT) == 0);
+        features.put("journal(true)", launch.journal());
+        features.put("openBus()", launch.openBus());
+        features.put("storage(..)", !launch.disks().equals(DiskFactory.memory()));
+        features.put("rename-command", !config().commandRenames().isEmpty());
+        features.put("unformed(..)", selectedEngine == NodeEngine.EXTERNAL && !shape.joined());
+        features.forEach((feature, used) -> {
+            if (used) {
+                throw EngineLimitException.embeddedOnly(feature, selectedEngine);
+            }
+        });
+        if (selectedEngine == NodeEngine.PROCESS) {
+            StartChecks.requireNoAddressParameters(config());
+        }
+    }
+
+    private LaunchSpec launchWithSentinels(boolean realTime) {
+        return sentinels == null ? launch : launch.withAdded(sentinels.definitions(realTime));
+    }
+
+    private @Nullable Tls userCertificates() {
+        return config().text(ConfigKey.TLS_CERT_FILE).isEmpty() ? null : new Tls(config());
+    }
+
+    /** Gives the user's certificates to the sentinels, unless they have their own. */
+    private void shareCertificates(ServerConfig nodeConfig) {
+        if (nodeConfig.number(ConfigKey.PORT) == 0
+                && nodeConfig.text(ConfigKey.TLS_CERT_FILE).isEmpty()) {
+            Tls.CERTIFICATE_KEYS.forEach(key -> nodeConfig.set(key, config().text(key)));
+        }
+    }
+
+    private boolean needsCertificates() {
+        return config().number(ConfigKey.PORT) == 0
+                && config().text(ConfigKey.TLS_CERT_FILE).isEmpty();
+    }
+
+    /** Returns the host names and addresses for the generated server certificate. */
+    private Set<String> hosts() {
+        Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
+        hosts.add(config().text(ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME));
+        hosts.add(config().text(ConfigKey.CLUSTER_ANNOUNCE_IP));
+        hosts.add(config().text(ConfigKey.REPLICA_ANNOUNCE_IP));
+        for (String bound : config().text(ConfigKey.BIND).split(" ")) {
+            hosts.add(bound.startsWith("-") ? bound.substring(1) : bound);
+        }
+        hosts.removeIf(host -> host.isEmpty() || host.contains("*"));
+        return hosts;
+    }
+
+    private static void applyCertificates(KeyRing ring, ServerConfig config) {
+        config.set(ConfigKey.TLS_CERT_FILE, ring.serverFile().toString());
+        config.set(ConfigKey.TLS_KEY_FILE, ring.serverKeyFile().toString());
+        config.set(ConfigKey.TLS_CA_CERT_FILE, ring.authorityFile().toString());
+    }
+
+    /**
+     * Starts the deployment in virtual time on the calling thread. See {@link EmbeddedClusterBuilder#startStepped}.
+     *
+     * @param seed the seed for all randomness
+     * @return an {@link EmbeddedCluster}, an {@link EmbeddedRedis} or an {@link EmbeddedSentinel}
+     */
+    public RedisDeployment startStepped(long seed) {
+        NodeEngine requested = engine.engine();
+        if (requested != null && requested != NodeEngine.EMBEDDED) {
+            throw EngineLimitException.embeddedOnly("virtual time", requested);
+        }
+        return start(launchWithSentinels(false), formation(), new VirtualTimeRuntime(seed), null);
+    }
+
+    private RedisDeployment start(
+            LaunchSpec resolved, DeploymentLayout formation, NodeRuntime runtime, @Nullable Tls tls) {
+        try {
+            checkFiles(resolved, runtime);
+            Launcher launcher = Launcher.start(resolved, runtime, formation);
+            try {
+                RedisDeployment deployment = newDeployment(launcher, tls);
+                deployment.awaitReady();
+                return deployment;
+            } catch (RuntimeException | Error e) {
+                launcher.close();
+                throw e;
+            }
+        } catch (IllegalArgumentException e) {
+            throw e; // an invalid option that is detected only at the start
+        } catch (ExternalServerException e) {
+            throw EngineLimitException.of(e);
+        } catch (RuntimeException e) {
+            throw new StartFailedException(launch.name() + " cannot start: " + e.getMessage(), e);
+        }
+    }
+
+    /** Closes the runtime if a check fails, because no launcher owns it yet. */
+    private void checkFiles(LaunchSpec resolved, NodeRuntime runtime) {
+        try {
+            if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
+                StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
+            }
+        } catch (RuntimeException e) {
+            runtime.close();
+            resolved.disks().cleanUp();
+            throw e;
+        }
+    }
+
+    private RedisDeployment newDeployment(Launcher launcher, @Nullable Tls tls) {
+        if (sentinels != null) {
+            return new EmbeddedSentinel(launcher, tls, sentinels);
+        }
+        return cluster ? new EmbeddedCluster(launcher, tls) : new EmbeddedRedis(launcher, tls, standaloneShape());
+    }
+
+    private DeploymentLayout formation() {
+        if (sentinels != null) {
+            return sentinels.shape();
+        }
+        return cluster ? shape : standaloneShape();
+    }
+
+    private StandaloneLayout standaloneShape() {
+        return new StandaloneLayout(shape.masters(), shape.replicasPerMaster());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof DeploymentSpec that
+                && cluster == that.cluster
+                && shape.equals(that.shape)
+                && launch.equals(that.launch)
+                && engine.equals(that.engine)
+                && Objects.equals(sentinels, that.sentinels);
+    }
+
+    @Override
+    public int hashCode() {
+        return shape.hashCode() * 31 + launch.hashCode();
+    }
+
+    /**
+     * Returns the topology and the non-default parameters on one line. Ports, directory, seed and name are omitted, and
+     * secrets are masked.
+     */
+    @Override
+    public String toString() {
+        StringBuilder out = new StringBuilder();
+        if (!shape.joined()) {
+            out.append("unformed=").append(nodes());
+        } else if (cluster || sentinels != null) {
+            out.append("masters=")
+                    .append(masters())
+                    .append(" replicasPerMaster=")
+                    .append(replicasPerMaster());
+        } else {
+            out.append("standalone ").append(masters() == 1 ? "" : "masters=" + masters() + " ");
+            out.append("replicas=").append(replicasPerMaster());
+        }
+        if (sentinels != null) {
+            out.append(' ').append(sentinels);
+        }
+        ServerConfig defaults = new ServerConfig();
+        for (ConfigKey key : ConfigKey.values()) {
+            String value = config().text(key);
+            if (!value.equals(defaults.text(key)) && key != ConfigKey.CLUSTER_ENABLED) {
+                out.append(' ').append(key.configName()).append('=').append(key.sensitive() ? "***" : value);
+            }
+        }
+        config().commandRenames()
+                .forEach(renaming -> out.append(" rename-command=").append(renaming));
+        config().users().forEach(user -> out.append(" user=").append(user.split(" ", 2)[0]));
+        return out.toString();
+    }
+}

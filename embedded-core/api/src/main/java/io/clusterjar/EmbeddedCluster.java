@@ -1,0 +1,398 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.engine.node.NodeStatus;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Redis 7.2 cluster in this JVM. Ordinary clients connect over TCP, while the test controls the network, the clock
+ * and node failures.
+ *
+ * <pre>{@code
+ * try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {
+ *     ClusterNode old = cluster.masterOf("cart:42");
+ *     try (Fault cut = cluster.network().isolate(old)) {
+ *         cluster.clock().advance(Duration.ofSeconds(20));
+ *         cluster.await().masterOf("cart:42").isNot(old);
+ *     }
+ *     cluster.await().converged();
+ * }
+ * }</pre>
+ *
+ * <p>See {@link RedisDeployment} for thread safety.
+ *
+ * @since 0.1.0
+ */
+public final class EmbeddedCluster extends RedisDeployment {
+    /** Slot migrations that a test has paused. Modified at safepoints only. */
+    private final List<Resharding> pausedMigrations = new ArrayList<>();
+
+    EmbeddedCluster(Launcher launcher, @Nullable Tls tls) {
+        super(launcher, tls);
+    }
+
+    /** Returns a new builder. The default is three masters without replicas. */
+    public static EmbeddedClusterBuilder builder() {
+        return new EmbeddedClusterBuilder();
+    }
+
+    /**
+     * Returns the master of the key's slot. This is the running node that claims the slot, or the one with the highest
+     * epoch if several do. If no running node claims it, this is the owner according to the other nodes.
+     *
+     * @throws IllegalStateException if the slot is unassigned or belongs to a node outside this deployment
+     */
+    public ClusterNode masterOf(String key) {
+        Objects.requireNonNull(key, "key");
+        return masterOfSlot(slotOf(key));
+    }
+
+    /**
+     * Returns the master of a slot, like {@link #masterOf}.
+     *
+     * @param slot 0 to 16383
+     */
+    public ClusterNode masterOfSlot(int slot) {
+        checkSlot(slot);
+        ClusterNode owner = query(() -> ownerOf(slot));
+        if (owner == null) {
+            Optional<Address> externalOwner = query(() -> nodes().stream()
+                    .filter(ClusterNode::isRunning)
+                    .flatMap(node -> node.managedNode().ownerOf(slot).stream())
+                    .findFirst());
+            throw new ClusterjarException("slot " + slot + " is "
+                    + externalOwner
+                            .map(address -> "owned by " + address + ", a node outside this deployment")
+                            .orElse("not assigned to any node")
+                    + "\n"
+                    + describe());
+        }
+        return owner;
+    }
+
+    /**
+     * Returns the first running replica of the key's master.
+     *
+     * @throws IllegalStateException if the master has no running replica
+     */
+    public ClusterNode replicaOf(String key) {
+        Objects.requireNonNull(key, "key");
+        ClusterNode master = masterOf(key);
+        List<ClusterNode> replicas = replicasOf(master);
+        if (replicas.isEmpty()) {
+            throw new ClusterjarException(
+                    master + " has no running replica. Restart one, or configure replicas = 1\n" + describe());
+        }
+        return replicas.get(0);
+    }
+
+    /** Returns the hash slot of a key, 0 to 16383. Hash tags are honoured. */
+    public static int slotOf(String key) {
+        Objects.requireNonNull(key, "key");
+        byte[] bytes = Bytes.utf8(key);
+        return Slots.slotOf(bytes, 0, bytes.length);
+    }
+
+    static void checkSlot(int slot) {
+        if (slot < 0 || slot >= Slots.COUNT) {
+            throw new IllegalArgumentException("slot=" + slot + " is not within 0 to " + (Slots.COUNT - 1));
+        }
+    }
+
+    @Override
+    @Nullable
+    ClusterNode masterOrNull(String key) {
+        return masterOfSlotOrNull(slotOf(key));
+    }
+
+    @Override
+    @Nullable
+    ClusterNode masterOfSlotOrNull(int slot) {
+        checkSlot(slot);
+        ClusterNode best = null;
+        for (ClusterNode node : nodes()) {
+            if (node.isRunning()
+                    && node.managedNode().owns(slot)
+                    && (best == null || node.configEpoch() > best.configEpoch())) {
+                best = node;
+            }
+        }
+        return best;
+    }
+
+    private @Nullable ClusterNode ownerOf(int slot) {
+        ClusterNode owner = masterOfSlotOrNull(slot);
+        if (owner != null) {
+            return owner;
+        }
+        for (ClusterNode node : nodes()) {
+            if (node.isRunning()) {
+                ClusterNode reportedOwner =
+                        node.managedNode().ownerOf(slot).flatMap(this::nodeAt).orElse(null);
+                if (reportedOwner != null) {
+                    return reportedOwner;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Returns a new in-process client that follows redirects. The caller must close it. */
+    public LocalClient client() {
+        checkOpen();
+        return new LocalClient(this, null);
+    }
+
+    /**
+     * Returns a new in-process client that follows redirects and authenticates as an ACL user. If the password is
+     * wrong, the first command throws {@link RedisErrorException}. The caller must close the client.
+     */
+    public LocalClient client(String user, String password) {
+        checkOpen();
+        return new LocalClient(this, null, user, password);
+    }
+
+    /**
+     * Prepares the migration of a number of slots, as in {@code reshard(1000).from(a).to(b)}. The migration starts with
+     * {@link Reshard#to(ClusterNode)}.
+     *
+     * @param slots the number of slots, 1 to 16384
+     */
+    public Reshard reshard(int slots) {
+        if (slots < 1 || slots > Slots.COUNT) {
+            throw new IllegalArgumentException("slots=" + slots + " is not within 1 to " + Slots.COUNT);
+        }
+        requireEmbedded("reshard(..)");
+        return Reshard.of(this, slots);
+    }
+
+    /** Prepares the migration of the key's slot. */
+    public Reshard reshard(String key) {
+        Objects.requireNonNull(key, "key");
+        requireEmbedded("reshard(..)");
+        return Reshard.of(this, List.of(slotOf(key)));
+    }
+
+    /** Prepares the migration of the given slots from their current owners. */
+    public Reshard reshard(SlotRange first, SlotRange... others) {
+        Objects.requireNonNull(others, "others");
+        Objects.requireNonNull(first, "first");
+        SlotSet slots = new SlotSet();
+        slots.set(first.first(), first.last());
+        for (SlotRange range : others) {
+            slots.set(range.first(), range.last());
+        }
+        List<Integer> all = new ArrayList<>(slots.count());
+        slots.forEach(all::add);
+        requireEmbedded("reshard(..)");
+        return Reshard.of(this, all);
+    }
+
+    /**
+     * Distributes the slots evenly over all running masters, including empty ones, with as few migrations as possible.
+     *
+     * @return the final progress
+     * @throws IllegalStateException in the same cases as {@link Reshard#to(ClusterNode)}
+     */
+    public ReshardProgress rebalance() {
+        return rebalance(Map.of(), progress -> {});
+    }
+
+    /**
+     * Distributes the slots over all running masters in proportion to their weights.
+     *
+     * @param weights a weight of 0 or more per master; the default is 1, and 0 removes all slots from a master
+     * @param listener a progress listener, called on the calling thread after each slot
+     */
+    public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
+        Objects.requireNonNull(weights, "weights");
+        Objects.requireNonNull(listener, "listener");
+        requireEmbedded("rebalance()");
+        return new ClusterOperator(this).rebalance(weights, listener);
+    }
+
+    /**
+     * Adds a master without slots and waits until all running nodes know it. Use {@link #rebalance()} to assign slots.
+     * The node gets the first node's configuration, a free port and the next name.
+     *
+     * <p>{@link #reset()} removes the node. Reopening a {@linkplain DeploymentBuilder#directory directory} restores it.
+     *
+     * @throws StartFailedException if the node cannot start
+     * @throws IllegalStateException if no node is running
+     */
+    public ClusterNode addMaster() {
+        requireEmbedded("addMaster()");
+        return new ClusterOperator(this).add(null);
+    }
+
+    /**
+     * Adds a replica and waits until it is in sync. Otherwise like {@link #addMaster()}.
+     *
+     * @param master a running master
+     * @throws IllegalArgumentException if {@code master} is a replica
+     * @throws IllegalStateException if {@code master} is not running, or if the clock is frozen
+     */
+    public ClusterNode addReplica(ClusterNode master) {
+        ClusterNode.requireIn(this, "master", master);
+        requireEmbedded("addReplica(..)");
+        return new ClusterOperator(this).add(master);
+    }
+
+    /**
+     * Removes a node from the cluster. Its slots and keys migrate to the other masters, and its replicas move to the
+     * masters with the fewest replicas. The other nodes forget it, it is stopped, and its files are deleted.
+     * {@link #reset()} restores the initial nodes.
+     *
+     * @throws IllegalArgumentException if the node is the last master
+     * @throws IllegalStateException if the node is down and still owns or imports slots; wait for the failover first
+     */
+    public void removeNode(ClusterNode node) {
+        ClusterNode.requireIn(this, "node", node);
+        requireEmbedded("removeNode(..)");
+        new ClusterOperator(this).remove(node);
+    }
+
+    /** Registers a paused migration. */
+    void addPausedMigration(Resharding resharding) {
+        InternalCalls.atSafepoint(launcher(), () -> pausedMigrations.add(resharding));
+    }
+
+    void removePausedMigration(Resharding resharding) {
+        launcher().ifOpen(() -> pausedMigrations.remove(resharding));
+    }
+
+    @Override
+    List<String> otherFaults() {
+        return pausedMigrations.stream().map(Resharding::description).toList();
+    }
+
+    @Override
+    void healOtherFaults() {
+        List<Resharding> all = InternalCalls.call(() -> launcher().query(() -> List.copyOf(pausedMigrations)));
+        if (!all.isEmpty()) {
+            await().clusterOk(); // restarted nodes do not accept keys immediately
+            all.forEach(Resharding::close);
+        }
+    }
+
+    /** Returns the paused migrations to {@code target}. */
+    List<Resharding> pausedMigrationsTo(ClusterNode target) {
+        return query(() -> pausedMigrations.stream()
+                .filter(resharding -> resharding.target() == target)
+                .toList());
+    }
+
+    @Override
+    void discardOtherFaults() {
+        List.copyOf(pausedMigrations).forEach(Resharding::release);
+    }
+
+    /**
+     * Requires a replication offset above 0, because nodes do not list a replica to clients before that. Open slots are
+     * allowed: a reopened directory can contain unfinished migrations.
+     */
+    @Override
+    boolean isReady() {
+        return hasConsistentSlotMap()
+                && replicated()
+                && nodes().stream().allMatch(node -> node.isMaster() || node.replicationOffset() > 0);
+    }
+
+    /** Also spreads role changes, such as that of a replaced master which a reopened directory has brought back. */
+    @Override
+    void propagateTopology() {
+        if (!usesRedisServer() && !launcher().isReplayable() && !query(this::agreeOnRoles)) {
+            InternalCalls.run(launcher()::announce);
+            if (network().faults().isEmpty() && !clock().isFrozen()) {
+                await().untilAtSafepoint("all nodes agree on roles", this::agreeOnRoles);
+            }
+        }
+        super.propagateTopology();
+    }
+
+    private boolean agreeOnRoles() {
+        List<NodeInspector> running = nodes().stream()
+                .filter(ClusterNode::isRunning)
+                .map(node -> node.managedNode().redisNode().inspector())
+                .toList();
+        return running.stream().allMatch(node -> running.stream().allMatch(node::knowsRoleOf));
+    }
+
+    @Override
+    boolean isStable() {
+        return nodes().stream()
+                        .filter(ClusterNode::isRunning)
+                        .noneMatch(node -> suspectsRunning(node.managedNode().status()))
+                && replicated();
+    }
+
+    @Override
+    boolean converged() {
+        return hasConsistentSlotMap()
+                && nodes().stream().noneMatch(node -> node.managedNode().hasOpenSlots())
+                && replicated()
+                && nodes().stream().noneMatch(this::isFailoverPending);
+    }
+
+    /**
+     * Returns whether a node that is down or paused still owns slots, and the cluster has yet to detect the failure or
+     * to promote a replica. Requires that the running nodes agree on the slot owners.
+     */
+    private boolean isFailoverPending(ClusterNode owner) {
+        if (owner.isRunning()) {
+            return false;
+        }
+        List<ClusterNode> running =
+                nodes().stream().filter(ClusterNode::isRunning).toList();
+        ManagedNode observer = running.get(0).managedNode();
+        boolean ownsSlots = owner.slots().stream()
+                .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
+                .anyMatch(slot ->
+                        observer.ownerOf(slot).filter(owner.managedNode()::isAt).isPresent());
+        return ownsSlots
+                && running.stream()
+                        .anyMatch(
+                                node -> !node.seesFailed(owner) || node.master().equals(Optional.of(owner)));
+    }
+
+    /** Returns true if the running nodes are all OK, suspect no running node and agree on the slot owners. */
+    private boolean hasConsistentSlotMap() {
+        @Nullable Long firstDigest = null;
+        for (ClusterNode node : nodes()) {
+            if (!node.isRunning()) {
+                continue;
+            }
+            NodeStatus status = node.managedNode().status();
+            if (!status.clusterOk() || suspectsRunning(status)) {
+                return false;
+            }
+            long digest = node.managedNode().slotMapDigest();
+            if (firstDigest != null && firstDigest != digest) {
+                return false;
+            }
+            firstDigest = digest;
+        }
+        return firstDigest != null;
+    }
+
+    private boolean suspectsRunning(NodeStatus status) {
+        return nodes().stream()
+                .filter(ClusterNode::isRunning)
+                .map(node -> node.managedNode().address())
+                .anyMatch(address ->
+                        status.suspected().contains(address) || status.failed().contains(address));
+    }
+}

@@ -1,0 +1,165 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.launch.ClusterLayout;
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * A builder for {@link EmbeddedCluster}. Arguments are validated immediately, and nothing runs before {@link #start()}.
+ * This class is not thread-safe.
+ *
+ * @since 0.1.0
+ */
+public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClusterBuilder> {
+    private static final Duration MAX_TIMEOUT = Duration.ofMillis(Long.MAX_VALUE);
+
+    /** The maximum number of nodes in a cluster. */
+    public static final int MAX_NODES = 1000;
+
+    private int masters = 3;
+    private int replicasPerMaster;
+    /** The number of unformed nodes, or 0 to form a cluster. */
+    private int unformed;
+
+    EmbeddedClusterBuilder() {}
+
+    @Override
+    EmbeddedClusterBuilder self() {
+        return this;
+    }
+
+    /**
+     * Sets the number of masters. The default is 3. Slots are distributed as by {@code redis-cli --cluster create}.
+     *
+     * <p>Automatic failover needs at least 3 masters, because a majority of all masters must vote, as in Redis.
+     *
+     * @param masters 1 to 1000
+     */
+    public EmbeddedClusterBuilder masters(int masters) {
+        checkMasters(masters);
+        this.masters = masters;
+        unformed = 0;
+        return this;
+    }
+
+    /**
+     * Sets the number of replicas of each master. The default is 0.
+     *
+     * @param replicas 0 or more
+     */
+    public EmbeddedClusterBuilder replicas(int replicas) {
+        checkReplicas(replicas);
+        replicasPerMaster = replicas;
+        unformed = 0;
+        return this;
+    }
+
+    /**
+     * Same as {@link #replicas}.
+     *
+     * @deprecated Use {@link #replicas}.
+     */
+    @Deprecated(since = "0.1.0")
+    public EmbeddedClusterBuilder replicasPerMaster(int replicas) {
+        return replicas(replicas);
+    }
+
+    /**
+     * Starts nodes in cluster mode without forming a cluster. Each is a master with no slots and no peers. Form the
+     * cluster with {@code redis-cli --cluster create}, or with {@code CLUSTER MEET}, {@code ADDSLOTS} and
+     * {@code REPLICATE}, and wait with {@link Await#clusterOk}. {@link RedisDeployment#reset} separates the nodes
+     * again.
+     *
+     * <p>This option excludes {@link #masters} and {@link #replicas}; the last call wins.
+     *
+     * @param nodes 1 to 1000
+     */
+    public EmbeddedClusterBuilder unformed(int nodes) {
+        if (nodes < 1 || nodes > MAX_NODES) {
+            throw new IllegalArgumentException("unformed=" + nodes + " is not within 1 to " + MAX_NODES);
+        }
+        unformed = nodes;
+        return this;
+    }
+
+    /**
+     * Opens a TCP port for each node's cluster bus, so that {@code redis-server}, {@code valkey-server} or nodes in
+     * other JVMs can join. The bus port is the client port plus 10000, or {@code cluster-port} if there is only one
+     * node. {@code CLUSTER MEET} works in both directions.
+     *
+     * <p>By default, the bus uses no ports. Nodes of the same deployment always communicate inside the JVM.
+     *
+     * <p>External nodes have their own clocks. While one is connected, the {@link ClusterClock} cannot be advanced,
+     * accelerated or frozen; shorten {@link #nodeTimeout} instead. Isolating a node also separates it from external
+     * nodes, but a fault cannot target an individual external node.
+     */
+    public EmbeddedClusterBuilder openBus() {
+        enableOpenBus();
+        return this;
+    }
+
+    /**
+     * Sets {@code cluster-node-timeout}, after which an unresponsive node is suspected. The default is 15 seconds, as
+     * in Redis. A test can shorten it or advance the clock.
+     *
+     * @param timeout at least 1 ms; a value too large to express in milliseconds means no timeout
+     */
+    public EmbeddedClusterBuilder nodeTimeout(Duration timeout) {
+        Duration capped = Objects.requireNonNull(timeout, "timeout").compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
+        if (capped.compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException("nodeTimeout=" + Durations.format(timeout) + " must be at least 1ms");
+        }
+        return config("cluster-node-timeout", Long.toString(capped.toMillis()));
+    }
+
+    @Override
+    public DeploymentSpec spec() {
+        ClusterLayout shape = unformed == 0 ? shape(masters, replicasPerMaster) : new ClusterLayout(unformed, 0, false);
+        return new DeploymentSpec(true, shape, launchSpec(shape.nodes(), true), null, engine());
+    }
+
+    static ClusterLayout shape(int masters, int replicas) {
+        checkMasters(masters);
+        checkReplicas(replicas);
+        long nodes = (long) masters * (1 + replicas);
+        if (nodes > MAX_NODES) {
+            throw new IllegalArgumentException("masters=" + masters + " with replicas=" + replicas + " each makes "
+                    + nodes + " nodes; at most " + MAX_NODES + " are possible");
+        }
+        return new ClusterLayout(masters, replicas);
+    }
+
+    private static void checkMasters(int masters) {
+        if (masters < 1 || masters > MAX_NODES) {
+            throw new IllegalArgumentException("masters=" + masters + " is not within 1 to " + MAX_NODES);
+        }
+    }
+
+    private static void checkReplicas(int replicas) {
+        if (replicas < 0 || replicas > MAX_NODES) {
+            throw new IllegalArgumentException("replicas=" + replicas + " is not within 0 to " + MAX_NODES);
+        }
+    }
+
+    /**
+     * Starts the nodes and forms the cluster, unless it is {@link #unformed}. On return, every slot accepts writes and
+     * every replica is in sync.
+     *
+     * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
+     */
+    public EmbeddedCluster start() {
+        return (EmbeddedCluster) spec().start();
+    }
+
+    /**
+     * Starts the deployment in virtual time on the calling thread, without sockets or threads. Time passes only while
+     * the caller waits or advances the clock. The run is deterministic: the same seed and calls produce the same
+     * results. Ports exist only in the virtual network. Use the deployment from one thread.
+     *
+     * @param seed the seed for all randomness; it overrides {@link #seed}
+     */
+    public EmbeddedCluster startStepped(long seed) {
+        return (EmbeddedCluster) spec().startStepped(seed);
+    }
+}

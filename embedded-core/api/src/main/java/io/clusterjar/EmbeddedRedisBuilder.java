@@ -1,0 +1,76 @@
+package io.clusterjar;
+
+import io.clusterjar.internal.launch.ClusterLayout;
+
+/**
+ * A builder for {@link EmbeddedRedis}. This class is not thread-safe.
+ *
+ * @since 0.1.0
+ */
+public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisBuilder> {
+    private static final int MAX_MASTERS = 1000;
+    private static final int MAX_REPLICAS = 999;
+
+    private int masters = 1;
+    private int replicas;
+
+    EmbeddedRedisBuilder() {}
+
+    @Override
+    EmbeddedRedisBuilder self() {
+        return this;
+    }
+
+    /**
+     * Sets the number of independent masters, for example as shards behind a {@link Twemproxy}. The default is 1. The
+     * masters are the first nodes, followed by the replicas of each master in turn.
+     *
+     * @param masters 1 to 1000
+     */
+    public EmbeddedRedisBuilder masters(int masters) {
+        if (masters < 1 || masters > MAX_MASTERS) {
+            throw new IllegalArgumentException("masters=" + masters + " is not within 1 to " + MAX_MASTERS);
+        }
+        this.masters = masters;
+        return this;
+    }
+
+    /**
+     * Sets the number of replicas of each master. The default is 0.
+     *
+     * @param replicas 0 to 999
+     */
+    public EmbeddedRedisBuilder replicas(int replicas) {
+        if (replicas < 0 || replicas > MAX_REPLICAS) {
+            throw new IllegalArgumentException("replicas=" + replicas + " is not within 0 to " + MAX_REPLICAS);
+        }
+        this.replicas = replicas;
+        return this;
+    }
+
+    @Override
+    public DeploymentSpec spec() {
+        ClusterLayout shape = EmbeddedClusterBuilder.shape(masters, replicas);
+        return new DeploymentSpec(false, shape, launchSpec(shape.nodes(), false), null, engine());
+    }
+
+    /**
+     * Starts the nodes. On return, the masters accept writes and every replica is in sync.
+     *
+     * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
+     */
+    public EmbeddedRedis start() {
+        return (EmbeddedRedis) spec().start();
+    }
+
+    /**
+     * Starts the deployment in virtual time on the calling thread, without sockets or threads. Time passes only while
+     * the caller waits or advances the clock. The run is deterministic: the same seed and calls produce the same
+     * results. Ports exist only in the virtual network. Use the deployment from one thread.
+     *
+     * @param seed the seed for all randomness; it overrides {@link #seed}
+     */
+    public EmbeddedRedis startStepped(long seed) {
+        return (EmbeddedRedis) spec().startStepped(seed);
+    }
+}

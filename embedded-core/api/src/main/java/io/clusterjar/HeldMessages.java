@@ -1,0 +1,71 @@
+package io.clusterjar;
+
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.runtime.virtualnet.MessageFilter;
+
+/**
+ * A fault that holds back cluster bus messages. Closing it delivers the held messages and stops holding new ones. Other
+ * faults still apply to the delivered messages.
+ *
+ * @since 0.1.0
+ */
+public final class HeldMessages implements MessageFault {
+    private final Launcher launcher;
+    private final MessageFilter filter;
+
+    HeldMessages(Launcher launcher, MessageFilter filter) {
+        this.launcher = launcher;
+        this.filter = filter;
+    }
+
+    @Override
+    public long matched() {
+        return filter.matched();
+    }
+
+    /** Returns the number of messages that are currently held. */
+    public int held() {
+        return filter.held();
+    }
+
+    /** Delivers the held messages and keeps holding new ones. Has no effect after {@link #close()}. */
+    public void release() {
+        launcher.ifOpen(filter::release);
+    }
+
+    /** Discards the held messages and keeps holding new ones. Has no effect after {@link #close()}. */
+    public void discard() {
+        launcher.ifOpen(filter::drop);
+    }
+
+    /**
+     * Discards the held messages.
+     *
+     * @deprecated Use {@link #discard()}.
+     * @since 0.1.0
+     */
+    @Deprecated(since = "0.1.0")
+    public void drop() {
+        discard();
+    }
+
+    @Override
+    public void close() {
+        launcher.ifOpen(filter::close);
+    }
+
+    @Override
+    public boolean isActive() {
+        return filter.isActive();
+    }
+
+    @Override
+    public String description() {
+        return filter.description();
+    }
+
+    @Override
+    public String toString() {
+        return description();
+    }
+}

@@ -1,0 +1,46 @@
+package io.clusterjar;
+
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.process.ExternalServerException;
+import io.clusterjar.runtime.RuntimeClosedException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Calls internal code and translates its exceptions to public types. */
+final class InternalCalls {
+    private InternalCalls() {}
+
+    static void run(Runnable action) {
+        call(() -> {
+            action.run();
+            return null;
+        });
+    }
+
+    static <T extends @Nullable Object> T call(Supplier<T> action) {
+        try {
+            return action.get();
+        } catch (IllegalStateException e) {
+            throw translate(e);
+        }
+    }
+
+    /** Translates an internal exception. Frequent calls use this directly to avoid allocating a lambda. */
+    static ClusterjarException translate(IllegalStateException failure) {
+        if (failure instanceof ClusterjarException translated) {
+            return translated;
+        }
+        if (failure instanceof ExternalServerException notAllowed) {
+            return EngineLimitException.of(notAllowed);
+        }
+        String message = String.valueOf(failure.getMessage());
+        return failure instanceof RuntimeClosedException
+                ? new DeploymentClosedException(message)
+                : new ClusterjarException(message, failure);
+    }
+
+    /** Runs an action while all nodes are suspended. */
+    static void atSafepoint(Launcher launcher, Runnable action) {
+        run(() -> launcher.atSafepoint(action));
+    }
+}

@@ -1,0 +1,667 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.client.JavaReplyDecoder;
+import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.LinkVerifier;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.launch.NodeDefinition;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running set of Redis nodes with their network and clock. This is the base class of cluster, standalone and Sentinel
+ * deployments.
+ *
+ * <p>In real time, any thread other than a node's own may call these methods. Concurrent calls are serialised, and each
+ * runs while all nodes are suspended. A deployment in virtual time must be used by one thread.
+ *
+ * <p>After {@link #close()}, names, addresses and ports remain available. {@link #describe}, {@link #timeline} and the
+ * nodes' accessors report the final state, with every node down. Operations that need a running node throw
+ * {@link IllegalStateException}. Faults and clients can still be closed.
+ *
+ * @since 0.1.0
+ */
+public abstract sealed class RedisDeployment implements AutoCloseable
+        permits EmbeddedCluster, EmbeddedRedis, EmbeddedSentinel {
+    private final Launcher launcher;
+    /** Includes removed servers, so that a restored node keeps its identity. */
+    private final List<ServerNode> allServers = new CopyOnWriteArrayList<>();
+
+    private volatile List<ServerNode> servers = List.of();
+    private volatile List<ClusterNode> nodes = List.of();
+    private final ClientViews views = new ClientViews(this);
+
+    private final Network network;
+    private final ClusterClock clock;
+    private final Timeline timeline;
+    private final NodeFaultRegistry nodeFaults;
+    private final NodeController nodeController;
+    private final @Nullable Journal journal;
+    private final @Nullable Tls tls;
+
+    RedisDeployment(Launcher launcher, @Nullable Tls tls) {
+        this.tls = tls;
+        this.launcher = launcher;
+        refreshServers();
+        nodeFaults = new NodeFaultRegistry(launcher);
+        nodeController = new NodeController(this, launcher, nodeFaults);
+        network = new Network(this, launcher.runtime().network());
+        clock = new DefaultClusterClock(this, launcher.runtime().time());
+        timeline = new Timeline(launcher.recorder());
+        launcher.requests().setKillListener(managedNode -> nodeController.onKilled(serverOf(managedNode)));
+        journal = launcher.requests().keepsJournal() ? new Journal(this, true) : null;
+    }
+
+    Launcher launcher() {
+        return launcher;
+    }
+
+    /** Returns all servers in start order: the Redis nodes, then sentinels and proxies. */
+    public List<ServerNode> servers() {
+        return servers;
+    }
+
+    /** Returns all Redis nodes in start order, with the initial masters first. */
+    public List<ClusterNode> nodes() {
+        return nodes;
+    }
+
+    /** Refreshes the server lists. Must be called at a safepoint. */
+    void refreshServers() {
+        servers = Stream.concat(launcher.nodes().stream(), launcher.proxies().present().stream())
+                .map(this::serverOf)
+                .toList();
+        nodes = servers.stream()
+                .filter(ClusterNode.class::isInstance)
+                .map(ClusterNode.class::cast)
+                .toList();
+    }
+
+    ServerNode serverOf(ManagedNode managedNode) {
+        for (ServerNode server : allServers) {
+            if (server.managedNode() == managedNode) {
+                return server;
+            }
+        }
+        ServerNode server = ServerNode.create(this, managedNode);
+        allServers.add(server);
+        return server;
+    }
+
+    /** Returns the current or removed node with this name. Names are never reused. */
+    ClusterNode currentOrRemovedNode(String name) {
+        return allServers.stream()
+                .filter(ClusterNode.class::isInstance)
+                .map(ClusterNode.class::cast)
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Returns the node with the given name ({@code node-1}), node ID or address ({@code 127.0.0.1:7000}).
+     *
+     * @throws IllegalArgumentException if there is no such node
+     */
+    public ClusterNode node(String nameIdOrAddress) {
+        Objects.requireNonNull(nameIdOrAddress, "nameIdOrAddress");
+        for (ClusterNode node : nodes) {
+            if (node.name().equals(nameIdOrAddress) || node.address().equals(nameIdOrAddress)) {
+                return node;
+            }
+        }
+        for (ClusterNode node : nodes) {
+            if (node.id().equals(nameIdOrAddress)) {
+                return node;
+            }
+        }
+        throw new IllegalArgumentException("node=" + nameIdOrAddress + " is not one of "
+                + nodes.stream().map(ClusterNode::toString).toList());
+    }
+
+    /**
+     * Starts a proxy in front of the nodes, on the same network and clock. It runs until it or the deployment is
+     * closed. Proxies are named {@code twemproxy-1}, {@code predixy-1} and so on.
+     *
+     * <pre>{@code
+     * ProxyNode proxy = redis.proxy(Twemproxy.defaults());
+     * redis.network().partition(proxy, redis.node(1));
+     * }</pre>
+     *
+     * @throws StartFailedException if a requested port is in use
+     * @throws IllegalArgumentException if the configuration does not match the deployment
+     */
+    public ProxyNode proxy(ProxySpec spec) {
+        Objects.requireNonNull(spec, "spec");
+        checkOpen();
+        ProxyNode[] started = new ProxyNode[1];
+        InternalCalls.atSafepoint(launcher, () -> started[0] = startProxy(spec));
+        return started[0];
+    }
+
+    private ProxyNode startProxy(ProxySpec spec) {
+        long count = allServers.stream()
+                .filter(server -> server.name().startsWith(spec.namePrefix()))
+                .count();
+        NodeDefinition definition = spec.definition(this, spec.namePrefix() + "-" + (count + 1));
+        try {
+            ManagedNode managedNode = launcher.proxies().open(definition);
+            refreshServers();
+            return (ProxyNode) serverOf(managedNode);
+        } catch (UncheckedIOException e) {
+            throw new StartFailedException(definition.name() + " cannot start: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the backends for a proxy: the current masters of a cluster, or else the initial masters. */
+    List<ClusterNode> mastersForProxies() {
+        return this instanceof EmbeddedCluster
+                ? masters()
+                : nodes.stream()
+                        .filter(node -> node.managedNode().startsAsMaster())
+                        .toList();
+    }
+
+    /**
+     * Returns the node at a zero-based index.
+     *
+     * @throws IllegalArgumentException if the index is out of range
+     */
+    public ClusterNode node(int index) {
+        List<ClusterNode> all = nodes;
+        if (index < 0 || index >= all.size()) {
+            throw new IllegalArgumentException("index=" + index + " is not within 0 to " + (all.size() - 1));
+        }
+        return all.get(index);
+    }
+
+    /** Returns the running nodes that report the master role. */
+    public List<ClusterNode> masters() {
+        return query(() -> nodes.stream()
+                .filter(ClusterNode::isRunning)
+                .filter(ClusterNode::isMaster)
+                .toList());
+    }
+
+    /** Returns the running nodes that report the replica role. */
+    public List<ClusterNode> replicas() {
+        return query(() -> nodes.stream()
+                .filter(ClusterNode::isRunning)
+                .filter(node -> !node.isMaster())
+                .toList());
+    }
+
+    /** Returns the running nodes that report {@code master} as their master. */
+    public List<ClusterNode> replicasOf(ClusterNode master) {
+        ClusterNode.requireIn(this, "master", master);
+        return query(() -> nodes.stream()
+                .filter(ClusterNode::isRunning)
+                .filter(node -> node.master().filter(found -> found == master).isPresent())
+                .toList());
+    }
+
+    /** Returns the addresses of all Redis nodes as {@code host:port}, for configuring a client. */
+    public List<String> addresses() {
+        return nodes.stream().map(ClusterNode::address).toList();
+    }
+
+    /** Returns the nodes' initial password, or an empty string if there is none. */
+    public String password() {
+        return launcher.password();
+    }
+
+    /** Returns true if clients must use TLS (see {@link DeploymentBuilder#tls()}). Always false in virtual time. */
+    public boolean usesTls() {
+        return launcher.runtime().followsRealTime()
+                && launcher.nodes().get(0).initialParameter("port").equals("0");
+    }
+
+    /**
+     * Returns the certificates that clients need for TLS.
+     *
+     * @throws IllegalStateException if the deployment was built with neither {@link DeploymentBuilder#tls()} nor
+     *     {@code tls-cert-file}, or runs in virtual time
+     */
+    public Tls tls() {
+        Tls found = tls;
+        if (found == null) {
+            throw new ClusterjarException(
+                    launcher.name() + " has no certificates: call tls() on the builder, and start it in real time");
+        }
+        return found;
+    }
+
+    /**
+     * Returns the running master of a key, or empty if there is none. In a cluster, this is the node with the highest
+     * epoch that claims the key's slot. A standalone deployment ignores the key. In a Sentinel deployment, {@code key}
+     * is a master name.
+     *
+     * @throws ClusterjarException if the deployment has several standalone masters
+     */
+    public Optional<ClusterNode> findMasterOf(String key) {
+        Objects.requireNonNull(key, "key");
+        requireKeyIdentifiesMaster(key);
+        ClusterNode found = query(() -> masterOrNull(key));
+        return Optional.ofNullable(found);
+    }
+
+    /**
+     * Returns true if at least one node is running and all running nodes report {@code cluster_state:ok}.
+     * {@link Await#clusterOk} waits for this condition.
+     */
+    public boolean isClusterOk() {
+        return query(this::clusterOk);
+    }
+
+    /** Returns true if the condition of {@link Await#converged} holds now. */
+    public boolean isConverged() {
+        return query(this::converged);
+    }
+
+    /**
+     * Returns whether at least one Redis node is running and every running replica of a running master has caught up
+     * with it. {@link Await#replicated} waits for this condition.
+     */
+    public boolean isReplicated() {
+        return query(this::runningAndReplicated);
+    }
+
+    /**
+     * Evaluates a query atomically. All nodes are suspended until it returns.
+     *
+     * <pre>{@code
+     * boolean two = cluster.atOneMoment(() -> a.isMaster() && b.isMaster());
+     * }</pre>
+     *
+     * @param question a query that uses the methods of nodes and the deployment; it must not block or use a client,
+     *     which would never receive a reply
+     */
+    public <T extends @Nullable Object> T atOneMoment(Supplier<T> question) {
+        Objects.requireNonNull(question, "question");
+        return query(question);
+    }
+
+    Optional<ClusterNode> nodeAt(Address address) {
+        return nodes.stream().filter(node -> node.managedNode().isAt(address)).findFirst();
+    }
+
+    abstract @Nullable ClusterNode masterOrNull(String key);
+
+    abstract @Nullable ClusterNode masterOfSlotOrNull(int slot);
+
+    /** Throws if {@link #masterOrNull} would have to guess between independent masters. */
+    void requireKeyIdentifiesMaster(String key) {}
+
+    /** Throws if {@link #masterOfSlotOrNull} would have to guess between independent masters. */
+    void requireSlotIdentifiesMaster(int slot) {}
+
+    boolean clusterOk() {
+        List<ClusterNode> running =
+                nodes.stream().filter(ClusterNode::isRunning).toList();
+        return !running.isEmpty() && running.stream().allMatch(ClusterNode::isClusterOk);
+    }
+
+    boolean runningAndReplicated() {
+        return nodes.stream().anyMatch(ClusterNode::isRunning) && replicated();
+    }
+
+    abstract boolean converged();
+
+    /** Returns true if every running replica of a running master has caught up with it. */
+    boolean replicated() {
+        for (ClusterNode node : nodes) {
+            if (node.isRunning() && node.managedNode().isLoading()) {
+                return false;
+            }
+            if (!node.isRunning() || node.isMaster()) {
+                continue;
+            }
+            Optional<ClusterNode> master = node.master();
+            if (master.isPresent() && master.get().isRunning()) {
+                boolean caughtUp = node.isLinkedTo(master.get())
+                        && node.replicationOffset() == master.get().replicationOffset();
+                if (!caughtUp) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Returns the network, for injecting network faults. */
+    public Network network() {
+        return network;
+    }
+
+    /** Returns the clock that the nodes share. */
+    public ClusterClock clock() {
+        return clock;
+    }
+
+    /** Returns an {@link Await} with the default timeout, for waiting until a condition holds. */
+    public Await await() {
+        return new Await(this, Await.DEFAULT_DEADLINE, false);
+    }
+
+    /**
+     * Prepares a fault for matching client requests: an error, a delay, a dropped connection or a node crash. It counts
+     * as a network fault and is healed with the network.
+     *
+     * <pre>{@code
+     * cluster.when(command("SET").key("cart:42")).dropConnection(BEFORE_REPLY);
+     * }</pre>
+     */
+    public When when(RequestPattern requests) {
+        Objects.requireNonNull(requests, "requests");
+        checkOpen();
+        requireEmbedded("when(..)");
+        requests.requireIn(this);
+        return new When(this, requests);
+    }
+
+    /**
+     * Returns a journal of client requests. With {@link DeploymentBuilder#journal}, it covers the time since the start
+     * or the last {@link #reset}. Otherwise it records from now until it is closed.
+     */
+    public Journal journal() {
+        checkOpen();
+        requireEmbedded("journal()");
+        return journal != null ? journal : new Journal(this, false);
+    }
+
+    /**
+     * Returns a network endpoint with its own address for every node, so that faults can target one client. The same
+     * name returns the same view. Views are closed with the deployment.
+     *
+     * @param name letters, digits, {@code -} and {@code _}; node names, {@code clients} and {@code in-jvm} are reserved
+     */
+    public ClientView clientView(String name) {
+        Objects.requireNonNull(name, "name");
+        checkOpen();
+        requireEmbedded("clientView(..)");
+        return views.getOrCreate(name);
+    }
+
+    /**
+     * Heals all network, disk and clock faults at once, resumes paused nodes, and restarts stopped nodes from their
+     * files. Afterwards {@link #faults} is empty, except for nodes in {@code DEBUG SLEEP}. Data and roles do not
+     * change; use {@link #reset} to restore them.
+     *
+     * @throws RuntimeException if a node cannot start, for example because of a corrupt file; all other faults are
+     *     still healed
+     */
+    public void healAll() {
+        checkOpen();
+        List<ServerNode> down = new ArrayList<>();
+        List<RuntimeException> failures = new ArrayList<>();
+        InternalCalls.atSafepoint(launcher, () -> {
+            healExceptCrashes();
+            servers.stream().filter(node -> node.state() == NodeState.DOWN).forEach(down::add);
+            down.forEach(node -> runCollectingFailure(() -> nodeController.start(node, false), failures));
+        });
+        down.forEach(node -> runCollectingFailure(() -> nodeController.awaitLoaded(node), failures));
+        if (!failures.isEmpty()) {
+            RuntimeException first = failures.remove(0);
+            failures.forEach(first::addSuppressed);
+            throw first;
+        }
+        healOtherFaults();
+    }
+
+    private static void runCollectingFailure(Runnable step, List<RuntimeException> failures) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            failures.add(e);
+        }
+    }
+
+    /** Heals faults that belong to neither the network nor a node. Called while the nodes run. */
+    void healOtherFaults() {}
+
+    /** Discards those faults during a reset. Called at a safepoint. */
+    void discardOtherFaults() {}
+
+    /** Describes those faults for {@link #faults}. Called at a safepoint. */
+    List<String> otherFaults() {
+        return List.of();
+    }
+
+    /** Heals all faults except crashes. Called at a safepoint. */
+    private void healExceptCrashes() {
+        network.heal();
+        nodeFaults.healExceptPausesAndCrashes();
+        servers.forEach(nodeController::resume);
+    }
+
+    /**
+     * Returns descriptions of the active faults, network faults first. Nodes that are not running for another reason
+     * are listed as well.
+     */
+    public List<String> faults() {
+        List<String> all = new ArrayList<>();
+        launcher.ifOpen(() -> {
+            all.addAll(network.faults());
+            for (NodeFault fault : nodeFaults.active()) {
+                if (!fault.matches(NodeFault.Kind.TCP_RETRIES, null)) {
+                    all.add(fault.description());
+                }
+            }
+            for (ServerNode node : servers) {
+                if (!node.isRunning()
+                        && nodeFaults.find(NodeFault.Kind.PAUSE, node) == null
+                        && nodeFaults.find(NodeFault.Kind.CRASH, node) == null) {
+                    all.add(node.name() + " is " + node.stateText());
+                }
+            }
+            all.addAll(otherFaults());
+        });
+        return all;
+    }
+
+    /**
+     * Returns recent events, oldest first, one line each: role changes, suspected failures, elections, starts and
+     * stops.
+     */
+    public List<String> recentEvents() {
+        return launcher.recorder().lines();
+    }
+
+    /** Returns the timeline of events since the start or the last {@link #reset}. It remains available after close. */
+    public Timeline timeline() {
+        return timeline;
+    }
+
+    /** Returns a multi-line report of roles, epochs, offsets, active faults and recent events. */
+    public String describe() {
+        return DeploymentReport.of(this);
+    }
+
+    NodeFaultRegistry nodeFaults() {
+        return nodeFaults;
+    }
+
+    NodeController nodeController() {
+        return nodeController;
+    }
+
+    /**
+     * Restores the initial state, typically within milliseconds. All faults are healed and all nodes run with their
+     * initial roles, slots and parameters. All keys and recorded events are deleted. Added nodes are removed, and
+     * removed nodes are restored. Clocks run at normal speed without skew or drift, but time is not set back. Client
+     * views are no longer placed with nodes.
+     *
+     * <p>Connections to nodes that kept running stay open. Clients of a replica that sentinels had promoted must
+     * reconnect, as after a failover. A subscriber receives {@code sunsubscribe} if its shard channel moves to another
+     * node.
+     *
+     * <p>Proxies keep running and reconnect to their servers; their pending requests fail. Close a proxy that was
+     * started after a failover first (see {@link ProxyNode}).
+     *
+     * <p>External servers keep their roles and slots. {@link ExternalData} controls what happens to their keys.
+     *
+     * @throws EngineLimitException if external servers contain keys and the policy is {@link ExternalData#REFUSE}
+     */
+    public void reset() {
+        checkOpen();
+        if (!usesRedisServer() && !faults().isEmpty()) {
+            flushDelayedRequests();
+        }
+        InternalCalls.atSafepoint(launcher, () -> {
+            healExceptCrashes();
+            discardOtherFaults();
+            views.resetPlacements();
+            launcher.reset();
+            refreshServers();
+            allServers.forEach(nodeController::clearProcessFaults); // also clears the crash faults of removed nodes
+        });
+        awaitReady();
+        InternalCalls.run(() -> launcher.clearTimeline("reset"));
+        if (journal != null) {
+            journal.clear();
+        }
+    }
+
+    /** Delivers requests that a fault has delayed, so that they execute before the reset and not after it. */
+    private void flushDelayedRequests() {
+        InternalCalls.atSafepoint(launcher, this::healExceptCrashes);
+        InternalCalls.run(() -> launcher.runtime().time().settle());
+    }
+
+    /** Returns true if the whole configured topology is available to clients. */
+    abstract boolean isReady();
+
+    /** Returns true if a deployment that started incomplete has stabilised. */
+    boolean isStable() {
+        return replicated();
+    }
+
+    void awaitReady() {
+        query(() -> {
+            LinkVerifier.verify(launcher.nodes());
+            return null;
+        });
+        if (!launcher.isComplete()) {
+            await().untilAtSafepoint("all nodes have loaded their data and connected", this::isStable);
+            return;
+        }
+        await().untilAtSafepoint("the deployment is ready for clients", this::isReady);
+        propagateTopology();
+    }
+
+    /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
+    void propagateTopology() {
+        BooleanSupplier listed =
+                () -> nodes.stream().filter(ClusterNode::isRunning).allMatch(node -> node.managedNode()
+                        .listsReplicas());
+        if (!query(listed::getAsBoolean)) {
+            InternalCalls.run(launcher::announce);
+            if (network.faults().isEmpty()) { // a partitioned node would receive the update later
+                await().untilAtSafepoint("every node lists every replica", listed);
+            }
+        }
+    }
+
+    void checkOpen() {
+        if (launcher.isClosed()) {
+            throw new DeploymentClosedException(launcher.name() + " is closed");
+        }
+    }
+
+    /** Returns the engine that runs the nodes. */
+    public NodeEngine engine() {
+        return switch (launcher.nodes().get(0).kind()) {
+            case PROCESS -> NodeEngine.PROCESS;
+            case EXTERNAL -> NodeEngine.EXTERNAL;
+            default -> NodeEngine.EMBEDDED;
+        };
+    }
+
+    /** Returns true if the nodes are real servers, which use the system clock. */
+    boolean usesRedisServer() {
+        return engine() != NodeEngine.EMBEDDED;
+    }
+
+    /** Throws unless the nodes are embedded. */
+    void requireEmbedded(String feature) {
+        if (usesRedisServer()) {
+            throw EngineLimitException.embeddedOnly(feature, engine());
+        }
+    }
+
+    /** Throws if the nodes are external servers. */
+    void requireManaged(String feature) {
+        if (engine() == NodeEngine.EXTERNAL) {
+            throw EngineLimitException.managedOnly(feature);
+        }
+    }
+
+    String endpointName(Endpoint endpoint) {
+        if (endpoint.deployment() != this) {
+            throw new IllegalArgumentException("endpoint=" + endpoint.name() + " belongs to another deployment");
+        }
+        return endpoint instanceof ClientView view ? view.endpoint() : endpoint.name();
+    }
+
+    /**
+     * Runs a query while all nodes are suspended.
+     *
+     * @throws IllegalStateException if the deployment is closed
+     */
+    <T extends @Nullable Object> T query(Supplier<T> query) {
+        checkOpen();
+        return InternalCalls.call(() -> launcher.query(query));
+    }
+
+    /** Like {@link #query}, but reads the final state if the deployment is closed. */
+    <T extends @Nullable Object> T queryEvenIfClosed(Supplier<T> query) {
+        return launcher.query(query);
+    }
+
+    ClientViews views() {
+        return views;
+    }
+
+    /** Returns the journal enabled on the builder, or null. */
+    @Nullable
+    Journal permanentJournal() {
+        return journal;
+    }
+
+    @Nullable
+    Object execute(ServerNode node, String... args) {
+        RequestArgs.check("words", args);
+        checkOpen();
+        return JavaReplyDecoder.decode(
+                InternalCalls.call(() -> launcher.lifecycle().execute(node.managedNode(), args)),
+                RedisErrorException::new);
+    }
+
+    /**
+     * Stops all nodes, releases their ports and threads, and discards in-memory files. Threads that are waiting for a
+     * node get an {@link IllegalStateException}. This method is idempotent, and concurrent calls all return after the
+     * shutdown is complete.
+     *
+     * @throws IllegalStateException if called from a condition or callback that runs while the nodes are suspended
+     */
+    @Override
+    public void close() {
+        try {
+            InternalCalls.run(launcher::close);
+        } finally {
+            if (tls != null) {
+                tls.delete();
+            }
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.launch.LaunchSpec;
+import io.clusterjar.internal.process.ExternalServerException;
+import io.clusterjar.internal.process.ExternalServers;
+import io.clusterjar.internal.process.ProcessServers;
+import io.clusterjar.runtime.DiskFactory;
+import java.io.File;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Adapts a launch specification to the engines PROCESS and EXTERNAL.
+ */
+final class RedisServerSpecs {
+    private static final List<String> EXECUTABLES = List.of("redis-server", "valkey-server");
+
+    private RedisServerSpecs() {}
+
+    /** Locates the server executable. */
+    private static Path findExecutable() {
+        String configured = SystemSettings.find(NodeEngine.BINARY_PROPERTY);
+        Optional<Path> found = configured != null
+                ? Optional.of(Path.of(configured)).filter(Files::isExecutable)
+                : EXECUTABLES.stream()
+                        .flatMap(executable -> Stream.of(
+                                        System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                                .map(directory -> Path.of(directory, executable)))
+                        .filter(Files::isExecutable)
+                        .findFirst();
+        return found.orElseThrow(() -> new StartFailedException(
+                configured != null
+                        ? NodeEngine.BINARY_PROPERTY + "=" + configured + " is not an executable file"
+                        : "engine PROCESS: found none of " + EXECUTABLES + " on the PATH. Install one, or set "
+                                + NodeEngine.BINARY_PROPERTY + " to its path",
+                null));
+    }
+
+    /** Returns a specification that runs each node as a child process. */
+    static LaunchSpec forProcesses(LaunchSpec planned) {
+        ProcessServers processes = new ProcessServers(findExecutable());
+        return new LaunchSpec(
+                planned.name(),
+                planned.definitions().stream().map(processes::asProcess).toList(),
+                DiskFactory.temporary(planned.name().toLowerCase(Locale.ROOT)),
+                planned.seed(),
+                1,
+                false,
+                true);
+    }
+
+    /** Returns a specification for the external servers, in the same order as embedded nodes. */
+    static LaunchSpec forExternal(LaunchSpec planned, ClusterLayout shape, EngineOptions options) {
+        String configured = SystemSettings.find(NodeEngine.EXTERNAL_PROPERTY);
+        List<String> seeds = !options.addresses().isEmpty() || configured == null
+                ? options.addresses()
+                : List.of(configured.strip().split("\\s*,\\s*"));
+        if (seeds.isEmpty()) {
+            throw new StartFailedException(
+                    "engine EXTERNAL: " + NodeEngine.EXTERNAL_PROPERTY
+                            + " is not set. Set it to host:port, or call external(..)",
+                    null);
+        }
+        ExternalData configuredData = options.data();
+        ExternalData data = configuredData != null
+                ? configuredData
+                : SystemSettings.findEnum(NodeEngine.EXTERNAL_DATA_PROPERTY, ExternalData.REFUSE);
+        ServerConfig config = planned.definitions().get(0).config().copy();
+        String password = SystemSettings.find(NodeEngine.EXTERNAL_PASSWORD_PROPERTY);
+        if (password != null) {
+            config.set(ConfigKey.REQUIREPASS.configName(), password);
+        }
+        ExternalServers.DataPolicy policy =
+                switch (data) {
+                    case REFUSE -> ExternalServers.DataPolicy.REFUSE;
+                    case KEEP -> ExternalServers.DataPolicy.KEEP;
+                    case FLUSH -> ExternalServers.DataPolicy.FLUSH;
+                };
+        try {
+            return new LaunchSpec(
+                    planned.name(),
+                    new ExternalServers(parseAddresses(NodeEngine.EXTERNAL_PROPERTY, seeds), config, policy)
+                            .discover(shape.masters(), shape.replicasPerMaster()),
+                    DiskFactory.memory(),
+                    planned.seed(),
+                    1);
+        } catch (ExternalServerException e) {
+            throw EngineLimitException.of(e);
+        } catch (UncheckedIOException e) {
+            throw new StartFailedException("engine EXTERNAL: " + e.getMessage(), e);
+        }
+    }
+
+    /** Parses {@code host:port} addresses. */
+    static List<Address> parseAddresses(String parameter, List<String> texts) {
+        List<Address> addresses = new ArrayList<>();
+        for (String text : texts) {
+            int colon = text.lastIndexOf(':');
+            try {
+                addresses.add(new Address(
+                        text.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]]", ""),
+                        Integer.parseInt(text.substring(colon + 1))));
+            } catch (IllegalArgumentException e) {
+                colon = -1;
+            }
+            if (colon < 1) {
+                throw new IllegalArgumentException(
+                        parameter + "=" + text + " is not a host:port address such as 127.0.0.1:7000");
+            }
+        }
+        return addresses;
+    }
+}

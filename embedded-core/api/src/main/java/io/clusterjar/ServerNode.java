@@ -1,0 +1,198 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * A Redis node, sentinel or proxy of a deployment, with methods to inject process, disk and clock faults. The object
+ * remains valid across crashes and restarts.
+ *
+ * <pre>{@code
+ * master.crash();
+ * cluster.await().fastForward().masterOf("cart:42").isNot(master);
+ * master.restart();
+ * }</pre>
+ *
+ * <p>Thread-safe. Accessors return the state at the time of the call.
+ *
+ * @since 0.1.0
+ */
+public abstract sealed class ServerNode implements Endpoint permits ClusterNode, SentinelNode, ProxyNode {
+    private final RedisDeployment deployment;
+    private final ManagedNode managedNode;
+    private final NodeClock clock;
+    private final NodeDisk disk;
+
+    ServerNode(RedisDeployment deployment, ManagedNode managedNode) {
+        this.deployment = deployment;
+        this.managedNode = managedNode;
+        this.clock = new DefaultNodeClock(deployment, this);
+        this.disk = new NodeDisk(deployment, this);
+    }
+
+    /** Creates the public handle for a managed node. */
+    static ServerNode create(RedisDeployment deployment, ManagedNode managedNode) {
+        return switch (managedNode.kind()) {
+            case REDIS, PROCESS, EXTERNAL -> new ClusterNode(deployment, managedNode);
+            case SENTINEL -> new SentinelNode(deployment, managedNode);
+            case PROXY -> new ProxyNode(deployment, managedNode);
+            case OTHER ->
+                throw new IllegalArgumentException(managedNode.name() + " is not a Redis node, sentinel or proxy");
+        };
+    }
+
+    ManagedNode managedNode() {
+        return managedNode;
+    }
+
+    @Override
+    public RedisDeployment deployment() {
+        return deployment;
+    }
+
+    /** Returns the name: {@code node-1} and so on for Redis nodes, masters first, or {@code sentinel-1} and so on. */
+    @Override
+    public String name() {
+        return managedNode.name();
+    }
+
+    /** Returns the host that clients connect to, by default a loopback address. */
+    public String host() {
+        return clientAddress().host();
+    }
+
+    /** Returns the client address, with a wildcard replaced by the loopback address. */
+    private Address clientAddress() {
+        Address bound = managedNode.address();
+        return bound.isWildcard() ? bound.connectable() : bound;
+    }
+
+    /** Returns the client port. It does not change across crashes and restarts. */
+    public int port() {
+        return clientAddress().port();
+    }
+
+    /** Returns the client address as {@code host:port}. */
+    public String address() {
+        return clientAddress().toString();
+    }
+
+    /** Returns the client address as a socket address. */
+    public InetSocketAddress socketAddress() {
+        return new InetSocketAddress(host(), port());
+    }
+
+    /** Returns the state of the process, or {@link NodeState#DOWN} if the deployment is closed. */
+    public NodeState state() {
+        return switch (managedNode.state()) {
+            case RUNNING -> managedNode.isAsleep() ? NodeState.PAUSED : NodeState.RUNNING;
+            case PAUSED -> NodeState.PAUSED;
+            case DOWN -> NodeState.DOWN;
+        };
+    }
+
+    /** Returns the state for messages, distinguishing a sleep from a pause. */
+    String stateText() {
+        return managedNode.isAsleep() ? "asleep" : state().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether the node is neither paused nor down. */
+    public boolean isRunning() {
+        return state() == NodeState.RUNNING;
+    }
+
+    /** Rejects a node of another deployment. */
+    static void requireIn(RedisDeployment deployment, String parameter, ServerNode node) {
+        Objects.requireNonNull(node, parameter);
+        if (node.deployment != deployment) {
+            throw new IllegalArgumentException(parameter + "=" + node + " belongs to another deployment");
+        }
+    }
+
+    /**
+     * Suspends the process, like {@code SIGSTOP}. It still accepts connections, but does not reply or run timers.
+     *
+     * @return a fault that resumes the node when closed, as {@link #resume()} does
+     * @throws IllegalStateException if the node is not running
+     */
+    public Fault pause() {
+        return deployment.nodeController().pause(this);
+    }
+
+    /**
+     * Suspends the process like {@link #pause()}, and resumes it after {@code duration} of cluster time.
+     *
+     * @param duration positive, at most 50 years
+     * @throws IllegalStateException if the node is not running
+     */
+    public Fault pause(Duration duration) {
+        Objects.requireNonNull(duration, "duration");
+        return deployment.nodeController().pause(this, duration);
+    }
+
+    /** Resumes a paused node. Has no effect if the node is not paused. */
+    public void resume() {
+        deployment.nodeController().resume(this);
+    }
+
+    /** Kills the process, like {@code kill -9}. Equivalent to {@code crash(CrashMode.PROCESS)}. */
+    public Fault crash() {
+        return crash(CrashMode.PROCESS);
+    }
+
+    /**
+     * Kills the process or its machine. All data in memory is lost. Has no effect if the node is down.
+     *
+     * @return a fault that restarts the node when closed, unless it has already been restarted
+     * @throws IllegalStateException if the mode is {@code POWER_LOSS} and the node's files are in a real directory
+     */
+    public Fault crash(CrashMode mode) {
+        Objects.requireNonNull(mode, "mode");
+        return deployment.nodeController().crash(this, mode);
+    }
+
+    /** Shuts the node down cleanly, like {@code SIGTERM}. With save points, it saves first. No effect if it is down. */
+    public void stop() {
+        deployment.nodeController().stop(this);
+    }
+
+    /**
+     * Restarts the node on the same ports from the files on its disk. A running node is first shut down cleanly.
+     *
+     * <p>The node keeps its {@code nodes.conf}. It keeps its data only if that was persisted, for example with AOF,
+     * {@code config("save", "3600 1")} or a directory. Unlike Redis, a replica does not keep the snapshot of a full
+     * synchronisation as {@code dump.rdb}, so it is empty if it crashes and restarts without its master. As in Redis, a
+     * restarted master reports {@code cluster_state:fail} for a few seconds: use {@code await().clusterOk()}.
+     *
+     * <p>With {@code key-load-delay} the node replies {@code LOADING} for that many microseconds of cluster time per
+     * key, and this method waits for up to 60 seconds. In virtual time, or while the clock is frozen, it returns at
+     * once, and the node is loading until the clock has advanced.
+     */
+    public void restart() {
+        deployment.nodeController().restartManaged(this, false);
+    }
+
+    /** Restarts the node with an empty disk. A cluster node gets a new ID and knows no other nodes. */
+    public void restartWithoutData() {
+        deployment.nodeController().restartManaged(this, true);
+    }
+
+    /** Returns the node's disk, for injecting disk faults. */
+    public NodeDisk disk() {
+        return disk;
+    }
+
+    /** Returns the node's clock, for injecting skew and drift. */
+    public NodeClock clock() {
+        return clock;
+    }
+
+    @Override
+    public String toString() {
+        return managedNode.name() + " (" + address() + ")";
+    }
+}

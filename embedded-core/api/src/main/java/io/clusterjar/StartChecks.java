@@ -1,0 +1,139 @@
+package io.clusterjar;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.internal.launch.HostFiles;
+import io.clusterjar.internal.launch.LaunchSpec;
+import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.runtime.tls.PeerLink;
+import java.lang.System.Logger.Level;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Checks that run before a deployment starts, so that no setting or file is ignored silently. */
+final class StartChecks {
+    /** Parameters that engine PROCESS sets itself to route all traffic through the deployment's network. */
+    private static final List<ConfigKey> SET_FOR_PROCESSES = List.of(
+            ConfigKey.BIND,
+            ConfigKey.REPLICA_ANNOUNCE_IP,
+            ConfigKey.REPLICA_ANNOUNCE_PORT,
+            ConfigKey.CLUSTER_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_IP,
+            ConfigKey.CLUSTER_ANNOUNCE_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_BUS_PORT);
+
+    private static final List<ConfigKey> SET_FOR_GENERATED_CERTIFICATES =
+            List.of(ConfigKey.TLS_CERT_FILE, ConfigKey.TLS_KEY_FILE, ConfigKey.TLS_CA_CERT_FILE);
+
+    private StartChecks() {}
+
+    /** Logs a warning for each missing or misplaced file, and rejects an ACL file that locks out the replicas. */
+    static void checkFiles(LaunchSpec launch, boolean hasReplicas) {
+        HostFiles files = new HostFiles(launch.disks());
+        for (String warning : files.warnings(launch.definitions())) {
+            LazyLogger.of(StartChecks.class).log(Level.WARNING, launch.name() + ": " + warning);
+        }
+        NodeDefinition first = launch.definitions().get(0);
+        if (hasReplicas && first.config().text(ConfigKey.MASTERAUTH).isEmpty()) {
+            byte[] aclFile = files.readAclFile(first);
+            if (aclFile != null
+                    && ConfigSource.decode(first.config().text(ConfigKey.ACLFILE), aclFile).lines().stream()
+                            .anyMatch(StartChecks::restrictsDefaultUser)) {
+                throw new IllegalArgumentException("aclfile=" + first.config().text(ConfigKey.ACLFILE)
+                        + " requires authentication, but masterauth is empty, so replicas cannot connect."
+                        + " Set masterauth, and masteruser for a user other than default");
+            }
+        }
+    }
+
+    private static boolean restrictsDefaultUser(String line) {
+        List<String> rules = List.of(line.strip().toLowerCase(Locale.ROOT).split(" +"));
+        return line.strip().matches("user default( .*)?") && !(rules.contains("on") && rules.contains("nopass"));
+    }
+
+    /** Rejects certificate files that the generated certificates would replace. */
+    static void requireNoCertificateFiles(LaunchSpec launch) {
+        for (NodeDefinition definition : launch.definitions()) {
+            for (ConfigKey key : SET_FOR_GENERATED_CERTIFICATES) {
+                String file = definition.config().text(key);
+                if (!file.isEmpty()) {
+                    throw new IllegalArgumentException(key.configName() + "=" + file + " would have no effect on "
+                            + definition.name() + ": tls() generates all certificates unless config(..) sets"
+                            + " tls-cert-file. Set tls-cert-file, tls-key-file and tls-ca-cert-file, or none of them");
+                }
+            }
+        }
+    }
+
+    /** Logs a warning for each certificate that real servers would reject on the links between them. */
+    static void checkCertificates(LaunchSpec launch, boolean isCluster, boolean hasReplicas) {
+        if (launch.definitions().stream().noneMatch(definition -> hasCertificate(definition.config()))) {
+            return; // no TLS class is loaded for a deployment without TLS
+        }
+        Set<PeerLink> links = new LinkedHashSet<>();
+        for (NodeDefinition from : launch.definitions()) {
+            for (NodeDefinition to : launch.definitions()) {
+                ServerConfig client = from.config();
+                ServerConfig server = to.config();
+                if (from.name().equals(to.name()) || !hasCertificate(client) || !hasCertificate(server)) {
+                    continue;
+                }
+                boolean usesBus = isCluster && isYes(client, ConfigKey.TLS_CLUSTER);
+                boolean connects = from.kind() == NodeDefinition.Kind.SENTINEL
+                        || (hasReplicas && to.kind() != NodeDefinition.Kind.SENTINEL);
+                if (usesBus || (connects && isYes(client, ConfigKey.TLS_REPLICATION))) {
+                    // The cluster bus verifies client certificates regardless of tls-auth-clients.
+                    boolean verifiesClient =
+                            usesBus || !server.text(ConfigKey.TLS_AUTH_CLIENTS).equals("no");
+                    links.add(new PeerLink(Tls.certificatesOf(client), Tls.certificatesOf(server), verifiesClient));
+                }
+            }
+        }
+        links.stream().flatMap(link -> link.problems().stream()).distinct().forEach(problem -> LazyLogger.of(
+                        StartChecks.class)
+                .log(
+                        Level.WARNING,
+                        launch.name() + ": " + problem + ". Real Redis servers would fail to connect to each"
+                                + " other (certificate verify failed). Embedded nodes connect because their"
+                                + " internal links do not use TLS"));
+    }
+
+    private static boolean hasCertificate(ServerConfig config) {
+        return !config.text(ConfigKey.TLS_CERT_FILE).isEmpty();
+    }
+
+    private static boolean isYes(ServerConfig config, ConfigKey key) {
+        return config.text(key).equals("yes");
+    }
+
+    /** Rejects parameters that engine PROCESS would override. */
+    static void requireNoAddressParameters(ServerConfig config) {
+        ServerConfig defaults = new ServerConfig();
+        for (ConfigKey key : SET_FOR_PROCESSES) {
+            String value = config.text(key);
+            if (!value.equals(defaults.text(key)) && !value.equals("127.0.0.1")) {
+                throw EngineLimitException.embeddedOnly(key.configName() + "=" + value, NodeEngine.PROCESS);
+            }
+        }
+        String nodesFile = config.text(ConfigKey.CLUSTER_CONFIG_FILE);
+        if (nodesFile.contains("/")) { // all processes would share a file outside their directories
+            throw EngineLimitException.embeddedOnly("cluster-config-file=" + nodesFile, NodeEngine.PROCESS);
+        }
+    }
+
+    /** Rejects fixed ports that none of the external servers listens on. */
+    static void requirePorts(LaunchSpec planned, LaunchSpec external) {
+        for (NodeDefinition definition : planned.definitions()) {
+            int port = definition.address().port();
+            if (port != 0
+                    && external.definitions().stream()
+                            .noneMatch(server -> server.address().port() == port)) {
+                throw EngineLimitException.managedOnly("port=" + port);
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.clusterjar.check;
+
+import io.clusterjar.Backstage;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.launch.DeploymentListener;
+import io.clusterjar.internal.launch.Launcher;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** A scene for a deployment outside a simulation. Listeners are called on the nodes' event loops. */
+final class DeploymentScene implements Scene {
+    private final RedisDeployment deployment;
+    private final long startMs;
+    private final Map<Class<?>, Object> shared = new ConcurrentHashMap<>();
+
+    DeploymentScene(RedisDeployment deployment) {
+        this.deployment = deployment;
+        this.startMs = deployment.clock().now().toEpochMilli();
+    }
+
+    @Override
+    public RedisDeployment deployment() {
+        return deployment;
+    }
+
+    @Override
+    public long nowMs() {
+        return deployment.clock().now().toEpochMilli() - startMs;
+    }
+
+    @Override
+    public <T> T shared(Class<T> kind, Supplier<T> factory) {
+        return kind.cast(shared.computeIfAbsent(kind, key -> factory.get()));
+    }
+
+    /** Holds the listener weakly, because tests that share a deployment do not unregister their listeners. */
+    @Override
+    public void listen(ClusterListener listener) {
+        Backstage.of(deployment, Launcher.class)
+                .lifecycle()
+                .addListener(new WeakListener(new WeakReference<>(listener)));
+    }
+
+    private record WeakListener(WeakReference<ClusterListener> listener) implements DeploymentListener {
+        private void dispatch(Consumer<ClusterListener> event) {
+            ClusterListener target = listener.get();
+            if (target != null) {
+                event.accept(target);
+            }
+        }
+
+        @Override
+        public boolean isExpired() {
+            return listener.get() == null;
+        }
+
+        @Override
+        public void onEvent(String node, String event) {
+            dispatch(target -> target.onEvent(node, event));
+        }
+
+        @Override
+        public void onVote(String voter, String candidateId, long epoch) {
+            dispatch(target -> target.onVote(voter, candidateId, epoch));
+        }
+
+        @Override
+        public void onElectionStarted(String node, long epoch, int rank) {
+            dispatch(target -> target.onElectionStarted(node, epoch, rank));
+        }
+
+        @Override
+        public void onElected(String node, long epoch, int votes) {
+            dispatch(target -> target.onElected(node, epoch, votes));
+        }
+
+        @Override
+        public void onLeaderVote(String node, String master, String leaderId, long epoch) {
+            dispatch(target -> target.onLeaderVote(node, master, leaderId, epoch));
+        }
+
+        @Override
+        public void onLeader(String node, String master, long epoch, boolean forced) {
+            dispatch(target -> target.onLeader(node, master, epoch, forced));
+        }
+
+        @Override
+        public void onPromoted(String node, String master, String address, long epoch) {
+            dispatch(target -> target.onPromoted(node, master, address, epoch));
+        }
+
+        @Override
+        public void onMasterSwitched(String node, String master, String address, long epoch) {
+            dispatch(target -> target.onMasterSwitched(node, master, address, epoch));
+        }
+    }
+}

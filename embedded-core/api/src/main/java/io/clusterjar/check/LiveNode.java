@@ -1,0 +1,58 @@
+package io.clusterjar.check;
+
+import io.clusterjar.Backstage;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A node that is running or paused. */
+record LiveNode(String name, RedisNode node, boolean isRunning) {
+    private static final int SHORT_ID_CHARS = 8;
+
+    static List<LiveNode> of(Scene scene) {
+        List<LiveNode> liveNodes = new ArrayList<>();
+        for (ClusterNode clusterNode : scene.deployment().nodes()) {
+            ManagedNode managedNode = Backstage.of(clusterNode, ManagedNode.class);
+            if (managedNode.state() != ManagedNode.State.DOWN) {
+                liveNodes.add(new LiveNode(managedNode.name(), managedNode.redisNode(), isActive(managedNode)));
+            }
+        }
+        return liveNodes;
+    }
+
+    /** Looks up one node without touching the others, so that it is safe on that node's event loop. */
+    static @Nullable LiveNode findByName(Scene scene, String name) {
+        for (ClusterNode clusterNode : scene.deployment().nodes()) {
+            ManagedNode managedNode = Backstage.of(clusterNode, ManagedNode.class);
+            if (managedNode.name().equals(name) && managedNode.state() != ManagedNode.State.DOWN) {
+                return new LiveNode(name, managedNode.redisNode(), isActive(managedNode));
+            }
+        }
+        return null;
+    }
+
+    /** Returns false for a paused or sleeping node, which has not finished its iteration. */
+    private static boolean isActive(ManagedNode managedNode) {
+        return managedNode.state() == ManagedNode.State.RUNNING && !managedNode.isAsleep();
+    }
+
+    /** Returns the name of the node with an ID, or an ID prefix if that node is down. */
+    static String nameOf(Scene scene, String id) {
+        return of(scene).stream()
+                .filter(liveNode -> liveNode.node().id().equals(id))
+                .findFirst()
+                .map(LiveNode::name)
+                .orElseGet(() -> "(" + id.substring(0, Math.min(SHORT_ID_CHARS, id.length())) + ")");
+    }
+
+    static @Nullable LiveNode findByAddress(List<LiveNode> all, @Nullable Address address) {
+        return all.stream()
+                .filter(liveNode -> liveNode.node().address().equals(address))
+                .findFirst()
+                .orElse(null);
+    }
+}

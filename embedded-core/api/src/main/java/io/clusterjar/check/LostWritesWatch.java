@@ -1,0 +1,191 @@
+package io.clusterjar.check;
+
+import io.clusterjar.Backstage;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.engine.node.NodeStatus;
+import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records promotions, restarts, pauses and clock faults. At the end, it reads every key of the scene's {@link History}
+ * and runs a {@link LossChecker}.
+ */
+final class LostWritesWatch implements Invariant.Watch, ClusterListener {
+    static final String NAME = "lost-writes-are-excused";
+
+    static final long NANOS_PER_MS = 1_000_000;
+
+    private final Scene scene;
+    private final LossContract contract;
+
+    // Concurrent, because nodes report from their own event loops in real time. The maps are never iterated.
+    private final List<Succession> successions = new CopyOnWriteArrayList<>();
+    private final PauseTracker pauses = new PauseTracker();
+    private final Map<String, Long> manualFailoverMs = new ConcurrentHashMap<>();
+
+    private final MigratedSlots migrated;
+    private final SlotReclaimDetector reclaims;
+
+    /** Rejects Sentinel deployments, whose promotions this class does not observe. */
+    LostWritesWatch(Scene scene, LossContract contract) {
+        if (scene.deployment() instanceof EmbeddedSentinel) {
+            throw new IllegalArgumentException("deployment=EmbeddedSentinel: lost writes can be checked only for"
+                    + " EmbeddedCluster and EmbeddedRedis");
+        }
+        this.migrated = MigratedSlots.of(scene);
+        this.reclaims = new SlotReclaimDetector(scene);
+        this.scene = scene;
+        this.contract = contract;
+        scene.listen(this);
+    }
+
+    @Override
+    public void onChange() {
+        List<LiveNode> nodes = LiveNode.of(scene);
+        migrated.update(nodes);
+        reclaims.update(nodes, successions);
+    }
+
+    @Override
+    public void onSample() {
+        long nowNs = scene.nowMs() * NANOS_PER_MS;
+        for (ClusterNode clusterNode : scene.deployment().nodes()) {
+            ManagedNode managedNode = Backstage.of(clusterNode, ManagedNode.class);
+            pauses.onClock(managedNode.name(), managedNode.clock().aheadNs(), nowNs);
+        }
+    }
+
+    @Override
+    public void onEvent(String node, String event) {
+        long now = scene.nowMs();
+        pauses.onEvent(node, event, now * NANOS_PER_MS);
+        switch (event) {
+            case "started" -> successions.add(Succession.emptyRestart(now * NANOS_PER_MS, node));
+            case "manual-failover" -> manualFailoverMs.put(node, now);
+            case "taken-over" -> recordPromotion(node, true);
+            default -> {}
+        }
+    }
+
+    @Override
+    public void onElected(String node, long epoch, int votes) {
+        Long manualMs = manualFailoverMs.get(node);
+        recordPromotion(node, manualMs != null && scene.nowMs() - manualMs < ElectionInvariants.MANUAL_FAILOVER_MS);
+    }
+
+    /** Called while the node is still a replica. */
+    private void recordPromotion(String node, boolean manual) {
+        LiveNode replica = LiveNode.findByName(scene, node);
+        if (replica == null) {
+            return;
+        }
+        String master = nameOfMaster(replica.node());
+        if (master != null) {
+            Succession promotion = Succession.promotion(
+                            scene.nowMs() * NANOS_PER_MS,
+                            master,
+                            node,
+                            replica.node().offset())
+                    .withHistory(replica.node().inspector().replicationId());
+            successions.add(manual ? promotion.orderedByHand() : promotion);
+        }
+    }
+
+    private @Nullable String nameOfMaster(RedisNode replica) {
+        NodeStatus status = replica.status();
+        for (ClusterNode clusterNode : scene.deployment().nodes()) {
+            ManagedNode managedNode = Backstage.of(clusterNode, ManagedNode.class);
+            if (status.masterAddress().filter(managedNode.address()::equals).isPresent()) {
+                return managedNode.name();
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void atEnd() {
+        LossReport report = report();
+        Verdict verdict = report.verdict();
+        if (!verdict.isPass()) {
+            throw new InvariantViolation(NAME, verdict.explanation() + "\n  " + successions);
+        }
+    }
+
+    /** Reads all keys and reports the lost writes. */
+    LossReport report() {
+        onChange();
+        History history = scene.history();
+        readAll(history);
+        List<Succession> withPauses = new ArrayList<>();
+        for (Succession succession : successions) {
+            withPauses.add(succession.withPause(Duration.ofNanos(pausedNs(succession))));
+        }
+        return new LossChecker(contract, withPauses, migrated::involves).report(history);
+    }
+
+    /**
+     * Returns the relevant pause time. A replaced master's failure detection starts before the succession; a restarted
+     * master's starts at it.
+     */
+    private long pausedNs(Succession succession) {
+        long beforeNs = succession.isEmptyRestart() ? 0 : contract.latestAfterRestartNs();
+        return pauses.pausedNs(
+                succession.master(), succession.atNs() - beforeNs, beforeNs + contract.latestAfterNs(succession));
+    }
+
+    /** Reads every written key from its master. */
+    private void readAll(History history) {
+        Map<String, Kind> reads = new LinkedHashMap<>();
+        for (Operation operation : history.operations()) {
+            switch (operation.kind()) {
+                case WRITE -> reads.put(operation.key(), Kind.READ);
+                case ADD -> reads.put(operation.key(), Kind.MEMBERS);
+                case APPEND -> reads.put(operation.key(), Kind.ELEMENTS);
+                default -> {}
+            }
+        }
+        reads.forEach((key, kind) -> read(history, key, kind));
+    }
+
+    private void read(History history, String key, Kind kind) {
+        History.Pending pending = history.invoke("at the end", kind, key, null);
+        RedisDeployment deployment = scene.deployment();
+        Optional<ClusterNode> master = deployment instanceof EmbeddedRedis // clients use the first running master
+                ? deployment.masters().stream().findFirst()
+                : deployment.findMasterOf(key);
+        ClusterNode owner =
+                master.orElseThrow(() -> new InvariantViolation(NAME, "no running master serves key " + key));
+        try {
+            Object reply =
+                    switch (kind) {
+                        case MEMBERS -> Backstage.administer(owner, "SMEMBERS", key);
+                        case ELEMENTS -> Backstage.administer(owner, "LRANGE", key, "0", "-1");
+                        default -> Backstage.administer(owner, "GET", key);
+                    };
+            if (kind == Kind.READ) {
+                pending.ok((String) reply);
+            } else {
+                List<String> elements = new ArrayList<>();
+                if (reply instanceof Iterable<?> found) {
+                    found.forEach(element -> elements.add(String.valueOf(element)));
+                }
+                pending.ok(elements);
+            }
+        } catch (RedisErrorException e) {
+            throw new InvariantViolation(NAME, owner + " rejected the final read of " + key + ": " + e.getMessage(), e);
+        }
+    }
+}

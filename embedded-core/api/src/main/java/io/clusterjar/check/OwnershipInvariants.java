@@ -1,0 +1,196 @@
+package io.clusterjar.check;
+
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.engine.slot.SlotSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Slot and epoch invariants. */
+final class OwnershipInvariants {
+    private OwnershipInvariants() {}
+
+    /** See {@link Invariants#oneOwnerPerEpoch}. */
+    static final class OneOwner implements Invariant.Watch {
+        static final String NAME = "one-owner-per-epoch";
+
+        private final Scene scene;
+        private final Map<Long, Map<String, SlotSet>> claims = new LinkedHashMap<>();
+        /** Running nodes only, so that the data of stopped nodes can be garbage collected. */
+        private Map<RedisNode, Snapshot> snapshots = new LinkedHashMap<>();
+
+        private final Set<Long> bumpedEpochs = new LinkedHashSet<>();
+
+        private final MigratedSlots migrated;
+
+        private record Snapshot(long generation, long epoch) {}
+
+        OneOwner(Scene scene) {
+            this.scene = scene;
+            this.migrated = MigratedSlots.of(scene);
+        }
+
+        @Override
+        public void onChange() {
+            List<LiveNode> all = LiveNode.of(scene);
+            migrated.update(all);
+            Map<RedisNode, Snapshot> before = snapshots;
+            snapshots = new LinkedHashMap<>();
+            for (LiveNode liveNode : all) {
+                RedisNode node = liveNode.node();
+                Snapshot now = new Snapshot(node.slotGeneration(), node.isMaster() ? node.configEpoch() : -1);
+                snapshots.put(node, now);
+                if (!now.equals(before.get(node)) && node.isMaster()) {
+                    claim(liveNode.name(), node);
+                }
+            }
+        }
+
+        private void claim(String name, RedisNode node) {
+            if (node.inspector().bumpedEpoch() == node.configEpoch()) {
+                bumpedEpochs.add(node.configEpoch());
+            }
+            if (bumpedEpochs.contains(node.configEpoch())) {
+                return;
+            }
+            SlotSet own = node.ownSlots();
+            Map<String, SlotSet> claimants = claims.computeIfAbsent(node.configEpoch(), epoch -> new LinkedHashMap<>());
+            for (Map.Entry<String, SlotSet> other : claimants.entrySet()) {
+                int shared = other.getKey().equals(node.id()) ? -1 : firstShared(own, other.getValue());
+                if (shared >= 0) {
+                    throw new InvariantViolation(
+                            NAME,
+                            "slot " + shared + " is claimed with epoch " + node.configEpoch() + " by " + name
+                                    + " and by " + LiveNode.nameOf(scene, other.getKey()));
+                }
+            }
+            claimants.computeIfAbsent(node.id(), id -> new SlotSet()).addAll(own);
+        }
+
+        private int firstShared(SlotSet a, SlotSet b) {
+            for (int slot = a.next(0); slot >= 0; slot = a.next(slot + 1)) {
+                if (b.get(slot) && !migrated.contains(slot)) {
+                    return slot;
+                }
+            }
+            return -1;
+        }
+    }
+
+    /** See {@link Invariants#epochsNeverStepBack}. */
+    static final class MonotonicEpochs implements Invariant.Watch {
+        static final String NAME = "epochs-never-step-back";
+
+        private final Scene scene;
+        /** Running nodes only, so that the data of stopped nodes can be garbage collected. */
+        private Map<Incarnation, Long> currentEpochs = new LinkedHashMap<>();
+
+        private final Map<String, Long> configEpochs = new LinkedHashMap<>();
+
+        /** One incarnation of a node. A restart or a hard reset starts a new one. */
+        private record Incarnation(RedisNode process, String id) {}
+
+        MonotonicEpochs(Scene scene) {
+            this.scene = scene;
+        }
+
+        @Override
+        public void onChange() {
+            Map<Incarnation, Long> before = currentEpochs;
+            currentEpochs = new LinkedHashMap<>();
+            for (LiveNode liveNode : LiveNode.of(scene)) {
+                RedisNode node = liveNode.node();
+                Incarnation incarnation = new Incarnation(node, node.id());
+                currentEpochs.put(incarnation, node.currentEpoch());
+                requireMonotonic(liveNode.name() + "'s currentEpoch", before.get(incarnation), node.currentEpoch());
+                if (node.isMaster()) {
+                    requireMonotonic(
+                            liveNode.name() + "'s configEpoch",
+                            configEpochs.put(node.id(), node.configEpoch()),
+                            node.configEpoch());
+                }
+            }
+        }
+
+        private static void requireMonotonic(String label, @Nullable Long before, long now) {
+            if (before != null && now < before) {
+                throw new InvariantViolation(NAME, label + " decreased from " + before + " to " + now);
+            }
+        }
+    }
+
+    /** See {@link Invariants#minorityDoesNotServe}. */
+    static final class Minority implements Invariant.Watch {
+        static final String NAME = "minority-does-not-serve";
+
+        private final Scene scene;
+
+        Minority(Scene scene) {
+            this.scene = scene;
+        }
+
+        @Override
+        public void onChange() {
+            for (LiveNode liveNode : LiveNode.of(scene)) {
+                NodeInspector inspector = liveNode.node().inspector();
+                if (!liveNode.node().isMaster() || !inspector.clusterOk()) {
+                    continue;
+                }
+                int owners = inspector.slotOwners();
+                int reachable = inspector.reachableSlotOwners();
+                if (owners > 0 && reachable < owners / 2 + 1) {
+                    throw new InvariantViolation(
+                            NAME,
+                            liveNode.name() + " reports cluster_state:ok, but reaches only " + reachable + " of "
+                                    + owners + " masters that own slots");
+                }
+            }
+        }
+    }
+
+    /** See {@link Invariants#allAgreeAtTheEnd}. */
+    static final class Agreement implements Invariant.Watch {
+        static final String NAME = "all-agree-at-the-end";
+
+        private final Scene scene;
+
+        Agreement(Scene scene) {
+            this.scene = scene;
+        }
+
+        @Override
+        public void atEnd() {
+            List<LiveNode> all = LiveNode.of(scene);
+            Map<Long, String> epochs = new LinkedHashMap<>();
+            LiveNode first = null;
+            for (LiveNode liveNode : all) {
+                RedisNode node = liveNode.node();
+                if (first != null && node.slotMapDigest() != first.node().slotMapDigest()) {
+                    throw new InvariantViolation(
+                            NAME, liveNode.name() + " and " + first.name() + " disagree about slot ownership");
+                }
+                first = first == null ? liveNode : first;
+                boolean claims = node.isMaster() && scene.deployment() instanceof EmbeddedCluster;
+                String other = claims ? epochs.put(node.configEpoch(), liveNode.name()) : null;
+                if (other != null) {
+                    throw new InvariantViolation(
+                            NAME, other + " and " + liveNode.name() + " both have epoch " + node.configEpoch());
+                }
+                LiveNode master = LiveNode.findByAddress(all, node.master());
+                if (master != null
+                        && !Objects.equals(
+                                node.inspector().digest(),
+                                master.node().inspector().digest())) {
+                    throw new InvariantViolation(
+                            NAME, liveNode.name() + " has different data from its master " + master.name());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.clusterjar.internal.integration;
+
+import io.clusterjar.engine.port.time.Durations;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parsers for annotation attributes that must be strings. */
+public final class AnnotationAttributes {
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h)");
+
+    private AnnotationAttributes() {}
+
+    /**
+     * Parses a duration such as {@code "500ms"}, {@code "15s"}, {@code "5m"} or {@code "1h"}.
+     *
+     * @param name the attribute name, for the error message
+     * @throws IllegalArgumentException if the text is not a duration
+     */
+    public static Duration duration(String name, String text) {
+        Matcher matcher = DURATION.matcher(text.strip());
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException(name + "=\"" + text
+                    + "\" must be a number followed by ms, s, m or h, such as \"500ms\" or \"15s\"");
+        }
+        long count = Long.parseLong(matcher.group(1));
+        return switch (matcher.group(2)) {
+            case "ms" -> Duration.ofMillis(count);
+            case "s" -> Duration.ofSeconds(count);
+            case "m" -> Duration.ofMinutes(count);
+            default -> Duration.ofHours(count);
+        };
+    }
+
+    /**
+     * Parses Redis parameters of the form {@code "name=value"}. Trims both parts and converts names to lower case. Only
+     * {@code user} and {@code rename-command} may repeat; their values are joined with line feeds.
+     *
+     * @throws IllegalArgumentException if a line is malformed or another name repeats
+     */
+    public static Map<String, String> parameters(String attribute, String[] lines) {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        for (String line : lines) {
+            int equals = line.indexOf('=');
+            String name = line.substring(0, Math.max(0, equals)).strip().toLowerCase(Locale.ROOT);
+            if (name.isEmpty()) {
+                throw new IllegalArgumentException(attribute + "=\"" + line + "\" must have the form \"name=value\"");
+            }
+            String value = line.substring(equals + 1).strip();
+            String previous = parameters.put(name, value);
+            if (previous != null && (name.equals("user") || name.equals("rename-command"))) {
+                parameters.put(name, previous + "\n" + value);
+            } else if (previous != null) {
+                throw new IllegalArgumentException(attribute + " sets " + name + " twice");
+            }
+        }
+        return parameters;
+    }
+
+    /** Formats a duration for a message, for example {@code 60s}. */
+    public static String format(Duration duration) {
+        return Durations.format(duration);
+    }
+}

@@ -1,0 +1,101 @@
+package io.clusterjar.internal.integration;
+
+import io.clusterjar.Backstage;
+import io.clusterjar.DeploymentBuilder;
+import io.clusterjar.NodeEngine;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node attributes that all deployment annotations share.
+ *
+ * @param config the parameters of every node, with lower-case names
+ * @param password empty for none, or to use the one in {@code config}
+ * @param ports empty, the first port, or one port per node
+ * @param journal true to record requests from the start
+ * @param engine null to use the system property
+ */
+public record DeclaredNodes(
+        int minReplicasToWrite,
+        Map<String, String> config,
+        String password,
+        List<Integer> ports,
+        boolean journal,
+        boolean tls,
+        @Nullable NodeEngine engine) {
+    private static final String PASSWORD = "requirepass";
+
+    public static final DeclaredNodes DEFAULTS = new DeclaredNodes(0, Map.of(), "", List.of(), false, false, null);
+
+    /**
+     * Parses annotation attributes.
+     *
+     * @throws IllegalArgumentException if {@code config} is malformed, or both it and {@code password} set a password
+     */
+    public static DeclaredNodes of(int minReplicasToWrite, String[] config, String password, int[] ports) {
+        Map<String, String> parameters = AnnotationAttributes.parameters("config", config);
+        if (!password.isEmpty() && parameters.containsKey(PASSWORD)) {
+            throw new IllegalArgumentException("password and " + PASSWORD + " in config are both set; remove one");
+        }
+        return new DeclaredNodes(
+                minReplicasToWrite,
+                parameters,
+                password,
+                Arrays.stream(ports).boxed().toList(),
+                false,
+                false,
+                null);
+    }
+
+    public DeclaredNodes journal(boolean enabled) {
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, enabled, tls, engine);
+    }
+
+    public DeclaredNodes tls(boolean enabled) {
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, enabled, engine);
+    }
+
+    /**
+     * Returns a copy with the given engine, or with the default if there is none.
+     *
+     * @throws IllegalArgumentException if several are given
+     */
+    public DeclaredNodes engine(NodeEngine... engines) {
+        if (engines.length > 1) {
+            throw new IllegalArgumentException(
+                    "engine=" + Arrays.toString(engines) + " must contain at most one engine");
+        }
+        NodeEngine selected = engines.length == 0 ? null : engines[0];
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, selected);
+    }
+
+    boolean areExternal() {
+        return engine == null ? Backstage.isExternalByDefault() : engine == NodeEngine.EXTERNAL;
+    }
+
+    void applyTo(DeploymentBuilder<?> builder) {
+        if (minReplicasToWrite != 0) {
+            builder.minReplicasToWrite(minReplicasToWrite);
+        }
+        String configured = config.getOrDefault(PASSWORD, "");
+        // a quoted empty string means none
+        String required = password.isEmpty() && !configured.equals("\"\"") ? configured : password;
+        if (!required.isEmpty()) {
+            builder.password(required); // also sets masterauth, unless config has one
+        }
+        if (tls) {
+            builder.tls();
+        }
+        if (engine != null) {
+            builder.engine(engine);
+        }
+        builder.config(config).journal(journal);
+        if (ports.size() == 1) {
+            builder.port(ports.get(0));
+        } else if (!ports.isEmpty()) {
+            builder.ports(ports.stream().mapToInt(Integer::intValue).toArray());
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.clusterjar.internal.integration;
+
+import io.clusterjar.Backstage;
+import io.clusterjar.ClientView;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ServerNode;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Redirects the connections of an injected client from an unreachable master to the replica that Sentinel has promoted.
+ * A master is unreachable if it is down, paused or cut off from this client.
+ *
+ * <p>{@code await().masterOf(..)} returns as soon as one sentinel names the new master. A client may have asked another
+ * sentinel, or may not have processed the notification yet. Thread-safe.
+ */
+public final class MasterSuccessor {
+    private final EmbeddedSentinel deployment;
+    private final String masterName;
+    private final @Nullable ClientView view;
+    /** The nodes known to belong to this master name. Connections to other nodes are never redirected. */
+    private final Set<ClusterNode> members = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates the mapping for one master name.
+     *
+     * @param view the view of the client, or null if it uses the nodes' own addresses
+     */
+    public MasterSuccessor(EmbeddedSentinel deployment, String masterName, @Nullable ClientView view) {
+        this.deployment = deployment;
+        this.masterName = masterName;
+        this.view = view;
+        deployment.atOneMoment(() -> hasSentinel() && members.addAll(deployment.replicasOf(namedMaster())));
+    }
+
+    /** Returns the port of the current master if {@code port} is that of an unreachable one, else {@code port}. */
+    public int resolve(int port) {
+        for (ClusterNode node : members) {
+            if (portOf(node) == port && !Backstage.isReachable(node, view)) {
+                return deployment.atOneMoment(() -> node.isMaster() && isMasterUp() ? masterPort() : port);
+            }
+        }
+        return port;
+    }
+
+    /** Returns true if the newest configuration of the sentinels names a master that the client can reach. */
+    public boolean isMasterUp() {
+        return deployment.atOneMoment(() -> hasSentinel() && Backstage.isReachable(namedMaster(), view));
+    }
+
+    private int masterPort() {
+        return portOf(namedMaster());
+    }
+
+    private int portOf(ServerNode node) {
+        return view == null ? node.port() : view.portOf(node);
+    }
+
+    private boolean hasSentinel() {
+        return deployment.sentinels().stream()
+                .anyMatch(sentinel ->
+                        sentinel.isRunning() && sentinel.masterOf(masterName).isPresent());
+    }
+
+    private ClusterNode namedMaster() {
+        ClusterNode master = deployment.masterNamed(masterName);
+        members.add(master);
+        return master;
+    }
+}

@@ -1,0 +1,200 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.engine.cluster.election.VoteDecision;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.engine.util.NodeLog;
+import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.TimelineLane;
+import io.clusterjar.internal.timeline.TimelineRecorder;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Forwards the events of a node or sentinel to the timeline and the listener, and its log lines to the logger. */
+final class EventTrace implements InstanceTrace {
+    private static final Logger LOG = LazyLogger.of("io.clusterjar.node");
+
+    /** Compiles the pattern lazily, because manual failovers are rare. */
+    private static final class NodeIds {
+        static final Pattern PATTERN = Pattern.compile("[0-9a-f]{40}");
+    }
+
+    private final TimelineRecorder recorder;
+    private final TimelineLane node;
+    private final Supplier<DeploymentListener> listener;
+
+    EventTrace(TimelineRecorder recorder, TimelineLane node, Supplier<DeploymentListener> listener) {
+        this.recorder = recorder;
+        this.node = node;
+        this.listener = listener;
+    }
+
+    private void notifyEvent(String event) {
+        listener.get().onEvent(node.name(), event);
+    }
+
+    private TimelineLane laneOf(KnownNode other) {
+        return recorder.laneAt(other.ip() + ":" + other.anyPort());
+    }
+
+    @Override
+    public void onSuspected(KnownNode other) {
+        notifyEvent("suspected");
+        recorder.record(EventKind.SUSPECTED, node, laneOf(other), "");
+    }
+
+    @Override
+    public void onFailed(KnownNode other, boolean byQuorum) {
+        notifyEvent(byQuorum ? "failed-by-quorum" : "failed-as-told");
+        recorder.record(EventKind.FAIL, node, laneOf(other), byQuorum ? 1 : 0, 0, 0);
+    }
+
+    @Override
+    public void onRecovered(KnownNode other) {
+        notifyEvent("recovered");
+        recorder.record(EventKind.RECOVERED, node, laneOf(other), "");
+    }
+
+    @Override
+    public void onState(boolean ok) {
+        notifyEvent(ok ? "cluster-ok" : "cluster-fail");
+        recorder.record(EventKind.STATE, node, null, ok ? 1 : 0, 0, 0);
+    }
+
+    @Override
+    public void onReplicaOf(KnownNode master) {
+        notifyEvent("became-replica");
+        recorder.record(EventKind.REPLICA_OF, node, laneOf(master), "");
+    }
+
+    @Override
+    public void onSlots(KnownNode owner, int count, long epoch) {
+        notifyEvent("slots-moved");
+        recorder.record(EventKind.SLOTS_SEEN, node, laneOf(owner), count, epoch, 0);
+    }
+
+    @Override
+    public void log(String text) {
+        LOG.log(Level.DEBUG, () -> node + ": " + text);
+    }
+
+    @Override
+    public String prefix() {
+        return node + ": ";
+    }
+
+    @Override
+    public NodeLog nodeLog() {
+        return this;
+    }
+
+    @Override
+    public void log(Severity severity, String text) {
+        if (severity != Severity.PROGRESS) {
+            LOG.log(severity == Severity.WARNING ? Level.WARNING : Level.DEBUG, () -> node + ": " + text);
+        }
+    }
+
+    @Override
+    public void onElectionScheduled(long delayMs, int rank, long offset) {
+        notifyEvent("election-scheduled");
+        recorder.record(EventKind.ELECTION_SCHEDULED, node, null, delayMs, rank, offset);
+    }
+
+    @Override
+    public void onElectionStarted(long epoch, int rank, long offset) {
+        notifyEvent("election-started");
+        listener.get().onElectionStarted(node.name(), epoch, rank);
+        recorder.record(EventKind.ELECTION_ASKED, node, null, epoch, rank, offset);
+    }
+
+    @Override
+    public void onElected(long epoch, int votes) {
+        notifyEvent("elected");
+        listener.get().onElected(node.name(), epoch, votes);
+        recorder.record(EventKind.ELECTED, node, null, epoch, votes, 0);
+    }
+
+    @Override
+    public void onElectionBlocked(String reason) {
+        notifyEvent("election-barred");
+        recorder.record(EventKind.ELECTION_BARRED, node, null, reason);
+    }
+
+    @Override
+    public void onVoteGranted(String candidate, long epoch) {
+        notifyEvent("vote-granted");
+        listener.get().onVote(node.name(), candidate, epoch);
+        recorder.record(EventKind.VOTE_GRANTED, node, recorder.laneOfId(candidate), epoch, 0, 0);
+    }
+
+    @Override
+    public void onVoteRefused(String candidate, long epoch, VoteDecision refused) {
+        notifyEvent("vote-denied-" + refused.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        recorder.record(EventKind.VOTE_REFUSED, node, recorder.laneOfId(candidate), epoch, 0, 0, refused.toString());
+    }
+
+    @Override
+    public void onManualFailover(String step) {
+        notifyEvent("manual-failover");
+        String named = NodeIds.PATTERN.matcher(step).replaceAll(id -> recorder.laneOfId(id.group())
+                .name());
+        recorder.record(EventKind.MANUAL_FAILOVER, node, null, named);
+    }
+
+    @Override
+    public void onTakeover() {
+        notifyEvent("taken-over");
+        recorder.record(EventKind.MANUAL_FAILOVER, node, null, "taken over");
+    }
+
+    @Override
+    public void onSaved() {
+        listener.get().onChange(node.name());
+    }
+
+    // ---- sentinels
+
+    @Override
+    public void onSentinelEvent(String type, String message) {
+        notifyEvent(type);
+        listener.get().onSentinelEvent(node.name(), type, message);
+        listener.get().onChange(node.name());
+        recorder.record(EventKind.SENTINEL, node, null, type + " " + message);
+    }
+
+    @Override
+    public void onSaveFailed(String logLine) {
+        log(Severity.WARNING, logLine);
+        notifyEvent("config-not-saved");
+    }
+
+    @Override
+    public void onScript(List<String> args) {
+        listener.get().onScript(node.name(), args);
+    }
+
+    @Override
+    public void onLeaderVote(String master, String leader, long epoch) {
+        listener.get().onLeaderVote(node.name(), master, leader, epoch);
+    }
+
+    @Override
+    public void onLeader(String master, long epoch, boolean forced) {
+        listener.get().onLeader(node.name(), master, epoch, forced);
+    }
+
+    @Override
+    public void onPromoted(String master, String address, long epoch) {
+        listener.get().onPromoted(node.name(), master, address, epoch);
+    }
+
+    @Override
+    public void onMasterSwitched(String master, String address, long epoch) {
+        listener.get().onMasterSwitched(node.name(), master, address, epoch);
+    }
+}

@@ -1,0 +1,227 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.engine.client.InProcessStream;
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.engine.util.Bytes;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections of one in-process client, opened on demand, one per node. Confined to one thread, which must not be a
+ * node's.
+ */
+public final class InProcessConnections implements AutoCloseable {
+    public record Login(String user, String password) {}
+
+    private final Launcher launcher;
+    private final @Nullable Login login;
+    private final boolean administrative;
+    private final IdentityHashMap<ManagedNode, InProcessStream> links = new IdentityHashMap<>();
+    private final ConnectionSetup setup = new ConnectionSetup();
+    /** The setup commands that the {@link #connecting} connection has yet to send. */
+    private final Deque<byte[][]> setupCommands = new ArrayDeque<>();
+    /** The connection whose setup is incomplete. It must send no request, which would run as the wrong user. */
+    private @Nullable InProcessStream connecting;
+
+    private boolean closed;
+
+    /** Creates connections that authenticate with the deployment's password. */
+    public InProcessConnections(Launcher launcher) {
+        this(launcher, null);
+    }
+
+    /** Creates connections that authenticate as {@code login}, or with the deployment's password if it is null. */
+    public InProcessConnections(Launcher launcher, @Nullable Login login) {
+        this(launcher, login, false);
+    }
+
+    private InProcessConnections(Launcher launcher, @Nullable Login login, boolean administrative) {
+        this.launcher = launcher;
+        this.login = login;
+        this.administrative = administrative;
+    }
+
+    /** Creates connections for the deployment's own operations, exempt from ACL rules and {@code rename-command}. */
+    public static InProcessConnections administrative(Launcher launcher) {
+        return new InProcessConnections(launcher, null, true);
+    }
+
+    /**
+     * Records a reply for a single-node client, so that a reconnect can restore connection state such as the database.
+     * If the connection is lost in a transaction, the next request fails instead.
+     */
+    public void onReply(RequestClassifier.Effect effect, byte[][] args, RespValue reply) {
+        if (effect != RequestClassifier.Effect.NONE || setup.isInTransaction()) {
+            setup.onReply(effect, args, reply);
+        }
+    }
+
+    /**
+     * Sends a request and waits for the reply, skipping push messages.
+     *
+     * @throws IllegalStateException if the node is not running, or does not reply within {@code timeout} of real time
+     */
+    public RespValue call(ManagedNode node, Duration timeout, byte[]... args) {
+        if (node.state() != ManagedNode.State.RUNNING) {
+            throw new IllegalStateException(node.name() + " is not running");
+        }
+        RespValue reply = launcher.lifecycle().callOnNode(node, () -> sendNow(node, args));
+        while (reply == null && isConnecting(node)) {
+            RespValue setupReply = waitForReply(node, timeout);
+            if (setupReply instanceof RespValue.ErrorReply) {
+                InProcessStream link = links.remove(node);
+                if (link != null) {
+                    disconnect(node, link);
+                }
+                return setupReply;
+            }
+            reply = launcher.lifecycle().callOnNode(node, () -> sendNow(node, args));
+        }
+        return reply != null ? reply : waitForReply(node, timeout);
+    }
+
+    /**
+     * Sends a request without waiting, and returns true if the node replied immediately. Otherwise, poll
+     * {@link #isAnswered}. Not supported with a {@link Login}.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
+    public boolean send(ManagedNode node, byte[]... args) {
+        return launcher.lifecycle().callOnNode(node, () -> sendNow(node, args)) != null;
+    }
+
+    /** Returns true if the node has replied to {@link #send}, or the connection has closed. */
+    public boolean isAnswered(ManagedNode node) {
+        InProcessStream link = links.get(node);
+        return link == null || !link.isOpen() || link.poll() != null;
+    }
+
+    private boolean isConnecting(ManagedNode node) {
+        return connecting != null && connecting == links.get(node);
+    }
+
+    private @Nullable RespValue sendNow(ManagedNode node, byte[][] args) {
+        if (closed) {
+            throw new IllegalStateException("The client is closed");
+        }
+        InProcessStream link = links.get(node);
+        if (link == null || !link.isOpen()) {
+            if (setup.isInTransaction()) {
+                setup.discardTransaction();
+                throw new IllegalStateException(
+                        node.name() + " closed the connection during the transaction. No queued command was executed");
+            }
+            link = node.connectLocally(administrative);
+            links.put(node, link);
+            startSetup(node, link);
+        }
+        if (link == connecting) {
+            RespValue error = continueSetup(node, link);
+            if (error != null || connecting != null) {
+                return error;
+            }
+        }
+        link.send(args);
+        node.endIteration();
+        return reply(link);
+    }
+
+    /** Starts the authentication and setup of a new connection. */
+    private void startSetup(ManagedNode node, InProcessStream link) {
+        setupCommands.clear();
+        connecting = link;
+        String password = node.kind() == NodeDefinition.Kind.SENTINEL
+                ? node.definition().config().password()
+                : launcher.password();
+        byte[] auth = node.clientNameOf("AUTH");
+        if (login != null) {
+            setupCommands.add(new byte[][] {auth, Bytes.utf8(login.user()), Bytes.utf8(login.password())});
+        } else if (!password.isEmpty() && !administrative) {
+            link.send(auth, Bytes.utf8(password));
+            node.endIteration();
+            if (reply(link) == null) { // if the password has changed, the next reply reports that
+                link.discardNextReply();
+            }
+        }
+        setupCommands.addAll(setup.requests());
+    }
+
+    /** Sends setup commands until one has no immediate reply. Returns the error reply that ended the setup, or null. */
+    private @Nullable RespValue continueSetup(ManagedNode node, InProcessStream link) {
+        while (!setupCommands.isEmpty()) {
+            link.send(setupCommands.remove());
+            node.endIteration();
+            RespValue reply = reply(link);
+            if (reply == null) {
+                return null;
+            }
+            if (reply instanceof RespValue.ErrorReply) {
+                links.remove(node);
+                link.disconnect();
+                return reply;
+            }
+        }
+        connecting = null;
+        return null;
+    }
+
+    private static @Nullable RespValue reply(InProcessStream link) {
+        RespValue reply = link.poll();
+        while (reply instanceof RespValue.Push) {
+            reply = link.poll();
+        }
+        return reply;
+    }
+
+    private RespValue waitForReply(ManagedNode node, Duration timeout) {
+        InProcessStream link = links.get(node);
+        RespValue[] reply = new RespValue[1];
+        try {
+            return waitForReply(node, timeout, link, reply);
+        } finally {
+            if (reply[0] == null && link != null) {
+                links.remove(node);
+                disconnect(node, link); // otherwise a late reply would be matched to the next request
+            }
+        }
+    }
+
+    private RespValue waitForReply(
+            ManagedNode node, Duration timeout, @Nullable InProcessStream link, @Nullable RespValue[] reply) {
+        boolean completed = link != null
+                && launcher.runtime()
+                        .await(
+                                () -> {
+                                    reply[0] = reply(link);
+                                    return reply[0] != null || !link.isOpen();
+                                },
+                                timeout,
+                                Duration.ZERO);
+        if (reply[0] == null) {
+            launcher.atSafepoint(node::instance); // throws with the reason if the node is down
+            throw new IllegalStateException(node.name()
+                    + (completed ? " closed the connection" : " did not reply within " + Durations.format(timeout)));
+        }
+        return reply[0];
+    }
+
+    private void disconnect(ManagedNode node, InProcessStream link) {
+        launcher.ifOpen(() -> {
+            if (node.state() != ManagedNode.State.DOWN) {
+                link.disconnect();
+            }
+        });
+    }
+
+    /** Closes all connections and rejects further requests. */
+    @Override
+    public void close() {
+        closed = true;
+        links.forEach(this::disconnect);
+        links.clear();
+    }
+}

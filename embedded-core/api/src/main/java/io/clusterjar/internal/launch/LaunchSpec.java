@@ -1,0 +1,79 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.runtime.DiskFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The immutable description of a deployment to start. Each node gets a copy of its configuration.
+ *
+ * @param name used in thread names and messages
+ * @param definitions the nodes, in start order
+ * @param seed the random seed, or null to generate one
+ * @param journal true to record requests from the start
+ * @param openBus true to let external nodes join the cluster
+ */
+public record LaunchSpec(
+        String name,
+        List<NodeDefinition> definitions,
+        DiskFactory disks,
+        @Nullable Long seed,
+        int eventLoops,
+        boolean journal,
+        boolean openBus) {
+    public LaunchSpec {
+        definitions = List.copyOf(definitions);
+    }
+
+    public LaunchSpec(
+            String name, List<NodeDefinition> definitions, DiskFactory disks, @Nullable Long seed, int eventLoops) {
+        this(name, definitions, disks, seed, eventLoops, false, false);
+    }
+
+    /** Defines one Redis node per port, all with the same configuration. */
+    public static List<NodeDefinition> uniformNodes(ServerConfig config, int... ports) {
+        List<NodeDefinition> definitions = new ArrayList<>(ports.length);
+        for (int port : ports) {
+            definitions.add(NodeDefinition.ofRedis(definitions.size(), config, port));
+        }
+        return definitions;
+    }
+
+    /** Returns a copy in which {@code change} has been applied to each node's configuration. */
+    public LaunchSpec with(Consumer<ServerConfig> change) {
+        List<NodeDefinition> changed = new ArrayList<>(definitions.size());
+        for (NodeDefinition definition : definitions) {
+            ServerConfig config = definition.config().copy();
+            change.accept(config);
+            changed.add(definition.with(config));
+        }
+        return new LaunchSpec(name, changed, disks, seed, eventLoops, journal, openBus);
+    }
+
+    /** Returns a copy with this number of Redis nodes, configured like the first. All nodes use free ports. */
+    public LaunchSpec onFreePorts(int nodes) {
+        List<NodeDefinition> all = uniformNodes(configForAddedNodes(), new int[nodes]);
+        definitions.stream()
+                .filter(definition -> definition.kind() != NodeDefinition.Kind.REDIS)
+                .map(NodeDefinition::onFreePort)
+                .forEach(all::add);
+        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus);
+    }
+
+    /** Returns the configuration for added nodes: that of the first node, without its bus port. */
+    ServerConfig configForAddedNodes() {
+        ServerConfig config = definitions.get(0).config().copy();
+        config.set(ConfigKey.CLUSTER_PORT, 0);
+        return config;
+    }
+
+    public LaunchSpec withAdded(List<NodeDefinition> more) {
+        List<NodeDefinition> all = new ArrayList<>(definitions);
+        all.addAll(more);
+        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus);
+    }
+}

@@ -1,0 +1,430 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.engine.util.CleanupSteps;
+import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.NetworkRecorder;
+import io.clusterjar.internal.timeline.TimelineRecorder;
+import io.clusterjar.runtime.NodeRuntime;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the nodes of a deployment in one runtime, and adds, removes, restarts and resets them. {@link NodeLifecycle}
+ * has the other lifecycle operations. Callable from any thread except a node's own.
+ */
+public final class Launcher implements AutoCloseable {
+    /** Shorter advances are not recorded, because they would flood the timeline. */
+    private static final long MIN_RECORDED_ADVANCE_MS = 1000;
+
+    private final LaunchSpec spec;
+    private final NodeRuntime runtime;
+    private final TimelineRecorder recorder;
+    private final NodeRoster roster = new NodeRoster();
+    private final MachineFaults machineFaults = new MachineFaults(this);
+    private final RequestRuleRegistry requests;
+    private final DeploymentLayout layout;
+    /** Null unless the deployment has a persistent directory. */
+    private @Nullable DeploymentFiles files;
+
+    private final NodeLifecycle lifecycle;
+    private final Proxies proxies;
+    private final DelayedStarts delayedStarts;
+    private volatile boolean complete = true;
+    private volatile boolean replayable;
+
+    private Launcher(LaunchSpec spec, NodeRuntime runtime, DeploymentLayout layout) {
+        this.spec = spec;
+        this.runtime = runtime;
+        this.layout = layout;
+        recorder = new TimelineRecorder(spec.name(), runtime.seed(), runtime.time()::nowNs, runtime.time()::epochNs);
+        requests = new RequestRuleRegistry(this, spec.journal());
+        lifecycle = new NodeLifecycle(this, runtime, recorder, layout);
+        delayedStarts = new DelayedStarts(runtime, this::continueStart);
+        proxies = new Proxies(runtime, lifecycle);
+        runtime.network().setObserver(new NetworkRecorder(recorder));
+        runtime.onClose(this::onRuntimeClose);
+        if (spec.openBus()) {
+            runtime.openBus();
+        }
+    }
+
+    /**
+     * Starts all nodes.
+     *
+     * @param runtime the runtime, which is closed with the deployment
+     * @throws java.io.UncheckedIOException if a port or file is unavailable; nothing is left running
+     */
+    public static Launcher start(LaunchSpec spec, NodeRuntime runtime, DeploymentLayout layout) {
+        Launcher launcher = new Launcher(spec, runtime, layout);
+        try {
+            launcher.files = spec.disks()
+                    .deploymentDisk()
+                    .map(disk -> new DeploymentFiles(disk, launcher.roster, layout))
+                    .orElse(null);
+            if (launcher.files != null) {
+                launcher.lifecycle.setFiles(launcher.files);
+                layout.requireCompatible(launcher.files.previous());
+            }
+            for (NodeDefinition definition : spec.definitions()) {
+                launcher.roster.addInitial(launcher.createNode(launcher.roster.nextIndex(), definition));
+            }
+            boolean[] started = new boolean[1];
+            launcher.runtime.atSafepoint(() -> {
+                launcher.restoreMembership();
+                launcher.nodes().forEach(launcher.lifecycle::launch);
+                launcher.formTopology();
+                started[0] = launcher.startIfAllLoaded();
+            });
+            while (!started[0]) {
+                launcher.delayedStarts.sleepWhileDelayed(launcher.nodes());
+                launcher.runtime.atSafepoint(() -> started[0] = launcher.startIfAllLoaded());
+            }
+            return launcher;
+        } catch (RuntimeException | Error e) {
+            launcher.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Continues loading, and starts all nodes together once all have loaded, so that a slow one is not marked as
+     * failed. Returns true once they have started.
+     */
+    private boolean startIfAllLoaded() {
+        if (!DelayedStarts.load(nodes())) {
+            return false;
+        }
+        nodes().stream()
+                .filter(ManagedNode::isLoading)
+                .forEach(ManagedNode::start); // a client may have stopped one meanwhile
+        nodes().forEach(ManagedNode::recordState);
+        if (files != null) {
+            files.start();
+        }
+        return true;
+    }
+
+    /** Creates a stopped node and opens its disk. */
+    private ManagedNode createNode(int index, NodeDefinition definition) {
+        return new ManagedNode(index, definition, spec.disks().disk(definition.name(), runtime.memory()));
+    }
+
+    private ManagedNode createAddedNode(int index) {
+        return createNode(index, NodeDefinition.ofRedis(index, spec.configForAddedNodes(), 0));
+    }
+
+    /** Restores the node additions and removals of the previous deployment in this directory. */
+    private void restoreMembership() {
+        List<Integer> previous = files == null ? List.of() : files.previous().present();
+        if (!previous.isEmpty()) {
+            nodes().stream().filter(node -> !previous.contains(node.index())).forEach(roster::remove);
+            previous.stream()
+                    .filter(index -> index >= spec.definitions().size())
+                    .forEach(index -> roster.add(createAddedNode(index)));
+        }
+    }
+
+    private void formTopology() {
+        if (files == null) {
+            layout.form(nodes());
+            complete = layout.isComplete();
+        } else {
+            complete = layout.restore(nodes(), files.previous());
+        }
+    }
+
+    // ---- accessors
+
+    public String name() {
+        return spec.name();
+    }
+
+    /** Returns the first node's initial password, or an empty string. */
+    public String password() {
+        return spec.definitions().get(0).config().password();
+    }
+
+    public NodeRuntime runtime() {
+        return runtime;
+    }
+
+    /** Returns all nodes in the order in which they were added. */
+    public List<ManagedNode> nodes() {
+        return roster.present();
+    }
+
+    public Proxies proxies() {
+        return proxies;
+    }
+
+    /** Returns the starts that {@code key-load-delay} postpones. */
+    public DelayedStarts delayedStarts() {
+        return delayedStarts;
+    }
+
+    public NodeLifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    public MachineFaults machineFaults() {
+        return machineFaults;
+    }
+
+    public RequestRuleRegistry requests() {
+        return requests;
+    }
+
+    public TimelineRecorder recorder() {
+        return recorder;
+    }
+
+    /**
+     * Returns true if the deployment started with a complete topology. One restored from a directory may be degraded.
+     */
+    public boolean isComplete() {
+        return complete;
+    }
+
+    public boolean isClosed() {
+        return runtime.isClosed();
+    }
+
+    // ---- lifecycle
+
+    /**
+     * Restarts a node, stopping it first if necessary.
+     *
+     * @return true if it has started; otherwise it is still loading, and the caller must poll {@link #continueStart}
+     */
+    public boolean restart(ManagedNode node, boolean withoutData) {
+        boolean[] started = new boolean[1];
+        runtime.atSafepoint(() -> {
+            if (!roster.contains(node) && !proxies.present().contains(node)) {
+                throw new IllegalStateException(node.name() + " was removed from " + name());
+            }
+            lifecycle.stop(node);
+            if (withoutData) {
+                node.deleteFiles();
+            }
+            lifecycle.launch(node);
+            try {
+                node.applyInitialRole();
+            } catch (RuntimeException | Error e) {
+                lifecycle.crash(node);
+                throw e;
+            }
+            started[0] = continueStart(node);
+        });
+        return started[0];
+    }
+
+    /**
+     * Lets a restarted node load for a few milliseconds, and starts it once it has finished.
+     *
+     * @return true if it has started or stopped, or if a timer will start it: see {@link DelayedStarts#await}
+     */
+    public boolean continueStart(ManagedNode node) {
+        boolean[] done = new boolean[1];
+        runtime.atSafepoint(() -> {
+            done[0] = node.isDown() || node.hasStarted() || startWhenLoaded(node);
+        });
+        return done[0];
+    }
+
+    private boolean startWhenLoaded(ManagedNode node) {
+        try {
+            if (!node.instance().load()) {
+                return delayedStarts.schedule(node);
+            }
+            node.start();
+        } catch (RuntimeException | Error e) {
+            lifecycle.crash(node);
+            throw e;
+        }
+        node.recordState();
+        return true;
+    }
+
+    /**
+     * Adds a node on a free port, configured like the first node.
+     *
+     * @param master the node to replicate from, or null for a master
+     * @throws IllegalStateException if there is no running node to join
+     */
+    public ManagedNode add(@Nullable ManagedNode master) {
+        ManagedNode[] added = new ManagedNode[1];
+        runtime.atSafepoint(() -> {
+            ManagedNode node = createAddedNode(roster.nextIndex());
+            try {
+                node.deleteFiles(); // a previous deployment may have left files under this name
+                lifecycle.launch(node);
+                if (master != null) {
+                    LinkVerifier.verifyReplica(node, master);
+                }
+                layout.join(nodes(), node, master);
+                node.start();
+            } catch (RuntimeException | Error e) {
+                lifecycle.crash(node);
+                node.disk().close();
+                runtime.releasePorts(node.name());
+                throw e;
+            }
+            if (!replayable) {
+                layout.connect(nodes());
+            }
+            roster.add(node);
+            saveMembership();
+            node.recordState();
+            added[0] = node;
+        });
+        return added[0];
+    }
+
+    /** Keeps the packet timing that stored replay lines depend on: changes of membership spread by gossip only. */
+    public void keepReplayable() {
+        replayable = true;
+    }
+
+    public boolean isReplayable() {
+        return replayable;
+    }
+
+    /** Shuts a node down, makes the others forget it, and deletes its files. */
+    public void remove(ManagedNode node) {
+        runtime.atSafepoint(() -> {
+            if (roster.contains(node)) {
+                lifecycle.stop(node, roster.isInitial(node));
+                roster.remove(node);
+                layout.leave(nodes(), node);
+                saveMembership();
+                dispose(node);
+            }
+        });
+    }
+
+    private void dispose(ManagedNode node) {
+        node.deleteFiles();
+        if (!roster.isInitial(node)) {
+            node.disk().close();
+            runtime.releasePorts(node.name());
+        }
+    }
+
+    private void saveMembership() {
+        if (files != null) {
+            files.saveMembership();
+        }
+    }
+
+    /**
+     * Restores the initial membership, configuration and topology, starts stopped nodes and deletes all keys. Clients
+     * of running nodes stay connected, except to masters that sentinels had promoted.
+     */
+    public void reset() {
+        runtime.atSafepoint(() -> {
+            for (ManagedNode addedNode : roster.reset()) {
+                lifecycle.stop(addedNode, false);
+                dispose(addedNode);
+            }
+            saveMembership();
+            recorder.clear();
+            requests.pruneJournals();
+            MastersBeforeReset masters = MastersBeforeReset.of(nodes());
+            nodes().stream().filter(node -> !node.isDown()).forEach(node -> node.instance()
+                    .releaseMovedPorts());
+            for (ManagedNode node : nodes()) {
+                if (node.isAsleep()) {
+                    lifecycle.crash(node); // a sleeping node would not process the reset
+                }
+                node.clock().resetDrift();
+                if (node.isDown()) {
+                    lifecycle.launch(node);
+                }
+                node.instance().reset(node.definition().config());
+                lifecycle.recordMove(node);
+            }
+            layout.form(nodes());
+            complete = layout.isComplete();
+            nodes().forEach(ManagedNode::start);
+            masters.disconnectClientsOfDemoted();
+            nodes().forEach(ManagedNode::recordState);
+            proxies.reset();
+        });
+    }
+
+    /** Makes every node announce its current state to the others. */
+    public void announce() {
+        runtime.atSafepoint(() -> nodes().forEach(ManagedNode::announce));
+    }
+
+    /** Clears the timeline, then records {@code reason} and the current state of each node. */
+    public void clearTimeline(String reason) {
+        runtime.atSafepoint(() -> {
+            recorder.clear();
+            recorder.record(EventKind.DEPLOYMENT, null, null, reason);
+            nodes().stream().filter(node -> !node.isDown()).forEach(ManagedNode::recordState);
+        });
+    }
+
+    /** Records that the caller is about to advance the clock. */
+    public void recordAdvance(Duration duration) {
+        if (duration.toMillis() >= MIN_RECORDED_ADVANCE_MS) {
+            recorder.record(EventKind.CLOCK_ADVANCED, null, null, duration.toMillis(), 0, 0);
+        }
+    }
+
+    /** Runs {@code task} after {@code delay} of cluster time. */
+    public void after(Duration delay, Runnable task) {
+        runtime.atSafepoint(() -> runtime.after(delay, task));
+    }
+
+    /**
+     * Runs {@code action} at a safepoint.
+     *
+     * @throws IllegalStateException if the deployment is closed
+     */
+    public void atSafepoint(Runnable action) {
+        runtime.atSafepoint(action);
+    }
+
+    /** Runs {@code action} at a safepoint. Returns false instead if the deployment is closed. */
+    public boolean ifOpen(Runnable action) {
+        return runtime.ifOpen(action);
+    }
+
+    /** Runs a query while all loops are stopped. Reads the final state if the deployment is closed. */
+    public <T extends @Nullable Object> T query(Supplier<T> action) {
+        return runtime.query(action);
+    }
+
+    /**
+     * Stops all nodes and releases their threads and ports. Concurrent waits fail. Idempotent.
+     *
+     * @throws IllegalStateException if called from a node callback or at a safepoint
+     */
+    @Override
+    public void close() {
+        runtime.close();
+    }
+
+    /** Shuts the nodes down and closes their disks when the runtime closes. */
+    private void onRuntimeClose() {
+        boolean filesRemain = spec.disks().directory().isPresent();
+        CleanupSteps steps = new CleanupSteps();
+        for (ManagedNode node : roster.includingRemoved()) {
+            if (filesRemain && !node.isDown()) {
+                steps.run(node::shutDownCleanly);
+            }
+            steps.run(node::onStopped);
+            steps.run(node.disk()::close);
+        }
+        proxies.present().forEach(proxy -> steps.run(proxy::onStopped));
+        if (files != null) {
+            steps.run(files::close);
+        }
+        steps.run(spec.disks()::cleanUp);
+        steps.rethrow();
+    }
+}

@@ -1,0 +1,66 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.internal.timeline.EventKind;
+import java.time.Duration;
+
+/**
+ * Injects disk and clock faults into a deployment's nodes. They persist across restarts. Callable from any thread
+ * except a node's own.
+ */
+public final class MachineFaults {
+    private final Launcher launcher;
+
+    MachineFaults(Launcher launcher) {
+        this.launcher = launcher;
+    }
+
+    public void failFsync(ManagedNode node, boolean on) {
+        changeDisk(node, on ? "disk fails to sync" : "disk syncs again", () -> node.disk()
+                .setFailsFsync(on));
+    }
+
+    public void fillDisk(ManagedNode node, boolean on) {
+        changeDisk(node, on ? "disk full" : "disk has space again", () -> node.disk()
+                .setFull(on));
+    }
+
+    public void slowDisk(ManagedNode node, Duration duration) {
+        changeDisk(node, "an fsync takes " + duration.toMillis() + " ms", () -> node.disk()
+                .setSyncMs(duration.toMillis()));
+    }
+
+    private void changeDisk(ManagedNode node, String description, Runnable change) {
+        launcher.atSafepoint(() -> {
+            change.run();
+            launcher.recorder().record(EventKind.NOTE, launcher.lifecycle().lane(node), null, description);
+        });
+    }
+
+    /** Sets the offset of a node's wall clock. */
+    public void skew(ManagedNode node, Duration difference) {
+        launcher.atSafepoint(() -> {
+            if (!difference.equals(node.clock().skew())) {
+                launcher.recorder()
+                        .record(
+                                EventKind.CLOCK_SKEWED,
+                                launcher.lifecycle().lane(node),
+                                null,
+                                difference.toMillis(),
+                                0,
+                                0);
+            }
+            node.clock().skew(difference);
+        });
+    }
+
+    /** Sets the rate of a node's clocks. */
+    public void drift(ManagedNode node, double rate) {
+        launcher.atSafepoint(() -> {
+            if (rate != node.clock().rate()) {
+                launcher.recorder()
+                        .record(EventKind.CLOCK_DRIFTS, launcher.lifecycle().lane(node), null, Double.toString(rate));
+            }
+            node.clock().rate(rate);
+        });
+    }
+}

@@ -1,0 +1,113 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.NodePorts;
+import io.clusterjar.engine.node.ProcessControl;
+import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.engine.node.ServerInstance;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.sentinel.SentinelEnvironment;
+import io.clusterjar.engine.sentinel.SentinelServer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The definition of a node, from which each of its incarnations is created.
+ *
+ * @param name identifies the node in faults, files and the timeline; unique in the deployment
+ * @param config the initial configuration, copied for each incarnation
+ * @param address the client address; port 0 selects a free port, which is kept across restarts
+ * @param factory creates the server instance
+ */
+public record NodeDefinition(Kind kind, String name, ServerConfig config, Address address, InstanceFactory factory) {
+    private static final String LOOPBACK = "127.0.0.1";
+
+    /** The type of server. */
+    public enum Kind {
+        /** An embedded Redis node. */
+        REDIS,
+        /** A {@code redis-server} process that the deployment manages. */
+        PROCESS,
+        /** A server that the deployment does not manage. */
+        EXTERNAL,
+        SENTINEL,
+        PROXY,
+        /** Any other server, which the test API does not expose. */
+        OTHER
+    }
+
+    /** Creates a server instance that listens but has not started. */
+    @FunctionalInterface
+    public interface InstanceFactory {
+        /**
+         * Creates the instance.
+         *
+         * @param config a private copy of the configuration
+         * @throws java.io.UncheckedIOException if a port is in use
+         */
+        ServerInstance create(
+                NodePorts ports, ServerConfig config, Address address, InstanceTrace trace, ProcessControl process);
+    }
+
+    /** Defines a Redis node on loopback. Index 0 is named {@code node-1}, and port 0 selects a free port. */
+    public static NodeDefinition ofRedis(int index, ServerConfig config, int port) {
+        return new NodeDefinition(Kind.REDIS, nameOf(index), config, new Address(LOOPBACK, port), RedisNode::new);
+    }
+
+    /** Defines a sentinel on loopback. Index 0 is named {@code sentinel-1}, and port 0 selects a free port. */
+    public static NodeDefinition ofSentinel(int index, ServerConfig config, int port, SentinelEnvironment environment) {
+        return new NodeDefinition(
+                Kind.SENTINEL,
+                "sentinel-" + (index + 1),
+                config,
+                new Address(LOOPBACK, port),
+                (ports, ownConfig, address, trace, process) ->
+                        new SentinelServer(ports, ownConfig, address, trace, process, environment));
+    }
+
+    /** Defines a proxy, whose configuration comes from its factory. */
+    public static NodeDefinition ofProxy(String name, Address address, InstanceFactory factory) {
+        return new NodeDefinition(Kind.PROXY, name, new ServerConfig(), address, factory);
+    }
+
+    NodeDefinition onFreePort() {
+        return new NodeDefinition(kind, name, config, address.withPort(0), factory);
+    }
+
+    /** Returns a copy with a different kind and factory. */
+    public NodeDefinition withKind(Kind other, InstanceFactory newFactory) {
+        return withKind(other, address, newFactory);
+    }
+
+    /** Returns a copy with a different kind, address and factory. */
+    public NodeDefinition withKind(Kind other, Address newAddress, InstanceFactory newFactory) {
+        return new NodeDefinition(other, name, config, newAddress, newFactory);
+    }
+
+    NodeDefinition with(ServerConfig other) {
+        return new NodeDefinition(kind, name, other, address, factory);
+    }
+
+    static String nameOf(int index) {
+        return "node-" + (index + 1);
+    }
+
+    /** Compares everything except the factory. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeDefinition that
+                && kind == that.kind
+                && name.equals(that.name)
+                && config.hasSameValues(that.config)
+                && address.equals(that.address);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode() * 31 + address.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return name + " at " + address;
+    }
+}

@@ -1,0 +1,71 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.runtime.NodeRuntime;
+import io.clusterjar.runtime.disk.MemoryDisk;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The proxies in front of a deployment's nodes. Callable from any thread except a node's own. */
+public final class Proxies {
+    private final NodeRuntime runtime;
+    private final NodeLifecycle lifecycle;
+    private final List<ManagedNode> present = new CopyOnWriteArrayList<>();
+
+    Proxies(NodeRuntime runtime, NodeLifecycle lifecycle) {
+        this.runtime = runtime;
+        this.lifecycle = lifecycle;
+    }
+
+    /** Returns the proxies in the order in which they were opened. */
+    public List<ManagedNode> present() {
+        return present;
+    }
+
+    /**
+     * Starts a proxy.
+     *
+     * @throws UncheckedIOException if a port is in use; nothing is left running
+     */
+    public ManagedNode open(NodeDefinition definition) {
+        ManagedNode node =
+                new ManagedNode(ManagedNode.NO_INDEX, definition, new MemoryDisk(definition.name(), runtime.memory()));
+        runtime.atSafepoint(() -> {
+            lifecycle.launch(node);
+            present.add(node);
+            node.start();
+        });
+        return node;
+    }
+
+    /** Stops and removes a proxy. */
+    public void remove(ManagedNode proxy) {
+        runtime.atSafepoint(() -> {
+            if (present.remove(proxy)) {
+                lifecycle.stop(proxy, false);
+                proxy.deleteFiles();
+                proxy.disk().close();
+            }
+        });
+    }
+
+    /** Resets all proxies. Called at a safepoint. */
+    void reset() {
+        present.forEach(this::reset);
+    }
+
+    private void reset(ManagedNode proxy) {
+        proxy.clock().resetDrift();
+        if (!proxy.isDown()) {
+            proxy.instance().reset(proxy.definition().config());
+            return;
+        }
+        try {
+            lifecycle.launch(proxy);
+        } catch (UncheckedIOException e) { // its port was taken while it was down
+            remove(proxy);
+            return;
+        }
+        proxy.start();
+    }
+}

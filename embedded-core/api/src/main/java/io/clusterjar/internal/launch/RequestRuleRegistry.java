@@ -1,0 +1,177 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.engine.intercept.JournalBuffer;
+import io.clusterjar.engine.intercept.JournalRecord;
+import io.clusterjar.engine.intercept.ReplyFormatter;
+import io.clusterjar.engine.intercept.RequestAction;
+import io.clusterjar.engine.intercept.RequestFilter;
+import io.clusterjar.engine.intercept.RequestRule;
+import io.clusterjar.engine.intercept.RequestRules;
+import io.clusterjar.engine.intercept.RequestView;
+import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.timeline.TimelineLane;
+import io.clusterjar.internal.timeline.TimelineRecorder;
+import io.clusterjar.runtime.virtualnet.DelegatedFault;
+import io.clusterjar.runtime.virtualnet.LinkId;
+import io.clusterjar.runtime.virtualnet.Links;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a deployment's request faults and journals, and installs them on every incarnation of its nodes. The network
+ * lists and heals the faults. Changed at safepoints.
+ */
+public final class RequestRuleRegistry {
+    private static final String PLANE = "client ";
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private final Launcher launcher;
+    private final boolean journal;
+    private final List<RequestRule> rules = new ArrayList<>();
+    /**
+     * The active journals and their readers. The references are weak, because a test may drop a journal without closing
+     * it.
+     */
+    private final Map<JournalBuffer, WeakReference<Object>> logs = new LinkedHashMap<>();
+
+    private Consumer<ManagedNode> killListener = managedNode -> {};
+
+    /**
+     * An installed request rule.
+     *
+     * @param fault removes the rule when closed
+     * @param killed the last incarnation that the rule killed, by node
+     */
+    public record InstalledRule(RequestRule rule, DelegatedFault fault, Map<ManagedNode, Integer> killed) {
+        /** Returns true if the node is down because of this rule. */
+        public boolean hasKilled(ManagedNode managedNode) {
+            return managedNode.isDown() && killed.getOrDefault(managedNode, 0) == managedNode.incarnation();
+        }
+    }
+
+    RequestRuleRegistry(Launcher launcher, boolean journal) {
+        this.launcher = launcher;
+        this.journal = journal;
+    }
+
+    /** Returns true if requests are recorded from the start. */
+    public boolean keepsJournal() {
+        return journal;
+    }
+
+    /** Returns a request's arrival time in epoch milliseconds. */
+    public long wallMs(JournalRecord exchange) {
+        return (launcher.runtime().time().epochNs() + exchange.arrivalNs()) / NANOS_PER_MILLI;
+    }
+
+    /** Sets the listener for nodes that a rule kills. It is called on the node's loop. */
+    public void setKillListener(Consumer<ManagedNode> listener) {
+        killListener = listener;
+    }
+
+    void onKilled(ManagedNode managedNode) {
+        killListener.accept(managedNode);
+    }
+
+    /**
+     * Installs a rule that applies {@code action} to the matching requests numbered {@code first} to {@code last},
+     * counting from 1.
+     */
+    public InstalledRule addRule(
+            RequestFilter filter, long first, long last, RequestAction action, Links links, String description) {
+        InstalledRule[] installed = new InstalledRule[1];
+        launcher.atSafepoint(() -> {
+            @Nullable DelegatedFault[] fault = new DelegatedFault[1];
+            Map<ManagedNode, Integer> killed = new ConcurrentHashMap<>(); // never iterated
+            RequestRule rule = new RequestRule(filter, first, last, action, request -> {
+                Objects.requireNonNull(fault[0])
+                        .reportTriggered(
+                                new LinkId(request.endpoint(), request.node(), StreamPlane.CLIENT), text(request));
+                if (action instanceof RequestAction.Crash) {
+                    launcher.nodes().stream()
+                            .filter(managedNode -> managedNode.name().equals(request.node()))
+                            .forEach(managedNode -> killed.put(managedNode, managedNode.incarnation()));
+                }
+            });
+            DelegatedFault delegated = launcher.runtime()
+                    .network()
+                    .delegate(
+                            links,
+                            () -> {
+                                rules.remove(rule);
+                                installOnAll();
+                            },
+                            description);
+            fault[0] = delegated;
+            rules.add(rule);
+            installOnAll();
+            installed[0] = new InstalledRule(rule, delegated, killed);
+        });
+        return installed[0];
+    }
+
+    private static String text(RequestView request) {
+        String command = PLANE + request.command().toUpperCase(Locale.ROOT).replace('|', ' ');
+        return request.keys().isEmpty()
+                ? command
+                : command + " " + Bytes.text(request.keys().get(0));
+    }
+
+    /**
+     * Records all requests in {@code log} until {@link #stopJournal} is called or {@code reader} is garbage collected.
+     */
+    public void startJournal(JournalBuffer log, Object reader) {
+        launcher.atSafepoint(() -> {
+            logs.values().removeIf(other -> other.refersTo(null));
+            logs.put(log, new WeakReference<>(reader));
+            installOnAll();
+        });
+    }
+
+    /** Removes journals whose readers have been collected. Called at a safepoint. */
+    void pruneJournals() {
+        if (logs.values().removeIf(reader -> reader.refersTo(null))) {
+            installOnAll();
+        }
+    }
+
+    public void stopJournal(JournalBuffer log) {
+        launcher.ifOpen(() -> {
+            logs.remove(log);
+            installOnAll();
+        });
+    }
+
+    /** Adds a request to the timeline. Thread-safe. */
+    public void addToTimeline(JournalRecord exchange) {
+        TimelineRecorder recorder = launcher.recorder();
+        recorder.recordRequest(
+                recorder.lane(exchange.node(), TimelineLane.Type.NODE),
+                exchange.endpoint(),
+                exchange.durationNs(),
+                text(exchange).substring(PLANE.length()) + " -> " + ReplyFormatter.format(exchange.reply()));
+    }
+
+    private void installOnAll() {
+        launcher.nodes().forEach(this::installOn);
+    }
+
+    /** Installs the current rules and journals on a node. */
+    void installOn(ManagedNode managedNode) {
+        String node = managedNode.name();
+        List<RequestRule> applicable =
+                rules.stream().filter(rule -> rule.appliesTo(node)).toList();
+        managedNode.setRequestRules(new RequestRules(
+                node, applicable, List.copyOf(logs.keySet()), launcher.runtime().time()::nowNs));
+    }
+}

@@ -1,0 +1,103 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.SlotSpan;
+import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.TimelineLane;
+import io.clusterjar.internal.timeline.TimelineRecorder;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a node's role, epochs, slots and master link after each iteration, and records changes in the timeline. The
+ * code that changes them therefore need not report anything. Costs a few comparisons if nothing has changed.
+ */
+final class TimelineMonitor implements StateMonitor {
+    private final TimelineRecorder recorder;
+    private final TimelineLane lane;
+    private final RedisNode node;
+    private boolean initialized;
+    private boolean master;
+    private @Nullable Address masterAddress;
+    private String id = "";
+    private long configEpoch;
+    private long currentEpoch;
+    private long generation;
+    private SlotSet slots = new SlotSet();
+    private boolean linkUp;
+    private long fullSyncs;
+
+    TimelineMonitor(TimelineRecorder recorder, TimelineLane lane, RedisNode node) {
+        this.recorder = recorder;
+        this.lane = lane;
+        this.node = node;
+    }
+
+    @Override
+    public void recordState() {
+        initialized = false;
+        recordChanges();
+    }
+
+    @Override
+    public void recordChanges() {
+        boolean first = !initialized;
+        if (first) {
+            initialized = true;
+            linkUp = false;
+        }
+        boolean nowMaster = node.isMaster();
+        Address nowMasterAddress = node.master();
+        long nowEpoch = node.configEpoch();
+        if (first || node.slotGeneration() != generation || nowMaster != master) {
+            checkSlots(first, nowEpoch);
+        }
+        if (first || nowMaster != master || !nowMaster && !Objects.equals(nowMasterAddress, masterAddress)) {
+            checkLink(nowMaster || !Objects.equals(nowMasterAddress, masterAddress));
+            master = nowMaster;
+            masterAddress = nowMasterAddress;
+            recorder.record(EventKind.ROLE, lane, masterLane(), nowMaster ? 1 : 0, nowEpoch, 0);
+        }
+        if (first || nowEpoch != configEpoch || node.currentEpoch() != currentEpoch) {
+            configEpoch = nowEpoch;
+            currentEpoch = node.currentEpoch();
+            recorder.record(EventKind.EPOCH, lane, null, configEpoch, currentEpoch, 0);
+        }
+        checkLink(false);
+    }
+
+    private void checkSlots(boolean first, long epoch) {
+        generation = node.slotGeneration();
+        if (!node.id().equals(id)) {
+            id = node.id();
+            recorder.setId(lane, id);
+        }
+        if (first || !node.ownsExactly(slots)) {
+            slots = node.ownSlots();
+            String ranges = slots.ranges().stream().map(SlotSpan::toString).collect(Collectors.joining(" "));
+            recorder.record(EventKind.SLOTS, lane, null, slots.count(), epoch, 0, ranges);
+        }
+    }
+
+    /** Records link changes. A link that was replaced within one iteration is recorded as down and then up. */
+    private void checkLink(boolean replaced) {
+        boolean up = node.masterLinkUp();
+        if (linkUp && (replaced || !up || node.fullSyncs() != fullSyncs)) {
+            linkUp = false;
+            recorder.record(EventKind.LINK_DOWN, lane, masterLane(), node.offset(), 0, 0);
+        }
+        if (up && !linkUp && !replaced) {
+            linkUp = true;
+            recorder.record(
+                    EventKind.LINK_UP, lane, masterLane(), node.fullSyncs() == fullSyncs ? 0 : 1, node.offset(), 0);
+            fullSyncs = node.fullSyncs();
+        }
+    }
+
+    private @Nullable TimelineLane masterLane() {
+        return masterAddress == null ? null : recorder.laneAt(masterAddress.toString());
+    }
+}

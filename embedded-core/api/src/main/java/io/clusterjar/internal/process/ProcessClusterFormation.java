@@ -1,0 +1,58 @@
+package io.clusterjar.internal.process;
+
+import io.clusterjar.engine.cluster.ClusterPlan;
+import io.clusterjar.engine.cluster.gossip.NodeIds;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.launch.DeploymentLayout;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Forms a cluster of {@code redis-server} processes by giving each a converged nodes.conf. If all processes still match
+ * their plan, they are reused without a restart.
+ *
+ * @param random the source of node IDs
+ */
+public record ProcessClusterFormation(ClusterLayout shape, RandomSource random) implements DeploymentLayout {
+    /** Fields added in 7.2. Older servers parse them as part of the host name, and newer ones do not need them. */
+    private static final String AUXILIARY = ",,tls-port=0,shard-id=[a-z0-9]+";
+
+    @Override
+    public void form(List<ManagedNode> members) {
+        List<ProcessNode> nodes =
+                members.stream().map(member -> (ProcessNode) member.instance()).toList();
+        if (!shape.joined()) {
+            nodes.forEach(node -> node.assignPlan(new ProcessNode.Plan(new byte[0], true, false), false));
+            return;
+        }
+        boolean reuse = nodes.stream().allMatch(ProcessNode::matchesPlan);
+        List<ClusterPlan.Member> planned = new ArrayList<>();
+        for (ProcessNode node : nodes) {
+            planned.add(new ClusterPlan.Member(
+                    NodeIds.random(random),
+                    NodeIds.random(random),
+                    node.address(),
+                    node.bus().port()));
+        }
+        ClusterPlan plan = new ClusterPlan(planned, shape.masters());
+        for (int i = 0; i < nodes.size(); i++) {
+            String file = new String(plan.nodesFile(i), StandardCharsets.ISO_8859_1).replaceAll(AUXILIARY, "");
+            byte[] nodesFile = file.getBytes(StandardCharsets.ISO_8859_1);
+            ProcessNode.Plan nodePlan = new ProcessNode.Plan(nodesFile, i < shape.masters(), plan.hasReplicas(i));
+            nodes.get(i).assignPlan(nodePlan, reuse);
+        }
+    }
+
+    @Override
+    public boolean isComplete() {
+        return shape.isComplete();
+    }
+
+    @Override
+    public String description() {
+        return shape.description();
+    }
+}

@@ -1,0 +1,315 @@
+package io.clusterjar.internal.process;
+
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Queries and configures a {@code redis-server} over a control connection that bypasses the deployment's network. */
+final class ServerController {
+    /** Lifetime of a cached report if there has been no traffic. */
+    private static final long CACHE_TTL_NS = 5_000_000;
+    /** Reply timeout, long enough for a busy machine. */
+    private static final int TIMEOUT_MS = 10_000;
+    /**
+     * Timeout for state queries. After it, the server is assumed to be busy or suspended and is not queried for a
+     * while.
+     */
+    private static final int REPORT_TIMEOUT_MS = 250;
+
+    private static final long BACKOFF_NS = 500_000_000;
+
+    private static final List<String[]> STANDALONE_QUERIES = List.of(
+            new String[] {"INFO", "server"}, new String[] {"INFO", "replication"}, new String[] {"INFO", "keyspace"});
+    private static final List<String[]> CLUSTER_QUERIES = Stream.concat(
+                    STANDALONE_QUERIES.stream(),
+                    Stream.of(new String[] {"CLUSTER", "INFO"}, new String[] {"CLUSTER", "NODES"}))
+            .toList();
+
+    private static final byte[] PING = RespWriter.request("PING");
+
+    private final Address server;
+    private final List<String> credentials;
+    private final boolean cluster;
+    private final LongSupplier traffic;
+
+    private @Nullable ControlConnection connection;
+    private boolean closed;
+    /** True if the last state query could not connect. */
+    private boolean unreachable;
+
+    private ServerReport report = ServerReport.NONE;
+    private long reportedNs;
+    private long reportedTraffic = -1;
+    private long backoffUntilNs = Long.MIN_VALUE;
+
+    /**
+     * Creates a controller without connecting.
+     *
+     * @param credentials the arguments of {@code AUTH}, or none
+     * @param traffic a counter that changes whenever the server's state may have changed
+     */
+    ServerController(Address server, List<String> credentials, boolean cluster, LongSupplier traffic) {
+        this.server = server;
+        this.credentials = credentials;
+        this.cluster = cluster;
+        this.traffic = traffic;
+    }
+
+    /** Returns the arguments of {@code AUTH} for the default user. They are empty without {@code requirepass}. */
+    static List<String> defaultCredentials(ServerConfig config) {
+        return config.password().isEmpty() ? List.of() : List.of(config.password());
+    }
+
+    /** Connects and authenticates. */
+    void open() throws IOException {
+        connection(TIMEOUT_MS);
+    }
+
+    /** Returns true if the server has this PID, and is not another one that bound the port first. */
+    boolean isProcess(long pid) throws IOException {
+        String info = call(TIMEOUT_MS, channel -> text(channel.call("INFO", "server")));
+        return info.contains("process_id:" + pid + "\r");
+    }
+
+    /** Closes the connection permanently. {@link #report} keeps returning the last state. */
+    void close() {
+        closed = true;
+        disconnect();
+    }
+
+    /** Sends a command and returns the decoded reply. An error reply is thrown. */
+    @Nullable
+    Object call(String... args) {
+        try {
+            return call(TIMEOUT_MS, channel -> channel.callAll(List.<String[]>of(args)))
+                    .get(0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Executes an in-process call and returns the RESP reply.
+     *
+     * @throws IllegalStateException if the server does not reply
+     */
+    byte[] execute(Args args) {
+        ControlRequest request = new ControlRequest(args);
+        try {
+            if (connection != null) { // the server may have closed the connection
+                var unused = call(TIMEOUT_MS, channel -> channel.call(new byte[][] {PING}));
+            }
+            return request.send(connection(TIMEOUT_MS));
+        } catch (IOException e) {
+            disconnect(); // no retry: the command may have been executed
+            throw new IllegalStateException(server + " did not reply: " + e.getMessage(), e);
+        } finally {
+            if (request.changesConnection()) {
+                disconnect();
+            }
+        }
+    }
+
+    @FunctionalInterface
+    private interface Query<T> {
+        T run(ControlConnection channel) throws IOException;
+    }
+
+    /**
+     * Runs an idempotent query. Retries once on a new connection if the server has closed the old one, as after
+     * {@code CLIENT KILL} or {@code timeout}.
+     */
+    private <T> T call(int timeoutMs, Query<T> query) throws IOException {
+        boolean reused = connection != null;
+        try {
+            return query.run(connection(timeoutMs));
+        } catch (ControlConnection.ErrorReplyException e) {
+            throw e;
+        } catch (SocketTimeoutException e) {
+            disconnect();
+            throw e;
+        } catch (IOException e) {
+            disconnect();
+            if (!reused) {
+                throw e;
+            }
+        }
+        try {
+            return query.run(connection(timeoutMs));
+        } catch (IOException e) {
+            disconnect();
+            throw e;
+        }
+    }
+
+    /** Returns the connection with the given reply timeout, and connects if necessary. */
+    private ControlConnection connection(int timeoutMs) throws IOException {
+        ControlConnection channel = connection;
+        if (channel == null) {
+            channel = new ControlConnection(server);
+            try {
+                channel.setTimeout(timeoutMs);
+                if (!credentials.isEmpty()) {
+                    channel.call(Stream.concat(Stream.of("AUTH"), credentials.stream())
+                            .toArray(String[]::new));
+                }
+                channel.call("PING");
+                if (cluster) {
+                    channel.call("READONLY");
+                }
+            } catch (IOException e) {
+                channel.close();
+                throw e;
+            }
+            connection = channel;
+        }
+        channel.setTimeout(timeoutMs);
+        return channel;
+    }
+
+    private void disconnect() {
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
+    }
+
+    // ---- state
+
+    /**
+     * Returns the current state. If the server does not respond, returns the last state without replication progress.
+     */
+    ServerReport report() {
+        long nowNs = System.nanoTime();
+        boolean fresh = reportedTraffic == traffic.getAsLong() && nowNs - reportedNs < CACHE_TTL_NS;
+        if (closed || fresh || nowNs < backoffUntilNs) {
+            return report;
+        }
+        try {
+            refresh(REPORT_TIMEOUT_MS);
+        } catch (IOException e) {
+            report = report.withoutProgress();
+            unreachable = e instanceof ConnectException;
+            backoffUntilNs = nowNs + BACKOFF_NS;
+        }
+        return report;
+    }
+
+    /** Returns the current state, bypassing the cache. Throws if the server does not respond. */
+    ServerReport freshReport() {
+        try {
+            refresh(TIMEOUT_MS);
+            return report;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void refresh(int timeoutMs) throws IOException {
+        long startNs = System.nanoTime();
+        long startTraffic = traffic.getAsLong();
+        List<@Nullable Object> replies =
+                call(timeoutMs, channel -> channel.callAll(cluster ? CLUSTER_QUERIES : STANDALONE_QUERIES));
+        report = ServerReport.of(
+                server,
+                text(replies.get(0)) + text(replies.get(1)) + text(replies.get(2)),
+                cluster ? text(replies.get(3)) : "",
+                cluster ? text(replies.get(4)) : "");
+        reportedNs = startNs;
+        reportedTraffic = startTraffic;
+        unreachable = false;
+    }
+
+    boolean isUnreachable() {
+        return unreachable;
+    }
+
+    private static String text(@Nullable Object reply) {
+        return reply instanceof String text ? text : "";
+    }
+
+    // ---- settings
+
+    /**
+     * A server's restorable settings.
+     *
+     * @param users the ACL rules by user name
+     */
+    record Settings(Map<String, String> parameters, Map<String, String> users) {
+        static final Settings NONE = new Settings(Map.of(), Map.of());
+    }
+
+    Settings settings() {
+        return new Settings(parameters(), users());
+    }
+
+    /** Deletes cached scripts and, on a master, all keys and functions. */
+    void flush() {
+        if (freshReport().status().master()) {
+            call("FLUSHALL");
+            call("FUNCTION", "FLUSH");
+        }
+        call("SCRIPT", "FLUSH");
+    }
+
+    void restoreParameters(Settings saved) {
+        parameters().forEach((name, value) -> {
+            String original = saved.parameters.get(name);
+            if (original != null && !original.equals(value)) {
+                call("CONFIG", "SET", name, original);
+            }
+        });
+    }
+
+    /** Restores the users' rules and deletes users that were added since. */
+    void restoreUsers(Settings saved) {
+        Map<String, String> now = users();
+        now.keySet().stream()
+                .filter(name -> !saved.users.containsKey(name))
+                .forEach(name -> call("ACL", "DELUSER", name));
+        saved.users.forEach((name, rules) -> {
+            if (!rules.equals(now.get(name))) {
+                defineUser(name, rules);
+            }
+        });
+    }
+
+    /** Replaces all rules of a user. */
+    void defineUser(String name, String rules) {
+        call(("ACL SETUSER " + name + " reset " + rules).strip().split(" +"));
+    }
+
+    private Map<String, String> parameters() {
+        Map<String, String> all = new TreeMap<>();
+        if (call("CONFIG", "GET", "*") instanceof List<?> flat) {
+            for (int i = 0; i + 1 < flat.size(); i += 2) {
+                all.put(String.valueOf(flat.get(i)), String.valueOf(flat.get(i + 1)));
+            }
+        }
+        all.keySet().removeAll(Set.of("replicaof", "slaveof")); // set with REPLICAOF, not CONFIG SET
+        return all;
+    }
+
+    Map<String, String> users() {
+        Map<String, String> all = new TreeMap<>();
+        if (call("ACL", "LIST") instanceof List<?> lines) {
+            for (Object line : lines) {
+                String[] fields = String.valueOf(line).split(" ", 3); // user NAME RULES
+                all.put(fields[1], fields.length > 2 ? fields[2] : "");
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,28 @@
+package io.clusterjar.internal.timeline;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable snapshot of a timeline.
+ *
+ * @param seed the random seed, or null if unknown
+ * @param startedMs the deployment's wall-clock time at the start, since the Unix epoch
+ * @param endedNs the time of the snapshot, relative to the start
+ * @param evicted the number of events evicted from the rings
+ * @param lanes the nodes in order, then the clients and other participants
+ * @param events oldest first
+ * @param faults the network faults, in order of injection
+ * @param packets the number of delivered bus packets by sender and type
+ */
+public record Recording(
+        String name,
+        @Nullable Long seed,
+        long startedMs,
+        long endedNs,
+        long evicted,
+        List<TimelineLane> lanes,
+        List<RecordedEvent> events,
+        List<FaultSpan> faults,
+        Map<TimelineLane, Map<String, Long>> packets) {}

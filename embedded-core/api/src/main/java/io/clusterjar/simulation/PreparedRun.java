@@ -1,0 +1,72 @@
+package io.clusterjar.simulation;
+
+import io.clusterjar.Backstage;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.simulation.plan.FaultPlan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run whose deployment has started, but whose faults and workload have not. Intended for test framework integrations.
+ * Prepare, play and close it on the same thread.
+ *
+ * <pre>{@code
+ * try (PreparedRun prepared = simulation.prepare(17)) {
+ *     prepare(prepared.run().cluster());
+ *     SeedResult result = prepared.play(run -> run.thread("test", () -> test(run)));
+ * }
+ * }</pre>
+ *
+ * @since 0.1.0
+ */
+public final class PreparedRun implements AutoCloseable {
+    private final SeedRun run;
+    private final RedisDeployment deployment;
+    private boolean played;
+
+    private PreparedRun(SeedRun run) {
+        this.run = run;
+        this.deployment = run.deployment();
+    }
+
+    static PreparedRun of(SimulationSettings settings, long seed, FaultPlan plan) {
+        return of(settings, seed, plan, null);
+    }
+
+    /** @param expected the line being replayed, if any */
+    static PreparedRun of(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
+        plan.check(settings.topology());
+        RedisDeployment deployment = settings.spec.startStepped(seed);
+        try {
+            Backstage.of(deployment, Launcher.class).keepReplayable();
+            return new PreparedRun(new SeedRun(settings, seed, plan, expected, deployment));
+        } catch (RuntimeException | Error e) {
+            deployment.close();
+            throw e;
+        }
+    }
+
+    /** Returns the run. Its clients may be used before {@link #play}; their calls advance virtual time. */
+    public Run run() {
+        return run;
+    }
+
+    /**
+     * Executes the run to its end, with this workload instead of the simulation's own.
+     *
+     * @throws IllegalStateException if called more than once
+     */
+    public SeedResult play(Workload workload) {
+        if (played) {
+            throw new IllegalStateException("seed " + run.seed() + " has already been played; prepare a new run");
+        }
+        played = true;
+        return run.play(workload);
+    }
+
+    /** Shuts down the deployment. Further calls have no effect. */
+    @Override
+    public void close() {
+        deployment.close();
+    }
+}

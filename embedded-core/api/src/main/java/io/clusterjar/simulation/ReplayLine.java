@@ -1,0 +1,155 @@
+package io.clusterjar.simulation;
+
+import io.clusterjar.engine.util.TextHash;
+import io.clusterjar.simulation.plan.FaultPlan;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The single line, printed with each failure, that identifies a run for {@link Simulation#replay}.
+ *
+ * <pre>{@code
+ * clusterjar-replay: v=3 by=0.1.0 spec=4f0d0f5f seed=42 duration=120000 size=3x1:1x100 plan=09d6... trace=77ab...
+ * }</pre>
+ *
+ * <p>The line includes the steps only if they differ from the plan that the simulation generates for the seed.
+ *
+ * @param by the clusterjar version that made the run
+ * @param spec the hash of the deployment specification
+ * @param seed the seed
+ * @param duration the length of the fault phase
+ * @param size {@code <masters>x<replicas per master>:<clients>x<operations per client>}
+ * @param planHash the hash of the fault plan
+ * @param trace the {@link SeedResult#traceHash}, used to detect a replay that differs
+ * @param steps the plan, if the seed does not determine it
+ * @since 0.1.0
+ */
+public record ReplayLine(
+        String by,
+        long spec,
+        long seed,
+        Duration duration,
+        String size,
+        long planHash,
+        long trace,
+        Optional<FaultPlan> steps) {
+    /** Rejects null components. */
+    public ReplayLine {
+        Objects.requireNonNull(by, "by");
+        Objects.requireNonNull(duration, "duration");
+        Objects.requireNonNull(size, "size");
+        Objects.requireNonNull(steps, "steps");
+    }
+
+    /** The prefix of every replay line. */
+    public static final String PREFIX = "clusterjar-replay:";
+
+    private static final int VERSION = 3;
+
+    /** The version reported for classes that are not in a jar. */
+    private static final String UNRELEASED = "unreleased";
+
+    /** Returns the running clusterjar version. */
+    static String currentVersion() {
+        String version = ReplayLine.class.getPackage().getImplementationVersion();
+        return version == null ? UNRELEASED : version;
+    }
+
+    /**
+     * Parses a replay line, ignoring any text before {@link #PREFIX}.
+     *
+     * @throws IllegalArgumentException if the line is malformed or has a different format version
+     */
+    public static ReplayLine parse(String text) {
+        Objects.requireNonNull(text, "text");
+        int start = text.indexOf(PREFIX);
+        if (start < 0) {
+            throw new IllegalArgumentException("line=" + text + " does not contain " + PREFIX);
+        }
+        String rest = text.substring(start + PREFIX.length()).trim();
+        int stepsAt = rest.indexOf(" steps=");
+        String head = stepsAt < 0 ? rest : rest.substring(0, stepsAt);
+        Map<String, String> fields = new LinkedHashMap<>();
+        for (String token : head.split("\\s+")) {
+            int equals = token.indexOf('=');
+            if (equals > 0) {
+                fields.put(token.substring(0, equals), token.substring(equals + 1));
+            }
+        }
+        String version = fields.getOrDefault("v", "none");
+        if (!version.equals(Integer.toString(VERSION))) {
+            throw new IllegalArgumentException("line=" + text + " has format version " + version + ", expected "
+                    + VERSION + "; replay it with the clusterjar version that printed it");
+        }
+        try {
+            return new ReplayLine(
+                    requireField(fields, "by", text),
+                    Long.parseUnsignedLong(requireField(fields, "spec", text), 16),
+                    Long.parseLong(requireField(fields, "seed", text)),
+                    Duration.ofMillis(Long.parseLong(requireField(fields, "duration", text))),
+                    requireField(fields, "size", text),
+                    Long.parseUnsignedLong(requireField(fields, "plan", text), 16),
+                    Long.parseUnsignedLong(requireField(fields, "trace", text), 16),
+                    stepsAt < 0
+                            ? Optional.empty()
+                            : Optional.of(FaultPlan.parse(rest.substring(stepsAt + " steps=".length()))));
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("line=" + text + " contains an invalid number", e);
+        }
+    }
+
+    private static String requireField(Map<String, String> fields, String name, String text) {
+        String value = fields.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException("line=" + text + " is missing " + name + "=");
+        }
+        return value;
+    }
+
+    /** Returns a message suffix if another clusterjar version printed the line, otherwise an empty string. */
+    String versionHint() {
+        return by.equals(currentVersion())
+                ? ""
+                : "; clusterjar " + by + " printed the line, and this is " + currentVersion()
+                        + ", which may run the same seed differently";
+    }
+
+    /** Returns an explanation if the replay differs from the recorded run. */
+    Optional<String> describeDivergence(long replayTrace) {
+        if (replayTrace == trace) {
+            return Optional.empty();
+        }
+        String reason = versionHint();
+        return Optional.of("the replay differs from the original run"
+                + (reason.isEmpty()
+                        ? ": the code under test has changed, or it uses nondeterministic input "
+                                + "such as the system clock or unseeded randomness"
+                        : reason));
+    }
+
+    /** Identifies the inputs of the run, regardless of version and outcome. */
+    String inputKey() {
+        return spec + " " + seed + " " + duration + " " + size + " " + planHash;
+    }
+
+    @Override
+    public String toString() {
+        return String.format(
+                Locale.ROOT,
+                "%s v=%d by=%s spec=%s seed=%d duration=%d size=%s plan=%s trace=%s%s",
+                PREFIX,
+                VERSION,
+                by,
+                TextHash.hex(spec),
+                seed,
+                duration.toMillis(),
+                size,
+                TextHash.hex(planHash),
+                TextHash.hex(trace),
+                steps.map(plan -> " steps=" + plan.inOneLine()).orElse(""));
+    }
+}

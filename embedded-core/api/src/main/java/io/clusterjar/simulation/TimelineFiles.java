@@ -1,0 +1,102 @@
+package io.clusterjar.simulation;
+
+import io.clusterjar.Backstage;
+import io.clusterjar.Timeline;
+import io.clusterjar.engine.util.TextHash;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** Writes the timelines of failing seeds, named after the calling class, its method and the seed. */
+final class TimelineFiles {
+    private static final int MAX_MARK_CHARS = 300;
+
+    private final SimulationSettings settings;
+    private final CallSite callSite;
+
+    /** The class and method that ran a simulation. */
+    record CallSite(String type, String method) {
+        /** Replaces characters that Windows forbids in file names. Constructors and Kotlin functions have them. */
+        CallSite {
+            method = method.replaceAll("[<>:\"/\\\\|?*]", "_");
+        }
+
+        /** The method that called into {@link Simulation}. */
+        static CallSite ofCaller() {
+            return StackWalker.getInstance()
+                    .walk(frames -> frames.filter(frame -> !frame.getClassName().equals(Simulation.class.getName())
+                                    && !frame.getClassName().equals(CallSite.class.getName()))
+                            .findFirst()
+                            .map(frame -> new CallSite(frame.getClassName(), withoutLambda(frame.getMethodName())))
+                            .orElseGet(() -> new CallSite(Simulation.class.getName(), "run")));
+        }
+
+        /** The body of a lambda is named {@code lambda$method$0}. */
+        private static String withoutLambda(String name) {
+            String[] parts = name.split("\\$");
+            return parts.length == 3 && parts[0].equals("lambda") ? parts[1] : name;
+        }
+    }
+
+    TimelineFiles(SimulationSettings settings, CallSite callSite) {
+        this.settings = settings;
+        this.callSite = callSite;
+    }
+
+    /**
+     * Repeats a failing run and writes its timeline.
+     *
+     * @param errors collects any exceptions
+     * @return lines for the failure message; empty if timeline files are disabled
+     */
+    String write(SeedResult failure, List<Throwable> errors) {
+        if (!Backstage.wantsReports()) {
+            return "";
+        }
+        try {
+            StringBuilder out = new StringBuilder();
+            List<String> files =
+                    Backstage.writeReport(timelineOf(settings, failure, out), callSite.type(), fileName(failure));
+            files.forEach(file -> out.append("timeline: ").append(file).append('\n'));
+            return out.toString();
+        } catch (UncheckedIOException e) {
+            errors.add(e);
+            return "timeline: could not be written: " + e.getMessage() + "\n";
+        } catch (RuntimeException | Error e) {
+            errors.add(e);
+            return "timeline: the run could not be repeated: " + e + "\n";
+        }
+    }
+
+    /** Returns a name that depends only on the run's inputs, so that a repeated test overwrites its files. */
+    private String fileName(SeedResult failure) {
+        String hash = TextHash.hex(
+                        TextHash.of(ReplayLine.parse(failure.replayLine()).inputKey()))
+                .substring(0, 8);
+        return callSite.method() + "-seed-" + failure.seed() + "-" + hash;
+    }
+
+    /**
+     * Repeats a run and returns its timeline, with any violation marked at the end.
+     *
+     * @param remarks receives a line if the repeated run differs from the original
+     */
+    static Timeline timelineOf(SimulationSettings settings, SeedResult original, StringBuilder remarks) {
+        try (PreparedRun prepared = PreparedRun.of(settings, original.seed(), original.plan())) {
+            SeedResult repeated = prepared.play(settings.workload);
+            Timeline timeline = prepared.run().deployment().timeline();
+            repeated.violation().ifPresent(violation -> timeline.violation(truncate(violation.toString())));
+            if (repeated.traceHash() != original.traceHash()) {
+                String remark = "the seed " + (repeated.passed() ? "passed" : "behaved differently")
+                        + " when repeated: the test is nondeterministic; check for the system clock, unseeded"
+                        + " randomness or state left by an earlier run";
+                timeline.note(remark);
+                remarks.append(remark).append('\n');
+            }
+            return timeline;
+        }
+    }
+
+    private static String truncate(String text) {
+        return text.length() <= MAX_MARK_CHARS ? text : text.substring(0, MAX_MARK_CHARS) + "...";
+    }
+}

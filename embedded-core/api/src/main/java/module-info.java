@@ -1,0 +1,21 @@
+/**
+ * An embedded Redis for tests, with fault injection and deterministic simulation.
+ *
+ * <p>Start with {@link io.clusterjar}. Packages that are not exported to all modules are internal and can change in any
+ * version.
+ */
+@SuppressWarnings("module") // qualified exports name modules that are built later
+module io.clusterjar.core {
+    requires io.clusterjar.engine;
+    requires io.clusterjar.runtime;
+    requires static transitive org.jspecify;
+
+    exports io.clusterjar;
+    exports io.clusterjar.check;
+    exports io.clusterjar.simulation;
+    exports io.clusterjar.simulation.client;
+    exports io.clusterjar.simulation.plan;
+    exports io.clusterjar.internal.integration to
+            io.clusterjar.junit5,
+            io.clusterjar.spring;
+}

@@ -1,0 +1,120 @@
+package io.clusterjar.api.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.RedisErrorException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Checks the log output of embedded nodes under the JVM's default logging configuration. */
+@Isolated
+class NodeWarningsTest {
+    private final Logger logger = Logger.getLogger("io.clusterjar");
+    private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final Handler handler = new Handler() {
+        @Override
+        public void publish(LogRecord line) {
+            lines.add(line.getMessage());
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
+    };
+
+    @BeforeEach
+    void record() {
+        logger.addHandler(handler);
+        logger.setUseParentHandlers(false);
+    }
+
+    @AfterEach
+    void restore() {
+        logger.removeHandler(handler);
+        logger.setUseParentHandlers(true);
+    }
+
+    @Test
+    void shouldNameTheNodeWhenAScriptLogs() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1)) {
+            cluster.node(1).execute("EVAL", "redis.log(redis.LOG_WARNING, 'low', 'stock')", "0");
+        }
+
+        assertThat(lines).containsExactly("node-2: low stock");
+    }
+
+    @Test
+    void shouldPrintNothingWhenClusterFailsOverAndIsReset() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .config("requirepass", "secret")
+                .config("masterauth", "secret")
+                .startStepped(1)) {
+            cluster.masterOf("k").execute("SET", "k", "v");
+            cluster.masterOf("k").crash();
+            cluster.clock().advance(Duration.ofMinutes(1));
+            cluster.reset();
+        }
+
+        assertThat(lines).isEmpty();
+    }
+
+    @Test
+    void shouldWarnOnceWhenReplicaRetriesWithWrongPassword() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).startStepped(1)) {
+            redis.initialMaster().execute("CONFIG", "SET", "requirepass", "right");
+            redis.node("node-2").execute("CONFIG", "SET", "masterauth", "wrong");
+            redis.node("node-2").execute("CLIENT", "KILL", "TYPE", "master");
+            redis.clock().advance(Duration.ofSeconds(10));
+        }
+
+        assertThat(lines).singleElement().asString().startsWith("node-2: Unable to AUTH to MASTER: -WRONGPASS");
+    }
+
+    @Test
+    void shouldWarnWhenSaveFailsAtShutdown() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
+            ClusterNode node = redis.initialMaster();
+            node.disk().full();
+
+            assertThatThrownBy(() -> node.execute("SHUTDOWN", "SAVE", "NOW")).isInstanceOf(RedisErrorException.class);
+        }
+
+        assertThat(lines).endsWith("node-1: Error trying to save the DB, can't exit.");
+    }
+
+    @Test
+    void shouldWarnEveryTenSecondsWhenReplicaIgnoresDiskErrors() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .replicas(1)
+                .config("save", "100000 1")
+                .config("replica-ignore-disk-write-errors", "yes")
+                .startStepped(1)) {
+            redis.node("node-2").disk().full();
+            redis.node("node-2").execute("BGSAVE");
+            for (int second = 0; second < 15; second++) {
+                redis.clock().advance(Duration.ofSeconds(1));
+                redis.initialMaster().execute("INCR", "n");
+            }
+        }
+
+        assertThat(lines)
+                .filteredOn("node-2: Replica is applying a command even though it is unable to write to disk."::equals)
+                .hasSize(2);
+    }
+}

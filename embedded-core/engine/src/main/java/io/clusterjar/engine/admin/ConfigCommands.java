@@ -1,0 +1,109 @@
+package io.clusterjar.engine.admin;
+
+import io.clusterjar.engine.acl.User;
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigRewriter;
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.DatasetLoader;
+import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.Bytes;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The handlers of the {@code CONFIG} subcommands. */
+final class ConfigCommands {
+    private ConfigCommands() {}
+
+    static CallOutcome get(Call call) {
+        List<String> namesAndValues = new ArrayList<>();
+        call.config().get(textArgs(call, 2), (name, value) -> {
+            namesAndValues.add(name);
+            namesAndValues.add(value);
+        });
+        Reply reply = call.reply();
+        reply.map(namesAndValues.size() / 2);
+        namesAndValues.forEach(reply::bulk);
+        return reply.done();
+    }
+
+    static CallOutcome set(Call call) {
+        if (call.args().count() % 2 != 0) {
+            throw CommandError.syntax();
+        }
+        List<String> namesAndValues = textArgs(call, 2);
+        if (EngineCall.of(call).engine().isLoading() && ServerConfig.isDeniedWhileLoading(namesAndValues)) {
+            throw new CommandError(DatasetLoader.LOADING_ERROR);
+        }
+        boolean allowProtected = EngineCall.of(call).isAllowedBy(ConfigKey.ENABLE_PROTECTED_CONFIGS);
+        String error = call.config().setAll(namesAndValues, allowProtected);
+        if (error != null) {
+            throw new CommandError(error);
+        }
+        return call.reply().ok();
+    }
+
+    static CallOutcome resetStats(EngineCall call) {
+        call.engine().stats().reset();
+        call.engine().commands().resetStats();
+        return call.reply().ok();
+    }
+
+    static CallOutcome rewrite(EngineCall call, ServerHost host) {
+        String path = call.config().filePath();
+        if (path == null) {
+            throw new CommandError("ERR The server is running without a config file");
+        }
+        return rewrite(call, host, path, false);
+    }
+
+    /** Rewrites the file like {@link #rewrite}, including parameters that have their default value. */
+    static CallOutcome rewriteAll(EngineCall call, ServerHost host) {
+        String path = call.config().filePath();
+        if (path == null) {
+            throw new CommandError("ERR CONFIG-REWRITE-FORCE-ALL failed: Bad address");
+        }
+        return rewrite(call, host, path, true);
+    }
+
+    private static CallOutcome rewrite(EngineCall call, ServerHost host, String path, boolean all) {
+        String failure = all ? "ERR CONFIG-REWRITE-FORCE-ALL failed: " : "ERR Rewriting config file: ";
+        try {
+            ConfigSource file = ConfigSource.decode(path, Objects.requireNonNullElse(host.readFile(path), Bytes.EMPTY));
+            List<String> users = users(call);
+            String rewritten = all
+                    ? ConfigRewriter.rewriteAll(call.config(), file.text(), users)
+                    : ConfigRewriter.rewrite(call.config(), file.text(), users);
+            host.writeFile(path, file.encode(rewritten));
+        } catch (UncheckedIOException e) {
+            throw new CommandError(failure + Disk.reason(e));
+        } catch (IllegalArgumentException e) {
+            throw new CommandError(failure + e.getMessage());
+        }
+        return call.reply().ok();
+    }
+
+    /** Returns the {@code user} directives, or none if an ACL file is configured. */
+    private static List<String> users(EngineCall call) {
+        return call.config().text(ConfigKey.ACLFILE).isEmpty()
+                ? call.engine().access().users().all().stream()
+                        .map(User::toString)
+                        .toList()
+                : List.of();
+    }
+
+    private static List<String> textArgs(Call call, int from) {
+        List<String> values = new ArrayList<>();
+        for (int i = from; i < call.args().count(); i++) {
+            values.add(call.args().text(i));
+        }
+        return values;
+    }
+}

@@ -1,0 +1,278 @@
+package io.clusterjar.engine.admin;
+
+import io.clusterjar.engine.acl.AclRuleException;
+import io.clusterjar.engine.acl.AclSyntax;
+import io.clusterjar.engine.acl.User;
+import io.clusterjar.engine.acl.Users;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.pubsub.Subscriptions;
+import io.clusterjar.engine.util.Bytes;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The loading and saving of ACL users, from {@code user} directives or the {@code aclfile}. */
+public final class ConfiguredUsers {
+    private static final String NO_FILE =
+            "ERR This Redis instance is not configured to use an ACL file. You may want to specify users via the ACL "
+                    + "SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis configuration file "
+                    + "set) in order to store users in the Redis configuration.";
+
+    private static final String MISSING = "No such file or directory";
+    private static final String UNCHANGED =
+            "WARNING: ACL errors detected, no change to the previously active ACL rules was performed";
+
+    private static final String NOT_SAVED =
+            "ERR There was an error trying to save the ACLs. Please check the server logs for more information";
+
+    private final Engine engine;
+    private final Supplier<ServerHost> host;
+
+    ConfiguredUsers(Engine engine, Supplier<ServerHost> host) {
+        this.engine = engine;
+        this.host = host;
+    }
+
+    /**
+     * Creates the users. All commands must be registered first. For an embedded node, a missing ACL file counts as
+     * empty and {@code ACL SAVE} creates it. A server process requires the file.
+     *
+     * @throws IllegalArgumentException if a rule is invalid, a required file is missing, or both sources are configured
+     */
+    public void load() {
+        engine.access().users().replaceWith(configured());
+    }
+
+    private Users configured() {
+        Users users = engine.access().users().empty();
+        users.requirePassword(engine.config().text(ConfigKey.REQUIREPASS));
+        List<String> lines = engine.config().users();
+        String file = file();
+        if (!file.isEmpty() && !lines.isEmpty()) {
+            throw new IllegalArgumentException("aclfile=" + file + " cannot be combined with user directives; "
+                    + "define users in only one of them");
+        }
+        for (String line : lines) {
+            define(users, line);
+        }
+        byte[] content;
+        try {
+            content = file.isEmpty() ? null : host.get().readFile(file);
+        } catch (UncheckedIOException e) {
+            throw loadFailure(file, openError(file, Disk.reason(e)));
+        }
+        if (content != null) {
+            StringBuilder errors = new StringBuilder();
+            users = read(file, content, errors);
+            if (errors.length() > 0) {
+                throw loadFailure(file, errors + UNCHANGED);
+            }
+        } else if (!file.isEmpty() && host.get().isProcess()) {
+            throw loadFailure(file, openError(file, MISSING));
+        }
+        return users;
+    }
+
+    private IllegalArgumentException loadFailure(String file, String reason) {
+        return new IllegalArgumentException(
+                (host.get().isProcess() ? "Aborting Redis startup because of ACL errors: " : "aclfile=" + file + ": ")
+                        + reason);
+    }
+
+    private static String openError(String file, String reason) {
+        return "Error loading ACLs, opening file '" + file + "': " + reason;
+    }
+
+    /** Applies one {@code user} directive, which replaces all earlier rules of that user. */
+    private static void define(Users users, String line) {
+        List<String> tokens = AclSyntax.split(line);
+        if (tokens == null || tokens.isEmpty() || AclSyntax.hasWhitespace(tokens.get(0))) {
+            throw new IllegalArgumentException(
+                    "user=" + line + " must start with a user name and have balanced quotes");
+        }
+        List<String> rules = new ArrayList<>(tokens);
+        rules.set(0, "reset");
+        try {
+            users.setUser(tokens.get(0), rules);
+        } catch (AclRuleException e) {
+            throw new IllegalArgumentException("user=" + tokens.get(0) + ": " + e.text(), e);
+        }
+    }
+
+    private String file() {
+        return engine.config().text(ConfigKey.ACLFILE);
+    }
+
+    /** Implements {@code ACL LOAD}. Any error leaves the current users unchanged. */
+    void reload() {
+        String file = file();
+        if (file.isEmpty()) {
+            throw new CommandError(NO_FILE);
+        }
+        byte[] content;
+        try {
+            content = host.get().readFile(file);
+        } catch (UncheckedIOException e) {
+            throw new CommandError("ERR " + openError(file, Disk.reason(e)));
+        }
+        if (content == null) {
+            throw new CommandError("ERR " + openError(file, MISSING));
+        }
+        StringBuilder errors = new StringBuilder();
+        Users loaded = read(file, content, errors);
+        if (errors.length() > 0) {
+            throw new CommandError("ERR " + errors + UNCHANGED);
+        }
+        replaceWith(loaded);
+    }
+
+    /**
+     * Disconnects the clients of all users except the default user, as Redis 7.2 does. Later versions keep more of
+     * them.
+     */
+    private void replaceWith(Users loaded) {
+        List<User> removed = new ArrayList<>(engine.access().users().all());
+        removed.remove(engine.access().users().defaultUser());
+        engine.access().users().replaceWith(loaded);
+        removed.forEach(user -> disconnect(engine, user));
+        disconnectSubscribers(engine, engine.access().users().defaultUser());
+    }
+
+    /**
+     * Restores the users of the node's start. An ACL file saved to a real directory is kept and read. Clients of the
+     * remaining users stay connected.
+     */
+    public void reset() {
+        if (!file().isEmpty()) {
+            host.get().deletePrivateFile(file());
+        }
+        Users users = engine.access().users();
+        List<User> before = List.copyOf(users.all());
+        users.updateFrom(configured());
+        for (User user : before) {
+            if (users.find(user.name()) == user) {
+                disconnectSubscribers(engine, user);
+            } else {
+                disconnect(engine, user);
+            }
+        }
+    }
+
+    /** Closes the connections of a deleted user. */
+    static void disconnect(Engine engine, User user) {
+        for (Connection client : List.copyOf(engine.connections())) {
+            if (client.session().user() == user) {
+                disconnect(engine, client);
+            }
+        }
+    }
+
+    /** Closes the user's connections that have a subscription which is no longer allowed. */
+    static void disconnectSubscribers(Engine engine, User user) {
+        for (Connection client : List.copyOf(engine.connections())) {
+            Subscriptions subscriptions = Subscriptions.of(client);
+            if (client.session().user() == user
+                    && subscriptions != null
+                    && !subscriptions.allMatch(user::allowsChannel)) {
+                disconnect(engine, client);
+            }
+        }
+    }
+
+    /** Deauthenticates and closes a client. The client whose command is running still gets its reply. */
+    static void disconnect(Engine engine, Connection client) {
+        client.deauthenticate();
+        if (client == engine.running()) {
+            client.closeAfterReply();
+        } else {
+            client.kill();
+        }
+    }
+
+    /** Implements {@code ACL SAVE}. */
+    void save() {
+        if (file().isEmpty()) {
+            throw new CommandError(NO_FILE);
+        }
+        StringBuilder text = new StringBuilder();
+        engine.access().users().all().forEach(user -> text.append(user).append('\n'));
+        try {
+            host.get().writeFile(file(), Bytes.latin1(text.toString()));
+        } catch (UncheckedIOException e) {
+            engine.log().warning("Cannot save the ACL file: " + e.getMessage());
+            throw new CommandError(NOT_SAVED);
+        }
+    }
+
+    // ---- ACL file
+
+    /** Parses an ACL file with one user per line, and appends Redis' error texts to {@code errors}. */
+    private Users read(String file, byte[] content, StringBuilder errors) {
+        Users users = engine.access().users().empty();
+        List<String> lines;
+        try {
+            lines = ConfigSource.decode(file, content).lines();
+        } catch (IllegalArgumentException e) {
+            errors.append(e.getMessage()).append(". ");
+            return users;
+        }
+        Set<String> names = new HashSet<>();
+        int number = 0;
+        for (String line : lines) {
+            number++;
+            String location = file + ":" + number;
+            List<String> tokens = List.of(line.strip().split(" "));
+            if (line.isBlank()) {
+                continue;
+            } else if (!tokens.get(0).equals("user") || tokens.size() < 2) {
+                errors.append(location).append(" should start with user keyword followed by the username. ");
+            } else if (AclSyntax.hasWhitespace(tokens.get(1))) {
+                errors.append('\'').append(location).append(": username '").append(tokens.get(1));
+                errors.append("' contains invalid characters. ");
+            } else if (names.contains(tokens.get(1))) {
+                errors.append("WARNING: Duplicate user '").append(tokens.get(1));
+                errors.append("' found on line ").append(number).append(". ");
+            } else {
+                names.add(tokens.get(1));
+                define(users, tokens, location, errors);
+            }
+        }
+        return users;
+    }
+
+    private static void define(Users users, List<String> tokens, String location, StringBuilder errors) {
+        List<String> rules;
+        try {
+            rules = AclSyntax.mergeSelectors(tokens.subList(2, tokens.size()));
+        } catch (AclRuleException e) {
+            errors.append(location).append(": Unmatched parenthesis in selector definition.");
+            return;
+        }
+        users.setUser(tokens.get(1), List.of("reset"));
+        boolean reported = false;
+        for (String rule : rules) {
+            try {
+                users.apply(tokens.get(1), rule);
+            } catch (AclRuleException e) {
+                if (e.isUnknownName()) {
+                    errors.append(location)
+                            .append(": Error in applying operation '")
+                            .append(rule)
+                            .append("': ");
+                    errors.append(e.text()).append(". ");
+                } else if (!reported) {
+                    errors.append(location).append(": ").append(e.text()).append(". ");
+                    reported = true;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.clusterjar.engine.admin;
+
+import io.clusterjar.engine.core.Connection;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** The {@code INFO} sections of one node. Other packages replace ({@link #set}) or extend ({@link #add}) them. */
+public final class InfoSections {
+    /** The sections in output order. */
+    public enum Name {
+        SERVER("Server", true),
+        CLIENTS("Clients", true),
+        MEMORY("Memory", true),
+        PERSISTENCE("Persistence", true),
+        STATS("Stats", true),
+        REPLICATION("Replication", true),
+        CPU("CPU", true),
+        MODULES("Modules", true),
+        COMMANDSTATS("Commandstats", false),
+        ERRORSTATS("Errorstats", true),
+        LATENCYSTATS("Latencystats", false),
+        CLUSTER("Cluster", true),
+        KEYSPACE("Keyspace", true);
+
+        private final String title;
+        private final boolean byDefault;
+
+        Name(String title, boolean byDefault) {
+            this.title = title;
+            this.byDefault = byDefault;
+        }
+    }
+
+    private final Map<Name, List<InfoSection>> parts = new EnumMap<>(Name.class);
+
+    InfoSections() {}
+
+    /** Replaces the content of a section. */
+    public void set(Name name, InfoSection section) {
+        List<InfoSection> only = new ArrayList<>();
+        only.add(section);
+        parts.put(name, only);
+    }
+
+    /** Appends to a section. */
+    public void add(Name name, InfoSection section) {
+        parts.computeIfAbsent(name, absent -> new ArrayList<>()).add(section);
+    }
+
+    /**
+     * Renders the named sections for a client, or the default sections if none is named. Names are case-insensitive.
+     */
+    public String render(List<String> requested, Connection client) {
+        Set<Name> chosen = EnumSet.noneOf(Name.class);
+        if (requested.isEmpty()) {
+            choose(chosen, false);
+        }
+        for (String arg : requested) {
+            switch (arg.toLowerCase(Locale.ROOT)) {
+                case "default" -> choose(chosen, false);
+                case "all", "everything" -> choose(chosen, true);
+                default -> {
+                    for (Name name : Name.values()) {
+                        if (name.title.equalsIgnoreCase(arg)) {
+                            chosen.add(name);
+                        }
+                    }
+                }
+            }
+        }
+        InfoText text = new InfoText(client);
+        for (Name name : chosen) {
+            text.title(name.title);
+            for (InfoSection part : parts.getOrDefault(name, List.of())) {
+                part.write(text);
+            }
+        }
+        return text.toString();
+    }
+
+    private static void choose(Set<Name> chosen, boolean all) {
+        for (Name name : Name.values()) {
+            if (all || name.byDefault) {
+                chosen.add(name);
+            }
+        }
+    }
+}

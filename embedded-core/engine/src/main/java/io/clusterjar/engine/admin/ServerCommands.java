@@ -1,0 +1,104 @@
+package io.clusterjar.engine.admin;
+
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandDefinition;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.command.Help;
+import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.core.Caller;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.util.RedisVersion;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The handlers of the administrative commands. */
+final class ServerCommands implements CommandGroup {
+    private final EngineCommands server;
+
+    ServerCommands(EngineCommands server) {
+        this.server = server;
+    }
+
+    @Override
+    public CommandDefinition[] definitions() {
+        return ServerCommand.values();
+    }
+
+    @Override
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        EngineCall engineCall = EngineCall.of(call);
+        return switch ((ServerCommand) definition) {
+            case INFO -> info(engineCall);
+            case TIME -> time(engineCall);
+            case MONITOR -> monitor(engineCall);
+            case DEBUG -> DebugCommands.run(engineCall, server);
+            case CONFIG, CONFIG_HELP -> Help.reply(call, "CONFIG");
+            case CONFIG_GET -> ConfigCommands.get(call);
+            case CONFIG_SET -> ConfigCommands.set(call);
+            case CONFIG_RESETSTAT -> ConfigCommands.resetStats(engineCall);
+            case CONFIG_REWRITE -> ConfigCommands.rewrite(engineCall, server.host());
+            case SLOWLOG, SLOWLOG_HELP -> Help.reply(call, "SLOWLOG");
+            case SLOWLOG_GET -> SlowLogCommands.get(call, server.slowLog());
+            case SLOWLOG_LEN -> call.reply().integer(server.slowLog().size());
+            case SLOWLOG_RESET -> SlowLogCommands.reset(call, server.slowLog());
+            case MEMORY, MEMORY_HELP -> Help.reply(call, "MEMORY");
+            case MEMORY_USAGE -> MemoryCommands.usage(call);
+            case MEMORY_DOCTOR -> MemoryCommands.doctor(call, server.memory());
+            case MEMORY_MALLOC_STATS -> MemoryCommands.mallocStats(call);
+            case MEMORY_PURGE -> call.reply().ok();
+            case MEMORY_STATS -> MemoryCommands.stats(engineCall, server.memory());
+            case LOLWUT -> lolwut(call);
+            case MODULE, MODULE_HELP -> Help.reply(call, "MODULE");
+            case MODULE_LIST -> call.reply().array(0);
+            case MODULE_LOAD, MODULE_LOADEX ->
+                throw new CommandError("ERR Error loading the extension. Please check the server logs.");
+            case MODULE_UNLOAD -> throw new CommandError("ERR Error unloading module: no such module with that name");
+            case LATENCY, LATENCY_HELP -> Help.reply(call, "LATENCY");
+            case LATENCY_LATEST -> LatencyCommands.latest(call, server.latency());
+            case LATENCY_HISTORY -> LatencyCommands.history(call, server.latency());
+            case LATENCY_RESET -> LatencyCommands.reset(call, server.latency());
+            case LATENCY_GRAPH -> LatencyCommands.graph(call, server.latency());
+            case LATENCY_DOCTOR ->
+                call.reply().verbatim(LatencyDoctor.report(server.latency(), call.config(), call.nowMs() / 1000));
+            case LATENCY_HISTOGRAM -> LatencyCommands.histogram(engineCall);
+        };
+    }
+
+    private CallOutcome info(EngineCall call) {
+        List<String> sections = new ArrayList<>();
+        for (int i = 1; i < call.args().count(); i++) {
+            sections.add(call.args().text(i));
+        }
+        return call.reply().verbatim(server.info().render(sections, call.connection()));
+    }
+
+    private static CallOutcome time(EngineCall call) {
+        long nowUs = call.nowUs();
+        call.reply().array(2);
+        call.reply().bulkInteger(nowUs / 1_000_000);
+        return call.reply().bulkInteger(nowUs % 1_000_000);
+    }
+
+    private static CallOutcome monitor(EngineCall call) {
+        Connection client = call.connection();
+        if (!call.mayBlock()) {
+            throw new CommandError("ERR MONITOR isn't allowed for DENY BLOCKING client");
+        }
+        if (client.isMonitor() || client.kind() == Caller.Kind.REPLICA) {
+            return call.noReply(); // already a monitor or a replica
+        }
+        client.setMonitor(true);
+        return call.reply().ok();
+    }
+
+    /** Returns only the version line, without the artwork of older versions. */
+    private static CallOutcome lolwut(Call call) {
+        if (call.args().count() >= 3 && call.args().is(1, "version")) {
+            NumericArgs.parseLong(call.args(), 2);
+        }
+        return call.reply().verbatim("Redis ver. " + RedisVersion.TEXT + "\n");
+    }
+}

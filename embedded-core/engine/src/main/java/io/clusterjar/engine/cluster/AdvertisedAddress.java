@@ -1,0 +1,62 @@
+package io.clusterjar.engine.cluster;
+
+import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's address as reported to one client, translated if the client connects through its own network endpoint.
+ *
+ * @param ip the IP address, or empty if the node does not know its own yet
+ * @param port the client port; the TLS port for a TLS client
+ * @param hostname the announced hostname, or empty
+ * @param preference the value of {@code cluster-preferred-endpoint-type}
+ */
+record AdvertisedAddress(String ip, int port, String hostname, Preference preference) {
+    /** The values of {@code cluster-preferred-endpoint-type}, in the order of the configuration. */
+    enum Preference {
+        IP,
+        HOSTNAME,
+        UNKNOWN
+    }
+
+    private static final Preference[] PREFERENCES = Preference.values();
+
+    static AdvertisedAddress of(KnownNode node, Connection client, ServerConfig config) {
+        Stream stream = client.stream();
+        boolean tls = stream == null ? config.flag(ConfigKey.TLS_CLUSTER) : client.usesTls();
+        Address address = translated(node, node.port(tls), stream);
+        Preference preference = PREFERENCES[config.integer(ConfigKey.CLUSTER_PREFERRED_ENDPOINT_TYPE)];
+        return new AdvertisedAddress(address.host(), address.port(), node.hostname(), preference);
+    }
+
+    /** Returns a port of {@code node} as {@code client} sees it, or 0. */
+    static int port(KnownNode node, boolean tls, Connection client) {
+        int port = node.port(tls);
+        return port == 0 ? 0 : translated(node, port, client.stream()).port();
+    }
+
+    private static Address translated(KnownNode node, int port, @Nullable Stream stream) {
+        Address actual = new Address(node.ip(), port);
+        return stream == null || node.ip().isEmpty() ? actual : stream.translate(actual);
+    }
+
+    /** Returns the endpoint used in redirects. */
+    String preferredText() {
+        return switch (preference) {
+            case IP -> ip;
+            case HOSTNAME -> hostname.isEmpty() ? "?" : hostname;
+            case UNKNOWN -> "";
+        };
+    }
+
+    /** Returns the endpoint used in {@code CLUSTER SLOTS}. Null means that the client should reuse its current host. */
+    @Nullable
+    String preferredOrNull() {
+        return preference == Preference.UNKNOWN ? null : preferredText();
+    }
+}

@@ -1,0 +1,119 @@
+package io.clusterjar.engine.cluster;
+
+import io.clusterjar.engine.cluster.election.ElectionContext;
+import io.clusterjar.engine.cluster.gossip.ClusterState;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.cluster.gossip.NodeFlag;
+import io.clusterjar.engine.config.InjectedBug;
+
+/** {@link ElectionContext} backed by the cluster state. */
+final class ClusterElectionContext implements ElectionContext {
+    private final ClusterState state;
+    private final ClusterSettings settings;
+    private final ClusterPorts ports;
+
+    ClusterElectionContext(ClusterState state, ClusterSettings settings, ClusterPorts ports) {
+        this.state = state;
+        this.settings = settings;
+        this.ports = ports;
+    }
+
+    @Override
+    public boolean has(InjectedBug bug) {
+        return settings.has(bug);
+    }
+
+    @Override
+    public boolean isMaster() {
+        return state.myself().isMaster();
+    }
+
+    @Override
+    public boolean ownsSlots() {
+        return state.myself().slots().count() > 0;
+    }
+
+    @Override
+    public boolean hasMaster() {
+        return state.myself().isReplica() && state.myself().master() != null;
+    }
+
+    @Override
+    public boolean masterFailed() {
+        KnownNode master = state.myself().master();
+        return master != null && master.isFailed();
+    }
+
+    @Override
+    public boolean masterOwnsSlots() {
+        KnownNode master = state.myself().master();
+        return master != null && master.slots().count() > 0;
+    }
+
+    @Override
+    public int quorum() {
+        return state.quorum();
+    }
+
+    @Override
+    public int rank() {
+        KnownNode myself = state.myself();
+        KnownNode master = myself.master();
+        int rank = 0;
+        if (master != null && !has(InjectedBug.IGNORES_ITS_RANK)) {
+            long offset = offset();
+            for (KnownNode sibling : master.replicas()) {
+                if (sibling != myself && !sibling.hasFlag(NodeFlag.NOFAILOVER) && sibling.offset() > offset) {
+                    rank++;
+                }
+            }
+        }
+        return rank;
+    }
+
+    @Override
+    public long offset() {
+        return ports.replicationOffset();
+    }
+
+    @Override
+    public long dataAgeMs() {
+        return ports.masterIdleMs();
+    }
+
+    @Override
+    public long currentEpoch() {
+        return state.currentEpoch();
+    }
+
+    @Override
+    public long lastVoteEpoch() {
+        return state.lastVoteEpoch();
+    }
+
+    @Override
+    public long epochOfSlot(int slot) {
+        KnownNode owner = state.owner(slot);
+        return owner == null || state.isUnclaimed(slot) ? -1 : owner.configEpoch();
+    }
+
+    @Override
+    public long nodeTimeoutMs() {
+        return settings.nodeTimeoutMs();
+    }
+
+    @Override
+    public int validityFactor() {
+        return settings.validityFactor();
+    }
+
+    @Override
+    public long pingPeriodMs() {
+        return settings.replicaPingPeriodMs();
+    }
+
+    @Override
+    public boolean noFailover() {
+        return settings.replicaNoFailover();
+    }
+}

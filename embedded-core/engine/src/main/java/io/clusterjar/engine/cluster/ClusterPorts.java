@@ -1,0 +1,64 @@
+package io.clusterjar.engine.cluster;
+
+import io.clusterjar.engine.cluster.gossip.BusLink;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
+import java.util.function.LongConsumer;
+
+/** The interface through which the cluster state machine reads and changes the rest of the node. */
+public interface ClusterPorts {
+    /** Opens an outbound link. The outcome is reported to the state machine. */
+    BusLink connect(KnownNode node, String ip, int busPort, long nowMs);
+
+    /** Replaces {@code nodes.conf}. With {@code fsync}, it is durable on return. */
+    void saveNodes(byte[] content, boolean fsync);
+
+    /** Waits briefly for free memory after an {@link OutOfMemoryError}. */
+    default void awaitMemory() {}
+
+    /**
+     * Starts replicating from that address. Does nothing on a master while a script has unreplicated changes, so the
+     * caller must retry until {@link #isReplicating} is true.
+     */
+    void replicate(String ip, int port);
+
+    void stopReplicating();
+
+    boolean isReplicating();
+
+    /** Returns true while the node is loading or in a script, when its data may be missing or stale. */
+    default boolean isBusy() {
+        return false;
+    }
+
+    /** Returns the replication offset, or 0 on a replica that has no data from its master. */
+    long replicationOffset();
+
+    /** Returns the time since this replica's last interaction with its master. */
+    long masterIdleMs();
+
+    int keysInSlot(int slot);
+
+    /**
+     * Deletes the keys of a lost slot and propagates the deletions. For clients the keys have moved, not been deleted.
+     */
+    void deleteKeysInSlot(int slot);
+
+    /** Deletes all data without propagating it. */
+    void deleteAllData();
+
+    void dropShardChannels(int slot);
+
+    /** Delivers a message from the bus to local subscribers. */
+    void deliver(byte[] channel, byte[] message, boolean shard);
+
+    /**
+     * Calls {@code action} with the current time once no {@code MIGRATE} or script is in progress. Redis would not
+     * process the triggering packet any earlier.
+     */
+    void whenQuiescent(LongConsumer action);
+
+    /** Pauses client writes, expiry and eviction. */
+    void pauseWrites(long untilMs);
+
+    void resumeWrites();
+}

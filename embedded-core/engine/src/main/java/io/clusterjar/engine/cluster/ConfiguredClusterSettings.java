@@ -1,0 +1,109 @@
+package io.clusterjar.engine.cluster;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.config.ServerConfig;
+
+/** {@link ClusterSettings} backed by the node's configuration. */
+final class ConfiguredClusterSettings implements ClusterSettings {
+    private final ServerConfig config;
+    private int busPort;
+
+    ConfiguredClusterSettings(ServerConfig config, int busPort) {
+        this.config = config;
+        this.busPort = busPort;
+    }
+
+    /** Sets the bus port that was actually bound. */
+    void busPort(int busPort) {
+        this.busPort = busPort;
+    }
+
+    @Override
+    public boolean has(InjectedBug bug) {
+        return config.isInjected(bug);
+    }
+
+    @Override
+    public long nodeTimeoutMs() {
+        return config.number(ConfigKey.CLUSTER_NODE_TIMEOUT);
+    }
+
+    @Override
+    public boolean requireFullCoverage() {
+        return config.flag(ConfigKey.CLUSTER_REQUIRE_FULL_COVERAGE);
+    }
+
+    @Override
+    public boolean allowReplicaMigration() {
+        return config.flag(ConfigKey.CLUSTER_ALLOW_REPLICA_MIGRATION);
+    }
+
+    @Override
+    public int migrationBarrier() {
+        return config.integer(ConfigKey.CLUSTER_MIGRATION_BARRIER);
+    }
+
+    @Override
+    public boolean replicaNoFailover() {
+        return config.flag(ConfigKey.CLUSTER_REPLICA_NO_FAILOVER);
+    }
+
+    @Override
+    public long linkSendBufferLimitBytes() {
+        return config.number(ConfigKey.CLUSTER_LINK_SENDBUF_LIMIT);
+    }
+
+    @Override
+    public String announcedIp() {
+        return config.text(ConfigKey.CLUSTER_ANNOUNCE_IP);
+    }
+
+    @Override
+    public int announcedPort() {
+        int announced = config.integer(ConfigKey.CLUSTER_ANNOUNCE_PORT);
+        return announced == 0 ? config.integer(ConfigKey.PORT) : announced;
+    }
+
+    @Override
+    public int announcedTlsPort() {
+        int announced = config.integer(ConfigKey.CLUSTER_ANNOUNCE_TLS_PORT);
+        return announced == 0 ? config.integer(ConfigKey.TLS_PORT) : announced;
+    }
+
+    @Override
+    public int announcedBusPort() {
+        int announced = config.integer(ConfigKey.CLUSTER_ANNOUNCE_BUS_PORT);
+        return announced == 0 ? busPort : announced;
+    }
+
+    @Override
+    public String announcedHostname() {
+        return config.text(ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME);
+    }
+
+    @Override
+    public String announcedNodename() {
+        return config.text(ConfigKey.CLUSTER_ANNOUNCE_HUMAN_NODENAME);
+    }
+
+    @Override
+    public int validityFactor() {
+        return config.integer(ConfigKey.CLUSTER_REPLICA_VALIDITY_FACTOR);
+    }
+
+    @Override
+    public boolean tlsCluster() {
+        return config.flag(ConfigKey.TLS_CLUSTER);
+    }
+
+    @Override
+    public boolean tlsReplication() {
+        return config.flag(ConfigKey.TLS_REPLICATION);
+    }
+
+    @Override
+    public long replicaPingPeriodMs() {
+        return config.number(ConfigKey.REPL_PING_REPLICA_PERIOD) * 1000;
+    }
+}

@@ -1,0 +1,304 @@
+package io.clusterjar.engine.cluster;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.Pauses;
+import io.clusterjar.engine.persistence.rdb.DumpWriter;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.CloseCause;
+import io.clusterjar.engine.port.net.Listener;
+import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.port.time.Clock;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.RespValue;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs {@code MIGRATE} without blocking the node's thread. The client is blocked until the target replies. Writes are
+ * paused meanwhile, as they effectively are in Redis, so that none falls between copying a key and deleting it.
+ * Connections to targets are cached for ten seconds.
+ */
+final class KeyMigrator {
+    static final int SOCKET_LIMIT = 64;
+    static final long SOCKET_TTL_MS = 10_000;
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private static final String NO_CONNECTION = "IOERR error or timeout connecting to the client";
+    private static final String READING = "IOERR error or timeout reading to target instance";
+    private static final String WRITING = "IOERR error or timeout writing to target instance";
+
+    private final Net net;
+    private final Timers timers;
+    private final Clock clock;
+    private final Map<String, MigrationSocket> sockets = new LinkedHashMap<>();
+    private @Nullable Migration running;
+    private @Nullable MigrationSocket activeSocket;
+    private @Nullable Engine engine;
+    private Timers.@Nullable Timer deadline;
+    /** The time of the last reply, or of the start of the timeout. */
+    private long lastReplyNs;
+    /** Retained while any connection is cached. */
+    private @Nullable DumpWriter payload;
+
+    private boolean sweeping;
+    private final List<Runnable> idleActions = new ArrayList<>();
+
+    KeyMigrator(Net net, Timers timers, Clock clock) {
+        this.net = net;
+        this.timers = timers;
+        this.clock = clock;
+    }
+
+    /** Returns how many connections to targets are cached. */
+    int socketCount() {
+        return sockets.size();
+    }
+
+    /** Starts a migration. The caller must block the client. */
+    void start(Migration.Options options, EngineCall call) {
+        if (running != null) { // possible if becoming a replica ended the write pause
+            abandon();
+        }
+        Engine owner = call.engine();
+        engine = owner;
+        Migration migration =
+                new Migration(options, call.connection(), owner, call.db().index());
+        running = migration;
+        owner.pauses().begin(Pauses.Purpose.MIGRATE, Long.MAX_VALUE, Pauses.Mode.WRITE);
+        timers.after(0, () -> execute(migration)); // the client is blocked only after the command returns
+    }
+
+    /** Runs {@code action} now, or when the current migration ends. */
+    void whenIdle(Runnable action) {
+        if (running == null) {
+            action.run();
+        } else {
+            idleActions.add(action);
+        }
+    }
+
+    private void execute(Migration migration) {
+        if (running != migration) {
+            return;
+        }
+        closeIdleSockets();
+        MigrationSocket socket = sockets.get(migration.options.target());
+        startTimeout(migration);
+        if (socket == null) {
+            connect(migration);
+        } else {
+            activeSocket = socket;
+            send(migration, socket);
+        }
+    }
+
+    private void connect(Migration migration) {
+        Listener target;
+        try {
+            Address at = new Address(migration.options.host(), Integer.parseInt(migration.options.port()));
+            boolean tls = engine != null && engine.config().flag(ConfigKey.TLS_CLUSTER);
+            target = tls ? Listener.ofTlsClients(at) : Listener.ofClients(at);
+        } catch (IllegalArgumentException e) {
+            finish(migration, NO_CONNECTION);
+            return;
+        }
+        if (sockets.size() >= SOCKET_LIMIT) {
+            drop(sockets.values().iterator().next());
+        }
+        MigrationSocket socket = new MigrationSocket(this, migration.options, net, target);
+        activeSocket = socket;
+        sockets.put(socket.target, socket);
+    }
+
+    private void send(Migration migration, MigrationSocket socket) {
+        Engine owner = engine;
+        if (owner == null) {
+            return;
+        }
+        boolean select = socket.database != migration.options.database();
+        socket.lastUsedMs = clock.nowMs();
+        DumpWriter writer = payload == null ? new DumpWriter() : payload;
+        payload = writer;
+        writer.compress(owner.config().flag(ConfigKey.RDBCOMPRESSION));
+        try {
+            socket.send(migration, writer, select, owner.clusterEnabled(), clock.nowMs());
+        } catch (UncheckedIOException e) { // too large, and nothing was sent; Redis would also reject it
+            drop(socket);
+            finish(migration, WRITING);
+            return;
+        } finally {
+            writer.clear();
+        }
+        if (migration.isComplete()) {
+            finish(migration, null);
+        }
+    }
+
+    // ---- socket events
+
+    void onOpen(MigrationSocket socket) {
+        Migration migration = running;
+        if (migration != null && activeSocket == socket) {
+            startTimeout(migration);
+            send(migration, socket);
+        }
+    }
+
+    void onReply(MigrationSocket socket, RespValue reply) {
+        Migration migration = running;
+        if (migration == null || activeSocket != socket) {
+            drop(socket); // an unsolicited reply: the connection is out of sync
+            return;
+        }
+        lastReplyNs = clock.monotonicNs();
+        if (migration.onReply(reply)) {
+            socket.database = migration.failed() ? -1 : migration.options.database();
+            finish(migration, null);
+        }
+    }
+
+    void onClose(MigrationSocket socket, CloseCause cause) {
+        drop(socket);
+        Migration migration = running;
+        if (migration == null || activeSocket != socket) {
+            return;
+        }
+        if (!socket.opened) { // Redis notices a refused connection only when it writes
+            finish(migration, cause == CloseCause.TIMED_OUT ? NO_CONNECTION : WRITING);
+        } else if (migration.canRetry && migration.isRetryable()) {
+            migration.canRetry = false;
+            connect(migration);
+        } else {
+            finish(migration, READING);
+        }
+    }
+
+    private void onTimeout() {
+        Migration migration = running;
+        MigrationSocket socket = activeSocket;
+        if (migration == null) {
+            return;
+        }
+        String failure =
+                socket == null || !socket.opened ? NO_CONNECTION : socket.queuedBytes() > 0 ? WRITING : READING;
+        if (socket != null) {
+            drop(socket);
+        }
+        finish(migration, failure);
+    }
+
+    // ---- completion and timeouts
+
+    private void finish(Migration migration, @Nullable String failure) {
+        cancelTimeout();
+        running = null;
+        activeSocket = null;
+        migration.finish(failure);
+        if (engine != null) {
+            engine.pauses().end(Pauses.Purpose.MIGRATE);
+        }
+        scheduleSweep();
+        List<Runnable> next = List.copyOf(idleActions);
+        idleActions.clear();
+        next.forEach(Runnable::run);
+    }
+
+    /** Abandons the migration. Data already sent may still reach the target. */
+    private void abandon() {
+        if (activeSocket != null) {
+            drop(activeSocket);
+        }
+        cancelTimeout();
+        running = null;
+        activeSocket = null;
+    }
+
+    /** Restarts the timeout. */
+    private void startTimeout(Migration migration) {
+        cancelTimeout();
+        lastReplyNs = clock.monotonicNs();
+        deadline = timers.after(migration.options.timeoutMs(), () -> checkTimeout(migration));
+    }
+
+    /**
+     * Checks the timeout. Replies arrive in bulk, so they update {@code lastReplyNs} instead of resetting the timer.
+     */
+    private void checkTimeout(Migration migration) {
+        long idleMs = (clock.monotonicNs() - lastReplyNs) / NANOS_PER_MILLI;
+        long remainingMs = migration.options.timeoutMs() - idleMs;
+        if (remainingMs > 0) {
+            deadline = timers.after(remainingMs, () -> checkTimeout(migration));
+        } else {
+            onTimeout();
+        }
+    }
+
+    private void cancelTimeout() {
+        if (deadline != null) {
+            deadline.cancel();
+            deadline = null;
+        }
+    }
+
+    private void drop(MigrationSocket socket) {
+        sockets.remove(socket.target, socket);
+        socket.close();
+    }
+
+    private void scheduleSweep() {
+        if (sockets.isEmpty()) {
+            payload = null;
+        } else if (!sweeping) {
+            sweeping = true;
+            timers.after(SOCKET_TTL_MS, () -> {
+                sweeping = false;
+                closeIdleSockets();
+                scheduleSweep();
+            });
+        }
+    }
+
+    private void closeIdleSockets() {
+        long nowMs = clock.nowMs();
+        for (Iterator<MigrationSocket> at = sockets.values().iterator(); at.hasNext(); ) {
+            MigrationSocket socket = at.next();
+            if (socket != activeSocket && nowMs - socket.lastUsedMs >= SOCKET_TTL_MS) {
+                at.remove();
+                socket.close();
+            }
+        }
+    }
+
+    /** Resets all connections and fails the current migration, when the node is reset. */
+    void reset() {
+        idleActions.clear();
+        sockets.values().forEach(MigrationSocket::abort);
+        sockets.clear();
+        if (running != null) {
+            finish(running, READING);
+        }
+    }
+
+    boolean isRunning() {
+        return running != null;
+    }
+
+    void close() {
+        cancelTimeout();
+        for (MigrationSocket socket : sockets.values()) {
+            socket.close();
+        }
+        sockets.clear();
+        idleActions.clear();
+        running = null;
+        activeSocket = null;
+    }
+}

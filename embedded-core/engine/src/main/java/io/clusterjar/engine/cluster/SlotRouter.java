@@ -1,0 +1,241 @@
+package io.clusterjar.engine.cluster;
+
+import io.clusterjar.engine.cluster.gossip.ClusterState;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.command.CommandTrait;
+import io.clusterjar.engine.command.KeyFinder;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Command;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Redirects;
+import io.clusterjar.engine.core.Rejection;
+import io.clusterjar.engine.core.Request;
+import io.clusterjar.engine.core.Session;
+import io.clusterjar.engine.core.Transaction;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.util.Bytes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that this node serves a request's keys, and otherwise returns a redirect or error. The checks follow the order
+ * of Redis' {@code getNodeByQuery}.
+ */
+final class SlotRouter implements Redirects {
+    private static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
+    private static final String TRY_AGAIN = "TRYAGAIN Multiple keys request during rehashing of slot";
+    private static final String DOWN = "CLUSTERDOWN The cluster is down";
+    private static final String DOWN_READ_ONLY = "CLUSTERDOWN The cluster is down and only accepts read commands";
+    private static final String UNASSIGNED = "CLUSTERDOWN Hash slot not served";
+    private static final int NO_SLOT = -1;
+
+    private final ClusterAgent agent;
+    private final Engine engine;
+    private final ServerConfig config;
+    private final KeyFinder keys = new KeyFinder();
+
+    // results of scanning one request's keys; valid during one check
+    private int slot;
+    private @Nullable KnownNode owner;
+    private boolean migrating;
+    private boolean importing;
+    private boolean multipleKeys;
+    private int firstKeyOffset;
+    private int firstKeyLength;
+    private byte[] firstKeyBuffer = Bytes.EMPTY;
+    private int missing;
+    private int existing;
+
+    SlotRouter(ClusterAgent agent, Engine engine, ServerConfig config) {
+        this.agent = agent;
+        this.engine = engine;
+        this.config = config;
+    }
+
+    @Override
+    public @Nullable Rejection check(Request request) {
+        Command command = request.command();
+        boolean exec = command.trait() == CommandTrait.EXEC;
+        Transaction transaction = request.session().transaction();
+        if (exec && !transaction.isActive()) {
+            return null;
+        }
+        slot = NO_SLOT;
+        String error = null;
+        boolean shardMessages = false;
+        if (exec) {
+            List<Transaction.Queued> queue = transaction.queue();
+            for (int i = 0; i < queue.size() && error == null; i++) {
+                Command queued = queue.get(i).command();
+                boolean shard = isShardMessage(queued);
+                shardMessages |= shard;
+                error = scanKeys(queued, queue.get(i).args(), shard);
+            }
+        } else {
+            shardMessages = isShardMessage(command);
+            error = scanKeys(command, request.args(), shardMessages);
+        }
+        if (firstKeyBuffer != Bytes.EMPTY) {
+            firstKeyBuffer = Bytes.EMPTY; // do not retain a large buffer
+        }
+        if (error == null && slot != NO_SLOT) {
+            error = route(request, shardMessages);
+        }
+        return error == null ? null : Rejection.redirect(error);
+    }
+
+    private static boolean isShardMessage(Command command) {
+        return command.has(CommandFlag.SHARD_CHANNELS);
+    }
+
+    private @Nullable String scanKeys(Command command, Args args, boolean shard) {
+        if (!command.hasKeys()) {
+            return null;
+        }
+        int count = keys.findEffective(command.spec(), args);
+        ClusterState state = agent.state();
+        for (int i = 0; i < count; i++) {
+            int index = keys.argIndex(i);
+            int offset = args.offset(index);
+            int length = args.length(index);
+            int keySlot = Slots.slotOf(args.buffer(), offset, length);
+            if (slot == NO_SLOT) {
+                if (!selectSlot(state, keySlot)) {
+                    return UNASSIGNED;
+                }
+                if (importing) {
+                    firstKeyBuffer = args.buffer();
+                    firstKeyOffset = offset;
+                    firstKeyLength = length;
+                }
+            } else if (keySlot != slot) {
+                return CROSS_SLOT;
+            } else if (importing && !multipleKeys) {
+                multipleKeys = !isFirstKey(args.buffer(), offset, length);
+            }
+            if ((migrating || importing) && !shard) {
+                countKey(args.buffer(), offset, length);
+            }
+        }
+        return null;
+    }
+
+    private boolean selectSlot(ClusterState state, int keySlot) {
+        KnownNode slotOwner = state.owner(keySlot);
+        if (slotOwner == null) {
+            return false;
+        }
+        slot = keySlot;
+        owner = slotOwner;
+        migrating = slotOwner == state.myself() && state.migratingTo(keySlot) != null;
+        importing = !migrating && state.importingFrom(keySlot) != null;
+        multipleKeys = false;
+        missing = 0;
+        existing = 0;
+        return true;
+    }
+
+    private boolean isFirstKey(byte[] buffer, int offset, int length) {
+        return java.util.Arrays.equals(
+                firstKeyBuffer, firstKeyOffset, firstKeyOffset + firstKeyLength, buffer, offset, offset + length);
+    }
+
+    private void countKey(byte[] buffer, int offset, int length) {
+        KeyEntry entry = engine.database(0).find(buffer, offset, length);
+        if (entry == null || entry.isExpired(engine.nowMs())) {
+            missing++;
+        } else {
+            existing++;
+        }
+    }
+
+    private @Nullable String route(Request request, boolean shard) {
+        Connection client = request.client();
+        Session session = request.session();
+        Command command = request.command();
+        ClusterState state = agent.state();
+        KnownNode myself = state.myself();
+        if (!state.ok() || !agent.isStarted()) {
+            String down = clusterDownError(request, shard);
+            if (down != null) {
+                return down;
+            }
+        }
+        if ((migrating || importing) && command.has(CommandFlag.MOVES_KEYS)) {
+            return null;
+        }
+        if (migrating && missing > 0) {
+            KnownNode target = state.migratingTo(slot);
+            return existing > 0 || target == null ? TRY_AGAIN : redirect("ASK", target, client);
+        }
+        if (importing && (session.asking() || command.has(CommandFlag.ASKING))) {
+            return multipleKeys && missing > 0 ? TRY_AGAIN : null;
+        }
+        KnownNode slotOwner = owner;
+        if (slotOwner == myself || slotOwner == null) {
+            return null;
+        }
+        boolean reads = (session.readOnly() || shard) && !request.hasAny(CommandFlag.WRITE);
+        if (reads && myself.isReplica() && myself.master() == slotOwner) {
+            return null;
+        }
+        return redirect("MOVED", slotOwner, client);
+    }
+
+    private @Nullable String clusterDownError(Request request, boolean shard) {
+        if (shard) {
+            return config.flag(ConfigKey.CLUSTER_ALLOW_PUBSUBSHARD_WHEN_DOWN) ? null : DOWN;
+        }
+        if (!config.flag(ConfigKey.CLUSTER_ALLOW_READS_WHEN_DOWN)) {
+            return DOWN;
+        }
+        // the commands were checked when they were queued
+        boolean exec = request.command().trait() == CommandTrait.EXEC;
+        return !exec && request.hasAny(CommandFlag.WRITE) ? DOWN_READ_ONLY : null;
+    }
+
+    private String redirect(String kind, KnownNode node, Connection client) {
+        AdvertisedAddress address = AdvertisedAddress.of(node, client, config);
+        return kind + " " + slot + " " + address.preferredText() + ":" + address.port();
+    }
+
+    @Override
+    public int connections() {
+        return 2 * (agent.state().nodes().size() - 1);
+    }
+
+    @Override
+    public @Nullable String checkBlocked(Connection client) {
+        ClusterState state = agent.state();
+        if (!state.ok()) {
+            return DOWN;
+        }
+        List<byte[]> keys = engine.blockedClients().keysOf(client);
+        if (keys.isEmpty()) {
+            return null;
+        }
+        slot = Slots.slotOf(keys.get(0));
+        KnownNode slotOwner = state.owner(slot);
+        KnownNode myself = state.myself();
+        if (slotOwner == myself || state.importingFrom(slot) != null) {
+            return null;
+        }
+        if (slotOwner == null) {
+            return UNASSIGNED;
+        }
+        Command last = client.lastCommand();
+        if (client.session().readOnly()
+                && last != null
+                && !last.has(CommandFlag.WRITE)
+                && myself.isReplica()
+                && myself.master() == slotOwner) {
+            return null;
+        }
+        return redirect("MOVED", slotOwner, client);
+    }
+}

@@ -1,0 +1,152 @@
+package io.clusterjar.engine.cluster.election;
+
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.port.time.RandomSource;
+
+/**
+ * The replica's side of an election ({@code clusterHandleSlaveFailover}). After its master fails, the replica waits a
+ * fixed time for the FAIL to propagate, a random time to desynchronise siblings, and one second per sibling with more
+ * data. It then requests votes once, in a new epoch.
+ */
+public final class Candidate {
+    private static final long FIXED_DELAY_MS = 500;
+    private static final int RANDOM_DELAY_MS = 500;
+    private static final long RANK_DELAY_MS = 1000;
+    private static final long NEVER = Long.MIN_VALUE / 4;
+    private static final long MIN_AUTH_TIMEOUT_MS = 2000;
+
+    private final ElectionContext context;
+    private final ElectionActions actions;
+    private final ManualFailover manual;
+    private final ElectionTrace trace;
+    private final RandomSource random;
+    private long startMs = NEVER;
+    private boolean votesRequested;
+    private long epoch;
+    private int rank;
+    private int votes;
+    private String blockedReason = "";
+
+    public Candidate(
+            ElectionContext context,
+            ElectionActions actions,
+            ManualFailover manual,
+            ElectionTrace trace,
+            RandomSource random) {
+        this.context = context;
+        this.actions = actions;
+        this.manual = manual;
+        this.trace = trace;
+        this.random = random;
+    }
+
+    /** Counts a vote from a master that owns slots, unless the voter's current epoch predates the election. */
+    public void onVote(String voter, long voterEpoch) {
+        if (voterEpoch >= epoch) {
+            votes++;
+            trace.onVoteReceived(voter, epoch, votes);
+            actions.scheduleAdvance();
+        }
+    }
+
+    /** Advances the election if possible. Called on every cron tick and after relevant events. */
+    public void advance(long nowMs) {
+        boolean isManual = manual.isReady();
+        if (!isEligible(isManual)) {
+            blockedReason = "";
+            return;
+        }
+        long authTimeoutMs = Math.max(MIN_AUTH_TIMEOUT_MS, context.nodeTimeoutMs() * 2);
+        long ageMs = nowMs - startMs;
+        if (!isManual && isDataTooOld()) {
+            reportBlocked("data is too old");
+            return;
+        }
+        if (ageMs > authTimeoutMs * 2) {
+            schedule(nowMs);
+            return;
+        }
+        if (!votesRequested && !manual.isActive()) {
+            updateRank();
+        }
+        if (nowMs < startMs) {
+            return;
+        }
+        if (ageMs > authTimeoutMs) {
+            reportBlocked("election expired");
+            return;
+        }
+        if (!votesRequested) {
+            requestVotes(isManual);
+        } else if (votes >= (context.has(InjectedBug.NEEDS_NO_MAJORITY) ? 1 : context.quorum())) {
+            trace.onElected(epoch, votes);
+            actions.promote(epoch, nowMs);
+            manual.reset();
+            reset();
+        }
+    }
+
+    private boolean isEligible(boolean isManual) {
+        return context.hasMaster()
+                && (context.masterFailed() || isManual)
+                && (!context.noFailover() || isManual)
+                && context.masterOwnsSlots();
+    }
+
+    private boolean isDataTooOld() {
+        int factor = context.validityFactor();
+        long ageMs = context.dataAgeMs();
+        long timeoutMs = context.nodeTimeoutMs();
+        if (ageMs > timeoutMs) {
+            ageMs -= timeoutMs;
+        }
+        return factor > 0 && ageMs > context.pingPeriodMs() + timeoutMs * factor;
+    }
+
+    private void schedule(long nowMs) {
+        votes = 0;
+        votesRequested = false;
+        if (manual.isActive()) {
+            rank = 0;
+            startMs = nowMs;
+            actions.scheduleAdvance();
+        } else {
+            rank = context.rank();
+            startMs = nowMs + FIXED_DELAY_MS + random.nextInt(RANDOM_DELAY_MS) + rank * RANK_DELAY_MS;
+        }
+        trace.onElectionScheduled(startMs - nowMs, rank, context.offset());
+        actions.pongSiblings(nowMs);
+    }
+
+    /** Extends the delay if this replica's rank has worsened since the election was scheduled. */
+    private void updateRank() {
+        int newRank = context.rank();
+        if (newRank > rank) {
+            startMs += (newRank - rank) * RANK_DELAY_MS;
+            rank = newRank;
+        }
+    }
+
+    private void requestVotes(boolean isManual) {
+        epoch = actions.nextEpoch();
+        votesRequested = true;
+        blockedReason = "";
+        trace.onElectionStarted(epoch, rank, context.offset());
+        actions.saveConfig();
+        actions.requestVotes(isManual);
+    }
+
+    /** Discards the votes. A winner that is demoted immediately could otherwise reuse them against its new master. */
+    private void reset() {
+        startMs = NEVER;
+        votesRequested = false;
+        votes = 0;
+    }
+
+    private void reportBlocked(String reason) {
+        if (!blockedReason.equals(reason)) {
+            blockedReason = reason;
+            trace.onElectionBlocked(reason);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.clusterjar.engine.cluster.election;
+
+import io.clusterjar.engine.config.InjectedBug;
+
+/** The state and configuration that an election reads. */
+public interface ElectionContext {
+    boolean isMaster();
+
+    boolean ownsSlots();
+
+    /** Returns true if this node is a replica of a known master. */
+    boolean hasMaster();
+
+    boolean masterFailed();
+
+    boolean masterOwnsSlots();
+
+    /** Returns the size of a majority of the masters that own slots. */
+    int quorum();
+
+    /** Returns the number of siblings that may fail over and have a greater offset. */
+    int rank();
+
+    long offset();
+
+    /** Returns the time since the last interaction with the master. */
+    long dataAgeMs();
+
+    long currentEpoch();
+
+    long lastVoteEpoch();
+
+    /** Returns the config epoch of the slot's owner, or -1 if the slot is unclaimed. */
+    long epochOfSlot(int slot);
+
+    /** {@code cluster-node-timeout} in milliseconds. */
+    long nodeTimeoutMs();
+
+    /** {@code cluster-replica-validity-factor}; 0 is no limit. */
+    int validityFactor();
+
+    /** {@code repl-ping-replica-period} in milliseconds. */
+    long pingPeriodMs();
+
+    /** {@code cluster-replica-no-failover}. */
+    boolean noFailover();
+
+    /** Returns true if a test has injected this bug. */
+    default boolean has(InjectedBug bug) {
+        return false;
+    }
+}

@@ -1,0 +1,23 @@
+package io.clusterjar.engine.cluster.election;
+
+import java.util.function.IntPredicate;
+
+/**
+ * A replica's vote request, combined with the voter's view of that replica's master.
+ *
+ * @param replica true if the voter knows the candidate as a replica of a known master
+ * @param masterVotedMs the time of the voter's last vote for a replica of that master
+ * @param currentEpoch the epoch of the election
+ * @param configEpoch the config epoch of the claimed slots
+ * @param claims tests whether the candidate claims a slot
+ * @param force true if the master need not be marked as FAIL
+ */
+public record VoteRequest(
+        String candidate,
+        boolean replica,
+        boolean masterFailed,
+        long masterVotedMs,
+        long currentEpoch,
+        long configEpoch,
+        IntPredicate claims,
+        boolean force) {}

@@ -1,0 +1,74 @@
+package io.clusterjar.engine.cluster.gossip;
+
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.slot.Slots;
+
+/** Computes {@code cluster_state} from slot coverage and the reachable masters ({@code clusterUpdateState}). */
+final class ClusterHealth {
+    static final long WRITABLE_DELAY_MS = 2000;
+    private static final long MIN_REJOIN_DELAY_MS = 500;
+    private static final long MAX_REJOIN_DELAY_MS = 5000;
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    private final ClusterState state;
+    private final GossipSettings settings;
+    private final MembershipTrace trace;
+    private long firstCallMs = NEVER;
+    private long minorityMs = NEVER;
+
+    ClusterHealth(ClusterState state, GossipSettings settings, MembershipTrace trace) {
+        this.state = state;
+        this.settings = settings;
+        this.trace = trace;
+    }
+
+    /** Lets a master become writable without the usual delay after start-up. */
+    void skipStartDelay() {
+        firstCallMs = NEVER + 1;
+    }
+
+    void update(long nowMs) {
+        if (firstCallMs == NEVER) {
+            firstCallMs = nowMs;
+        }
+        boolean master = state.myself().isMaster();
+        if (master && !state.ok && nowMs - firstCallMs < WRITABLE_DELAY_MS) {
+            return; // a restarted master must first have time to learn of a failover
+        }
+        boolean ok = !settings.requireFullCoverage() || allSlotsCovered();
+        int size = 0;
+        int reachable = 0;
+        for (KnownNode node : state.nodes()) {
+            if (node.isMaster() && node.slots().count() > 0) {
+                size++;
+                if (!node.hasFlag(NodeFlag.FAIL | NodeFlag.PFAIL)) {
+                    reachable++;
+                }
+            }
+        }
+        state.size = size;
+        if (reachable < size / 2 + 1 && !settings.has(InjectedBug.SERVES_IN_A_MINORITY)) {
+            ok = false;
+            minorityMs = nowMs;
+        }
+        if (ok == state.ok) {
+            return;
+        }
+        long delayMs = Math.max(MIN_REJOIN_DELAY_MS, Math.min(settings.nodeTimeoutMs(), MAX_REJOIN_DELAY_MS));
+        if (ok && master && nowMs - minorityMs < delayMs) {
+            return; // after a partition heals, a newer configuration may still arrive
+        }
+        state.ok = ok;
+        trace.onState(ok);
+    }
+
+    private boolean allSlotsCovered() {
+        int count = 0;
+        for (KnownNode node : state.nodes()) {
+            if (!node.isFailed()) {
+                count += node.slots().count();
+            }
+        }
+        return count == Slots.COUNT;
+    }
+}

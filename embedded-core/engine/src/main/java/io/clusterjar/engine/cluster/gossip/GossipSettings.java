@@ -1,0 +1,53 @@
+package io.clusterjar.engine.cluster.gossip;
+
+import io.clusterjar.engine.config.InjectedBug;
+
+/** The configuration that {@link Membership} reads. Values may change at any time. */
+public interface GossipSettings {
+    /** {@code cluster-node-timeout} in milliseconds. */
+    long nodeTimeoutMs();
+
+    /** {@code cluster-require-full-coverage}. */
+    boolean requireFullCoverage();
+
+    /** {@code cluster-allow-replica-migration}. */
+    boolean allowReplicaMigration();
+
+    /** {@code cluster-migration-barrier}. */
+    int migrationBarrier();
+
+    /** {@code cluster-replica-no-failover}. */
+    boolean replicaNoFailover();
+
+    /** {@code cluster-link-sendbuf-limit} in bytes; 0 is no limit. */
+    long linkSendBufferLimitBytes();
+
+    /** {@code cluster-announce-ip}, or empty. */
+    String announcedIp();
+
+    /** {@code tls-cluster}, which makes the TLS port the primary port in packets. */
+    default boolean tlsCluster() {
+        return false;
+    }
+
+    /** The announced plaintext client port, or 0. */
+    int announcedPort();
+
+    /** The announced TLS client port, or 0. */
+    default int announcedTlsPort() {
+        return 0;
+    }
+
+    int announcedBusPort();
+
+    /** {@code cluster-announce-hostname}, or empty. */
+    String announcedHostname();
+
+    /** {@code cluster-announce-human-nodename}, or empty. */
+    String announcedNodename();
+
+    /** Returns true if a test has injected this bug. */
+    default boolean has(InjectedBug bug) {
+        return false;
+    }
+}

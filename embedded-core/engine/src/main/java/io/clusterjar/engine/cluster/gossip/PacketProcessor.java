@@ -1,0 +1,419 @@
+package io.clusterjar.engine.cluster.gossip;
+
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.port.time.RandomSource;
+import org.jspecify.annotations.Nullable;
+
+/** Processes received bus packets ({@code clusterProcessPacket}). */
+final class PacketProcessor {
+    private static final long FUTURE_TOLERANCE_MS = 500;
+
+    private final Membership membership;
+    private final ClusterState state;
+    private final GossipSettings settings;
+    private final GossipActions actions;
+    private final MembershipTrace trace;
+    private final RandomSource random;
+    private final BusSender sender;
+    private final SlotClaims slots;
+    private final BusCounters counters;
+
+    PacketProcessor(
+            Membership membership,
+            ClusterState state,
+            GossipSettings settings,
+            GossipActions actions,
+            MembershipTrace trace,
+            RandomSource random,
+            BusSender sender,
+            SlotClaims slots,
+            BusCounters counters) {
+        this.membership = membership;
+        this.state = state;
+        this.settings = settings;
+        this.actions = actions;
+        this.trace = trace;
+        this.random = random;
+        this.sender = sender;
+        this.slots = slots;
+        this.counters = counters;
+    }
+
+    void handle(BusLink link, byte[] bytes, int offset, int length, long nowMs) {
+        counters.countReceived(BusCodec.typeOf(bytes, offset));
+        BusPacket packet = BusCodec.decodeInPlace(bytes, offset, length, settings.tlsCluster(), link.node());
+        if (packet == null || !isValid(packet, link.node())) {
+            return;
+        }
+        KnownNode from = senderOf(link, packet);
+        if (from != null) {
+            if ((packet.messageFlags & BusPacket.EXT_DATA) != 0) {
+                from.markExtensionsSupported();
+            }
+            from.onDataReceived(nowMs);
+            if (!from.inHandshake()) {
+                readHeader(from, packet);
+            }
+        }
+        if (packet.type.isPing()) {
+            handlePing(link, packet, bytes, from, nowMs);
+        } else if (from != null) {
+            handleOther(packet, from, link, nowMs);
+        }
+    }
+
+    /**
+     * Returns true if the IDs and address are safe to persist. A corrupt {@code nodes.conf} would prevent a restart.
+     */
+    private static boolean isValid(BusPacket packet, @Nullable KnownNode expected) {
+        return (expected != null && packet.sender.equals(expected.id()) || NodeIds.isValid(packet.sender))
+                && (packet.master.isEmpty() || NodeIds.isValid(packet.master))
+                && NodeIds.isSafeText(packet.ip);
+    }
+
+    private @Nullable KnownNode senderOf(BusLink link, BusPacket packet) {
+        KnownNode linkNode = link.node();
+        if (linkNode != null && !linkNode.inHandshake()) {
+            return linkNode;
+        }
+        KnownNode from = state.lookup(packet.sender);
+        if (from != null && linkNode == null) {
+            link.attachSender(from);
+        }
+        return from;
+    }
+
+    private void readHeader(KnownNode from, BusPacket packet) {
+        if (packet.currentEpoch > state.currentEpoch || settings.has(InjectedBug.ACCEPTS_STALE_EPOCH)) {
+            state.currentEpoch = packet.currentEpoch;
+        }
+        if (packet.configEpoch > from.configEpoch()) {
+            from.configEpoch(packet.configEpoch);
+            state.defer(ClusterTodo.SAVE | ClusterTodo.FSYNC);
+        }
+        from.offset(packet.offset);
+        if (state.myself().master() == from && (packet.messageFlags & BusPacket.PAUSED) != 0) {
+            actions.onPausedMasterOffset(packet.offset);
+        }
+    }
+
+    // ---- ping, pong, meet
+
+    private void handlePing(BusLink link, BusPacket packet, byte[] bytes, @Nullable KnownNode from, long nowMs) {
+        if (packet.type != BusType.PONG) {
+            replyToPing(link, packet, bytes, from, nowMs);
+            if (link.closed()) {
+                return;
+            }
+        }
+        if (!link.inbound() && !checkIdentity(link, packet, from)) {
+            return;
+        }
+        if (from != null) {
+            from.setNoFailover((packet.flags & NodeFlag.NOFAILOVER) != 0);
+            if (packet.type == BusType.PING && !from.inHandshake()) {
+                updateAddress(from, link, packet);
+            }
+        }
+        KnownNode linkNode = link.node();
+        if (!link.inbound() && packet.type == BusType.PONG && linkNode != null) {
+            linkNode.onPong(nowMs);
+            clearFailure(linkNode, nowMs);
+        }
+        if (from == null) {
+            return;
+        }
+        readRole(from, packet);
+        readSlots(from, packet);
+        resolveEpochCollision(from, packet);
+        readGossip(packet, bytes, from, nowMs);
+        readExtensions(packet, from, nowMs);
+    }
+
+    private void replyToPing(BusLink link, BusPacket packet, byte[] bytes, @Nullable KnownNode from, long nowMs) {
+        KnownNode myself = state.myself();
+        if ((packet.type == BusType.MEET || myself.ip().isEmpty())
+                && settings.announcedIp().isEmpty()
+                && !link.localIp().equals(myself.ip())) {
+            myself.ip(link.localIp());
+            trace.log("IP address for this node updated to " + myself.ip());
+            state.defer(ClusterTodo.SAVE);
+        }
+        if (from == null && packet.type == BusType.MEET) {
+            KnownNode node = state.create(NodeIds.random(random), NodeIds.random(random), NodeFlag.HANDSHAKE, nowMs);
+            String ip = packet.ip.isEmpty() ? link.peerIp() : packet.ip;
+            node.updateAddress(ip, packet.port, packet.tlsPort, packet.busPort);
+            state.defer(ClusterTodo.SAVE);
+            readGossip(packet, bytes, link.node(), nowMs);
+        }
+        sender.sendPing(link, BusType.PONG, nowMs);
+    }
+
+    /** Completes a handshake on an outbound link, or checks the sender's ID. Returns false to discard the packet. */
+    private boolean checkIdentity(BusLink link, BusPacket packet, @Nullable KnownNode from) {
+        KnownNode linkNode = link.node();
+        if (linkNode == null) {
+            return false;
+        }
+        if (linkNode.inHandshake()) {
+            if (from != null) {
+                updateAddress(from, link, packet);
+                state.remove(linkNode);
+                return false;
+            }
+            state.rename(linkNode, packet.sender);
+            trace.log("Handshake with node " + linkNode.id() + " completed.");
+            linkNode.completeHandshake(packet.flags & (NodeFlag.MASTER | NodeFlag.REPLICA));
+            if ((packet.messageFlags & BusPacket.EXT_DATA) != 0) {
+                linkNode.markExtensionsSupported();
+            }
+            state.defer(ClusterTodo.SAVE);
+        } else if (!linkNode.id().equals(packet.sender)) {
+            linkNode.clearAddress();
+            link.close();
+            state.defer(ClusterTodo.SAVE);
+            return false;
+        }
+        return true;
+    }
+
+    private void updateAddress(KnownNode node, BusLink link, BusPacket packet) {
+        if (link == node.link()) {
+            return;
+        }
+        String ip = packet.ip.isEmpty() ? link.peerIp() : packet.ip;
+        if (node.port() == packet.port
+                && node.busPort() == packet.busPort
+                && node.tlsPort() == packet.tlsPort
+                && node.ip().equals(ip)) {
+            return;
+        }
+        node.updateAddress(ip, packet.port, packet.tlsPort, packet.busPort);
+        trace.log("Address updated for node " + node.id() + ", now " + ip + ":" + node.port());
+        if (state.myself().master() == node) {
+            actions.replicate(node);
+        }
+        state.defer(ClusterTodo.SAVE | ClusterTodo.STATE);
+    }
+
+    private void clearFailure(KnownNode node, long nowMs) {
+        if (node.hasFlag(NodeFlag.PFAIL)) {
+            node.clearPfail();
+            state.defer(ClusterTodo.SAVE | ClusterTodo.STATE);
+            trace.onRecovered(node);
+        } else if (node.isFailed()) {
+            boolean undoTimeElapsed = nowMs - node.failMs() > settings.nodeTimeoutMs() * 2;
+            if (node.isReplica() || node.slots().count() == 0 || undoTimeElapsed) {
+                node.clearFail();
+                state.defer(ClusterTodo.SAVE | ClusterTodo.STATE);
+                trace.onRecovered(node);
+                trace.log("Clear FAIL state for node " + node.id() + " (" + node.nodename() + "):"
+                        + recoveryReason(node));
+            }
+        }
+    }
+
+    private static String recoveryReason(KnownNode node) {
+        if (node.isReplica()) {
+            return "replica is reachable again.";
+        }
+        return node.slots().count() == 0
+                ? "master without slots is reachable again."
+                : " is reachable again and nobody is serving its slots after some time.";
+    }
+
+    private void readRole(KnownNode from, BusPacket packet) {
+        if (packet.master.isEmpty()) {
+            state.makeMaster(from);
+            return;
+        }
+        KnownNode known = from.master();
+        KnownNode master = known != null && known.id().equals(packet.master) ? known : state.lookup(packet.master);
+        if (from.isMaster()) {
+            state.unassignSlots(from);
+            from.becomeReplica();
+            state.defer(ClusterTodo.SAVE | ClusterTodo.STATE);
+        }
+        if (master != null && from.master() != master) {
+            if (from.master() != null) {
+                from.master().removeReplica(from);
+            }
+            master.addReplica(from);
+            state.shardId(from, master.shardId());
+            state.defer(ClusterTodo.SAVE);
+        }
+    }
+
+    private void readSlots(KnownNode from, BusPacket packet) {
+        KnownNode owner = from.isMaster() ? from : from.master();
+        if (owner == null || owner.slots().equals(packet.slots)) {
+            return;
+        }
+        if (from.isMaster()) {
+            slots.claim(from, packet.configEpoch, packet.slots);
+        }
+        for (int slot = packet.slots.next(0); slot >= 0; slot = packet.slots.next(slot + 1)) {
+            KnownNode current = state.owner(slot);
+            if (current == null || current == from || state.isUnclaimed(slot)) {
+                continue;
+            }
+            if (current.configEpoch() > packet.configEpoch) {
+                if (from.link() != null && !settings.has(InjectedBug.SENDS_NO_UPDATE)) {
+                    sender.sendUpdate(from.link(), current);
+                }
+                break;
+            }
+        }
+    }
+
+    private void resolveEpochCollision(KnownNode from, BusPacket packet) {
+        KnownNode myself = state.myself();
+        if (!myself.isMaster()
+                || !from.isMaster()
+                || packet.configEpoch != myself.configEpoch()
+                || from.configEpoch() != myself.configEpoch()
+                || from.id().compareTo(myself.id()) <= 0) {
+            return;
+        }
+        state.bumpEpoch();
+        actions.saveConfig(true);
+        trace.log("WARNING: configEpoch collision with node " + from.id() + ". configEpoch set to "
+                + myself.configEpoch());
+    }
+
+    private void readGossip(BusPacket packet, byte[] bytes, @Nullable KnownNode from, long nowMs) {
+        int at = packet.gossipOffset;
+        @Nullable KnownNode[] found = state.lookupAll(bytes, at, packet.gossipCount);
+        for (int i = 0; i < packet.gossipCount; i++, at += BusCodec.GOSSIP_BYTES) {
+            KnownNode node = found[i];
+            if (node != null) {
+                applyGossip(node, packet, bytes, at, from, nowMs);
+            } else if (from != null) {
+                addGossipedNode(BusCodec.gossipAt(bytes, at, packet.tls), nowMs);
+            }
+        }
+    }
+
+    private void addGossipedNode(GossipEntry entry, long nowMs) {
+        if ((entry.flags() & NodeFlag.NOADDR) == 0
+                && NodeIds.isValid(entry.id())
+                && NodeIds.isSafeText(entry.ip())
+                && state.lookup(entry.id()) == null // an earlier entry of this packet may have added it
+                && !state.blacklist().contains(entry.id(), nowMs)) {
+            int flags = entry.flags() & ~(NodeFlag.MYSELF | NodeFlag.EXTENSIONS);
+            KnownNode added = state.create(entry.id(), NodeIds.random(random), flags, nowMs);
+            added.updateAddress(entry.ip(), entry.port(), entry.tlsPort(), entry.busPort());
+        }
+    }
+
+    private void applyGossip(
+            KnownNode node, BusPacket packet, byte[] bytes, int at, @Nullable KnownNode from, long nowMs) {
+        int flags = BusCodec.gossipFlags(bytes, at);
+        boolean failing = (flags & (NodeFlag.FAIL | NodeFlag.PFAIL)) != 0;
+        if (from != null && from.isMaster() && !node.isMyself()) {
+            if (failing) {
+                if (node.addFailureReport(from, nowMs)) {
+                    trace.onFailureReport(from, node, true);
+                }
+                membership.markFailedIfQuorum(node, nowMs);
+            } else if (node.removeFailureReport(from)) {
+                trace.onFailureReport(from, node, false);
+            }
+        }
+        if (!failing && node.pingSentMs() == 0 && node.countFailureReports(nowMs, settings.nodeTimeoutMs() * 2) == 0) {
+            long pongMs = BusCodec.gossipPongS(bytes, at) * 1000;
+            if (pongMs <= nowMs + FUTURE_TOLERANCE_MS) {
+                node.onGossipedPong(pongMs);
+            }
+        }
+        if (node.hasFlag(NodeFlag.FAIL | NodeFlag.PFAIL) && !failing && (flags & NodeFlag.NOADDR) == 0) {
+            updateAddressFromGossip(node, BusCodec.gossipAt(bytes, at, packet.tls));
+        }
+    }
+
+    /** Updates the address of an unreachable node from a peer that can reach it. */
+    private static void updateAddressFromGossip(KnownNode node, GossipEntry entry) {
+        if (!NodeIds.isSafeText(entry.ip())) {
+            return;
+        }
+        if (!node.ip().equalsIgnoreCase(entry.ip())
+                || node.port() != entry.port()
+                || node.tlsPort() != entry.tlsPort()
+                || node.busPort() != entry.busPort()) {
+            node.updateAddress(entry.ip(), entry.port(), entry.tlsPort(), entry.busPort());
+        }
+    }
+
+    private void readExtensions(BusPacket packet, KnownNode from, long nowMs) {
+        KnownNode myself = state.myself();
+        for (BusPacket.Forgotten entry : packet.forgotten) {
+            KnownNode node = state.lookup(entry.id());
+            if (node != null && node != myself && myself.master() != node && node != from) {
+                state.blacklist().add(entry.id(), nowMs, entry.ttlS() * 1000);
+                state.remove(node);
+                state.defer(ClusterTodo.STATE | ClusterTodo.SAVE);
+            }
+        }
+        if (from.setNames(safeName(packet.hostname), safeName(packet.nodename))) {
+            state.defer(ClusterTodo.SAVE);
+        }
+        if (packet.shardId != null) {
+            if (packet.shardId.equals(from.shardId()) || NodeIds.isValid(packet.shardId)) {
+                state.shardId(from, packet.shardId);
+            }
+        } else if (from.master() != null) {
+            state.shardId(from, from.master().shardId());
+        }
+    }
+
+    private static String safeName(@Nullable String name) {
+        return name != null && NodeIds.isSafeText(name) ? name : "";
+    }
+
+    // ---- all other packets
+
+    private void handleOther(BusPacket packet, KnownNode from, BusLink link, long nowMs) {
+        switch (packet.type) {
+            case FAIL -> handleFail(from, state.lookup(packet.subject), nowMs);
+            case PUBLISH, PUBLISHSHARD ->
+                actions.deliver(packet.channel, packet.message, packet.type == BusType.PUBLISHSHARD);
+            case AUTH_REQUEST -> actions.onVoteRequest(from, packet, nowMs);
+            case AUTH_ACK -> {
+                if (from.isMaster() && from.slots().count() > 0) {
+                    actions.onVote(from, packet.currentEpoch);
+                }
+            }
+            case MFSTART -> {
+                if (from.master() == state.myself()) {
+                    actions.onManualFailoverStart(from, nowMs);
+                    sender.sendPing(link, BusType.PING, nowMs);
+                }
+            }
+            case UPDATE -> handleUpdate(packet);
+            case MODULE, PING, PONG, MEET -> {}
+        }
+    }
+
+    private void handleFail(KnownNode from, @Nullable KnownNode node, long nowMs) {
+        if (node != null && !node.hasFlag(NodeFlag.FAIL | NodeFlag.MYSELF)) {
+            node.markFail(nowMs);
+            state.defer(ClusterTodo.SAVE | ClusterTodo.STATE);
+            trace.onFailed(node, false);
+            trace.log("FAIL message received from " + from.id() + " (" + from.nodename() + ") about " + node.id() + " ("
+                    + node.nodename() + ")");
+        }
+    }
+
+    private void handleUpdate(BusPacket packet) {
+        KnownNode node = state.lookup(packet.subject);
+        if (node == null || node.configEpoch() >= packet.subjectEpoch) {
+            return;
+        }
+        if (node.isReplica()) {
+            state.makeMaster(node);
+        }
+        node.configEpoch(packet.subjectEpoch);
+        state.defer(ClusterTodo.SAVE | ClusterTodo.FSYNC);
+        slots.claim(node, packet.subjectEpoch, packet.subjectSlots);
+    }
+}

@@ -1,0 +1,133 @@
+package io.clusterjar.engine.command.hash;
+
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.MemoryBudget;
+import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.HashValue;
+import io.clusterjar.engine.store.HashValue.Field;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code HRANDFIELD}. */
+final class HashRandom {
+    private static final String OUT_OF_RANGE = "ERR value is out of range";
+    /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
+    private static final long MAX_SAMPLES = 1L << 24;
+    /** If at least 1/3 of the fields is requested, they are selected in one pass over the hash. */
+    private static final int SAMPLING_RATIO = 3;
+
+    private HashRandom() {}
+
+    static CallOutcome hrandField(Call call) {
+        Args args = call.args();
+        if (args.count() >= 3) {
+            return hrandFieldCount(call);
+        }
+        HashValue hash = call.read(1, HashValue.class);
+        return hash == null
+                ? call.reply().nullBulk()
+                : call.reply().bulk(hash.random(call.random()).name());
+    }
+
+    private static CallOutcome hrandFieldCount(Call call) {
+        Args args = call.args();
+        long count = NumericArgs.parseLong(args, 2);
+        if (count == Long.MIN_VALUE) {
+            throw new CommandError(
+                    "ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807");
+        }
+        boolean withValues = args.count() > 3;
+        if (args.count() > 4 || (withValues && !args.is(3, "withvalues"))) {
+            throw CommandError.syntax();
+        }
+        if (withValues && (count < -Long.MAX_VALUE / 2 || count > Long.MAX_VALUE / 2)) {
+            throw new CommandError(OUT_OF_RANGE);
+        }
+        HashValue hash = call.read(1, HashValue.class);
+        if (hash == null || count == 0) {
+            return call.reply().array(0);
+        }
+        return count < 0
+                ? replyRepeating(call, hash, -count, withValues)
+                : reply(call.reply(), distinct(call, hash, count), withValues);
+    }
+
+    private static CallOutcome replyRepeating(Call call, HashValue hash, long count, boolean withValues) {
+        if (count > MAX_SAMPLES) {
+            throw new CommandError(OUT_OF_RANGE);
+        }
+        Reply reply = call.reply();
+        writeHeader(reply, count, withValues);
+        for (long remaining = count; remaining > 0; remaining--) {
+            writeField(reply, hash.random(call.random()), withValues);
+        }
+        return reply.done();
+    }
+
+    private static CallOutcome reply(Reply reply, Collection<Field> fields, boolean withValues) {
+        writeHeader(reply, fields.size(), withValues);
+        for (Field field : fields) {
+            writeField(reply, field, withValues);
+        }
+        return reply.done();
+    }
+
+    private static void writeHeader(Reply reply, long count, boolean withValues) {
+        boolean flat = withValues && reply.out().version() == 2;
+        reply.array(flat ? count * 2 : count);
+    }
+
+    private static void writeField(Reply reply, Field field, boolean withValues) {
+        if (withValues && reply.out().version() > 2) {
+            reply.array(2);
+        }
+        reply.bulk(field.name());
+        if (withValues) {
+            reply.bulk(
+                    field.value().buffer(),
+                    field.value().offset(),
+                    field.value().length());
+        }
+    }
+
+    /**
+     * Returns up to {@code count} distinct fields: in random order for a small sample of a hash table, otherwise in
+     * iteration order.
+     */
+    private static Collection<Field> distinct(Call call, HashValue hash, long count) {
+        RandomSource random = call.random();
+        MemoryBudget budget = MemoryBudget.forReply(call, null);
+        if (hash.listpack() == null && count < hash.size() / SAMPLING_RATIO) {
+            Map<ByteBuffer, Field> sampled = new LinkedHashMap<>();
+            while (sampled.size() < count) {
+                Field field = hash.random(random);
+                if (sampled.put(ByteBuffer.wrap(field.name()), field) == null) {
+                    budget.add(field.name().length);
+                }
+            }
+            return sampled.values();
+        }
+        List<Field> selected = new ArrayList<>();
+        // Fields not yet visited, and fields still to select.
+        long[] remaining = {hash.size(), Math.min(count, hash.size())};
+        hash.forEachSliceWhile((field, value) -> {
+            if (remaining[0] <= remaining[1] || random.nextInt((int) remaining[0]) < remaining[1]) {
+                budget.add(field.length());
+                selected.add(new Field(field.toBytes(), value));
+                remaining[1]--;
+            }
+            remaining[0]--;
+            return remaining[1] > 0;
+        });
+        return selected;
+    }
+}

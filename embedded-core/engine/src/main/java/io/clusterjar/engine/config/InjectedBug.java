@@ -1,0 +1,42 @@
+package io.clusterjar.engine.config;
+
+/**
+ * Deliberate bugs that prove the invariants and checkers can fail. Only this project's own tests can inject them; no
+ * configuration parameter does.
+ */
+public enum InjectedBug {
+    /** A master grants every vote request in an epoch. */
+    VOTES_TWICE,
+    /** A master does not persist its vote in {@code nodes.conf}. */
+    DOES_NOT_PERSIST_VOTE,
+    /** A single vote wins an election. */
+    NEEDS_NO_MAJORITY,
+    /** No {@code UPDATE} is sent to a node that claims slots with a stale epoch. */
+    SENDS_NO_UPDATE,
+    /** A partial resync starts one byte too early. */
+    SENDS_A_BYTE_TWICE,
+    /** A master keeps serving in a minority partition. */
+    SERVES_IN_A_MINORITY,
+    /** A replica expires keys itself. */
+    EXPIRES_ON_REPLICAS,
+    /** A replaced master keeps its slots. */
+    KEEPS_ITS_SLOTS,
+    /** A replica starts its election without the rank delay that favours replicas with more data. */
+    IGNORES_ITS_RANK,
+    /** A write is acknowledged before it is sent to the replicas. */
+    FEEDS_REPLICAS_LATE,
+    /** A promoted replica claims its slots with the old master's epoch. */
+    KEEPS_THE_OLD_EPOCH,
+    /** A node adopts the most recently received epoch, even if it is older. */
+    ACCEPTS_STALE_EPOCH,
+    /** A sentinel grants every vote request in an epoch. */
+    SENTINEL_VOTES_TWICE,
+    /** A sentinel does not persist the epoch of its vote. */
+    SENTINEL_DOES_NOT_PERSIST_VOTE,
+    /** A sentinel leads a failover with only its own vote. */
+    SENTINEL_NEEDS_NO_MAJORITY,
+    /** A sentinel adopts the master from every hello message, regardless of the configuration epoch. */
+    SENTINEL_ACCEPTS_STALE_HELLO,
+    /** A sentinel does not demote a replaced master when it returns. */
+    SENTINEL_DOES_NOT_DEMOTE
+}

@@ -1,0 +1,113 @@
+package io.clusterjar.engine.config;
+
+import java.util.EnumMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters that a node does not implement, with reasons. Those that request a missing feature are rejected unless
+ * they have the default value. Those that only concern how {@code redis-server} is built or hosted are ignored. All
+ * other parameters take effect.
+ */
+final class UnsupportedParameters {
+    private static final String PROCESS = "the application manages the process of an embedded node";
+    private static final String LOG = "embedded nodes log to java.lang.System.Logger";
+    private static final String SPEED = "performance tuning for redis-server";
+    private static final String DEFRAG = "applies to activedefrag, which is not supported";
+
+    private static final Map<ConfigKey, String> REJECTED = new EnumMap<>(ConfigKey.class);
+
+    private static final Map<ConfigKey, String> IGNORED = new EnumMap<>(ConfigKey.class);
+
+    static {
+        reject(
+                "embedded nodes listen on TCP ports only; clusterjar-server supports Unix sockets",
+                ConfigKey.UNIXSOCKET);
+        reject("outgoing connections use the listening address", ConfigKey.BIND_SOURCE_ADDR);
+        reject("socket marks are not supported", ConfigKey.SOCKET_MARK_ID);
+        reject(PROCESS, ConfigKey.DAEMONIZE, ConfigKey.PIDFILE);
+        reject("use directory(..) on the builder", ConfigKey.DIR);
+        reject("use replicas(..) on the builder, or the REPLICAOF command", ConfigKey.REPLICAOF);
+        reject("the ping interval is not configurable", ConfigKey.CLUSTER_PING_INTERVAL);
+        reject(LOG, ConfigKey.LOGFILE, ConfigKey.SYSLOG_ENABLED);
+        reject("Invalid locale name", ConfigKey.LOCALE_COLLATE);
+        reject(
+                "Active defragmentation cannot be enabled: it requires a Redis server compiled with a modified "
+                        + "Jemalloc like the one shipped by default with the Redis source distribution",
+                ConfigKey.ACTIVEDEFRAG);
+
+        ignore("the JVM uses its own Diffie-Hellman groups", ConfigKey.TLS_DH_PARAMS_FILE);
+        ignore(
+                DEFRAG,
+                ConfigKey.ACTIVE_DEFRAG_IGNORE_BYTES,
+                ConfigKey.ACTIVE_DEFRAG_THRESHOLD_LOWER,
+                ConfigKey.ACTIVE_DEFRAG_THRESHOLD_UPPER,
+                ConfigKey.ACTIVE_DEFRAG_CYCLE_MIN,
+                ConfigKey.ACTIVE_DEFRAG_CYCLE_MAX,
+                ConfigKey.ACTIVE_DEFRAG_MAX_SCAN_FIELDS);
+        ignore(
+                SPEED,
+                ConfigKey.IO_THREADS,
+                ConfigKey.IO_THREADS_DO_READS,
+                ConfigKey.TCP_BACKLOG,
+                ConfigKey.REPL_DISABLE_TCP_NODELAY,
+                ConfigKey.REPLICA_LAZY_FLUSH,
+                ConfigKey.ACTIVEREHASHING,
+                ConfigKey.JEMALLOC_BG_THREAD,
+                ConfigKey.DYNAMIC_HZ,
+                ConfigKey.ACTIVE_EXPIRE_EFFORT,
+                ConfigKey.LIST_COMPRESS_DEPTH,
+                ConfigKey.SERVER_CPULIST,
+                ConfigKey.BIO_CPULIST,
+                ConfigKey.AOF_REWRITE_CPULIST,
+                ConfigKey.BGSAVE_CPULIST,
+                ConfigKey.DISABLE_THP);
+        ignore(
+                PROCESS,
+                ConfigKey.SUPERVISED,
+                ConfigKey.SET_PROC_TITLE,
+                ConfigKey.PROC_TITLE_TEMPLATE,
+                ConfigKey.ALWAYS_SHOW_LOGO,
+                ConfigKey.OOM_SCORE_ADJ,
+                ConfigKey.OOM_SCORE_ADJ_VALUES,
+                ConfigKey.SHUTDOWN_ON_SIGINT,
+                ConfigKey.USE_EXIT_ON_PANIC,
+                ConfigKey.WATCHDOG_PERIOD);
+        ignore("applies to unixsocket, which embedded nodes do not support", ConfigKey.UNIXSOCKETPERM);
+        ignore(
+                LOG,
+                ConfigKey.LOGLEVEL,
+                ConfigKey.SYSLOG_IDENT,
+                ConfigKey.SYSLOG_FACILITY,
+                ConfigKey.CRASH_LOG_ENABLED,
+                ConfigKey.CRASH_MEMCHECK_ENABLED,
+                ConfigKey.IGNORE_WARNINGS);
+        ignore("a node that is loading always replies to clients", ConfigKey.LOADING_PROCESS_EVENTS_INTERVAL_BYTES);
+        ignore("every payload is always validated", ConfigKey.SANITIZE_DUMP_PAYLOAD);
+        ignore("a replica never keeps the RDB file of a full synchronisation", ConfigKey.RDB_DEL_SYNC_FILES);
+    }
+
+    private UnsupportedParameters() {}
+
+    private static void reject(String reason, ConfigKey... keys) {
+        for (ConfigKey key : keys) {
+            REJECTED.put(key, reason);
+        }
+    }
+
+    private static void ignore(String reason, ConfigKey... keys) {
+        for (ConfigKey key : keys) {
+            IGNORED.put(key, reason);
+        }
+    }
+
+    /** Returns the reason why non-default values of {@code key} are rejected, or null. */
+    static @Nullable String rejectionReason(ConfigKey key) {
+        return REJECTED.get(key);
+    }
+
+    /** Returns the reason why {@code key} is accepted but ignored, or null. */
+    static @Nullable String ignoreReason(ConfigKey key) {
+        return IGNORED.get(key);
+    }
+}

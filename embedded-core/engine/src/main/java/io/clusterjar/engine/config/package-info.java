@@ -1,0 +1,8 @@
+/**
+ * Node configuration. {@link ServerConfig} holds the current values, {@link ConfigKey} defines every Redis parameter,
+ * and {@link ConfigSource} decodes files. Depends only on the utilities.
+ */
+@NullMarked
+package io.clusterjar.engine.config;
+
+import org.jspecify.annotations.NullMarked;

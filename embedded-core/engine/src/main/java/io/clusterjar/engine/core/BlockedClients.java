@@ -1,0 +1,516 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.intercept.RequestRule;
+import io.clusterjar.engine.notification.KeyEvents;
+import io.clusterjar.engine.notification.KeyListener;
+import io.clusterjar.engine.notification.KeyName;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.ValueType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The blocked clients of one node, like Redis' {@code blocked.c}. Clients blocked on keys are served in FIFO order by
+ * retrying their command once a key has the right type. Other clients wait until they are resumed. All deadlines share
+ * one timer.
+ *
+ * <p>A client whose retry blocks again moves to the end of the queue. Retries therefore happen only when they would in
+ * Redis: a key is added, a stream gets an entry, or a consumer group is deleted.
+ */
+public final class BlockedClients implements KeyListener {
+    static final String ROLE_CHANGED =
+            "UNBLOCKED force unblock from blocking operation, instance state changed " + "(master -> replica?)";
+    static final String BY_COMMAND = "UNBLOCKED client unblocked via CLIENT UNBLOCK";
+
+    /** Polling interval for timeouts that are deferred by a suspended command. */
+    private static final long SUSPENDED_POLL_MS = 10;
+
+    private final Engine engine;
+    private final KeyEvents.ListenerHandle registration;
+    private final Map<KeyName, LinkedHashSet<Connection>> queues = new HashMap<>(); // never iterated
+    private final LinkedHashMap<Long, BlockingState> blocked = new LinkedHashMap<>();
+    private final TreeSet<BlockingState> deadlines =
+            new TreeSet<>(Comparator.<BlockingState>comparingLong(state -> state.deadlineMs)
+                    .thenComparingLong(state -> state.sequence));
+    private LinkedHashSet<KeyName> ready = new LinkedHashSet<>();
+    private Timers.@Nullable Timer timer;
+    private long timerAtMs;
+    private long nextSequence;
+    private boolean serving;
+    /** The deadline of the command being retried. It is kept if the command blocks again. */
+    private long retryDeadlineMs;
+
+    private boolean retrying;
+    /** Number of clients that must be unblocked when a key is deleted. */
+    private int noKeyClients;
+
+    BlockedClients(Engine engine) {
+        this.engine = engine;
+        registration = engine.addKeyListener(this);
+    }
+
+    // ---- blocking
+
+    void blockForKeys(
+            Connection client,
+            Command command,
+            Args args,
+            int first,
+            int last,
+            ValueType type,
+            long timeoutMs,
+            boolean unblockOnNoKey) {
+        BlockingState state = new BlockingState(BlockingState.Cause.KEYS, client, deadline(timeoutMs), nextSequence++);
+        state.command = command;
+        state.args = args;
+        state.type = type;
+        state.unblockOnNoKey = unblockOnNoKey;
+        LinkedHashSet<KeyName> names = new LinkedHashSet<>();
+        for (int index = first; index <= last; index++) {
+            names.add(new KeyName(client.session.database(), args.copy(index)));
+        }
+        state.keys = names.toArray(new KeyName[0]);
+        block(state);
+    }
+
+    private long deadline(long timeoutMs) {
+        if (retrying) {
+            return retryDeadlineMs;
+        }
+        return timeoutMs == 0 ? BlockingState.NO_DEADLINE : saturated(engine.monotonicMs(), timeoutMs);
+    }
+
+    private static long saturated(long nowMs, long timeoutMs) {
+        return timeoutMs > Long.MAX_VALUE - 1 - nowMs ? BlockingState.NO_DEADLINE : nowMs + timeoutMs;
+    }
+
+    void park(Connection client, long timeoutMs, @Nullable Runnable onTimeout, @Nullable Runnable onEnd) {
+        long deadline = timeoutMs == 0 ? BlockingState.NO_DEADLINE : saturated(engine.monotonicMs(), timeoutMs);
+        BlockingState state = new BlockingState(BlockingState.Cause.PARKED, client, deadline, nextSequence++);
+        state.onTimeout = onTimeout;
+        state.onEnd = onEnd;
+        block(state);
+    }
+
+    /** Postpones a request until a pause ends. {@code unread} is true if Redis would read the request only then. */
+    void postpone(Connection client, Command command, Args args, boolean unread) {
+        blockForRetry(BlockingState.Cause.PAUSE, client, command, args, unread);
+    }
+
+    /** Postpones a request until {@link #onReplyMemoryAvailable}. */
+    void awaitReplyMemory(Connection client, Command command, Args args) {
+        blockForRetry(BlockingState.Cause.REPLY_MEMORY, client, command, args, false);
+    }
+
+    private void blockForRetry(
+            BlockingState.Cause cause, Connection client, Command command, Args args, boolean unread) {
+        BlockingState state = new BlockingState(cause, client, BlockingState.NO_DEADLINE, nextSequence++);
+        state.command = command;
+        state.args = args;
+        state.unread = unread;
+        block(state);
+    }
+
+    /** Delays a request because of the given rules. */
+    void delay(Connection client, @Nullable Command command, Args args, List<RequestRule> delays, long durationMs) {
+        BlockingState state = new BlockingState(
+                BlockingState.Cause.DELAY, client, saturated(engine.monotonicMs(), durationMs), nextSequence++);
+        state.command = command;
+        state.args = args.detach();
+        state.delays = delays;
+        block(state);
+    }
+
+    void shortenWait(BlockingState state, long byMs) {
+        deadlines.remove(state);
+        state.deadlineMs -= byMs;
+        deadlines.add(state);
+        schedule();
+    }
+
+    private void block(BlockingState state) {
+        assert state.client.blocking == null : state.client;
+        state.client.blocking = state;
+        noKeyClients += state.unblockOnNoKey ? 1 : 0;
+        try {
+            for (KeyName name : state.keys) {
+                queues.computeIfAbsent(name, absent -> new LinkedHashSet<>()).add(state.client);
+            }
+            registration.setEnabled(noKeyClients > 0);
+            blocked.put(state.client.id(), state);
+            if (state.deadlineMs != BlockingState.NO_DEADLINE) {
+                deadlines.add(state);
+                schedule();
+            }
+        } catch (OutOfMemoryError e) {
+            engine.memory().await();
+            end(state.client); // a partially registered client would block for ever
+            throw e;
+        }
+    }
+
+    // ---- unblocking
+
+    /** Writes the reply of a parked client and unblocks it. Does nothing if the client is no longer parked. */
+    public void resume(Connection client, Consumer<Reply> reply) {
+        resume(client, false, reply);
+    }
+
+    /**
+     * Resumes like {@link #resume(Connection, Consumer)}.
+     *
+     * @param errorCounted true if an error reply is already in the statistics
+     */
+    public void resume(Connection client, boolean errorCounted, Consumer<Reply> reply) {
+        BlockingState state = client.blocking;
+        if (state == null || state.cause != BlockingState.Cause.PARKED) {
+            return;
+        }
+        state.errorCounted = errorCounted;
+        end(client);
+        engine.dispatcher().replyToBlocked(state, () -> reply.accept(new Reply(client.out)));
+    }
+
+    /** Unblocks a client. Its buffered requests run at the end of the iteration. */
+    void end(Connection client) {
+        BlockingState state = client.blocking;
+        if (state == null) {
+            return;
+        }
+        client.blocking = null;
+        blocked.remove(client.id());
+        noKeyClients -= state.unblockOnNoKey ? 1 : 0;
+        if (state.deadlineMs != BlockingState.NO_DEADLINE) {
+            deadlines.remove(state);
+        }
+        for (KeyName name : state.keys) {
+            LinkedHashSet<Connection> queue = queues.get(name);
+            if (queue != null) {
+                queue.remove(client);
+                if (queue.isEmpty()) {
+                    queues.remove(name);
+                }
+            }
+        }
+        registration.setEnabled(noKeyClients > 0);
+        if (state.onEnd != null) {
+            state.onEnd.run();
+        }
+        if (!client.closed) {
+            engine.clients().scheduleResume(client);
+        }
+    }
+
+    private void endWithError(Connection client, String error) {
+        BlockingState state = client.blocking;
+        assert state != null : client;
+        end(client);
+        client.unblocked = true;
+        engine.dispatcher().replyToBlocked(state, () -> client.out.error(error));
+    }
+
+    // ---- keys
+
+    boolean hasNoBlockingKeys() {
+        return queues.isEmpty();
+    }
+
+    /** Signals {@code XREADGROUP} clients when their stream is deleted or replaced. */
+    @Override
+    public void onChanged(Database db, byte[] key) {
+        KeyEntry entry = db.find(key);
+        if (entry == null || entry.type() != ValueType.STREAM) {
+            signalKeyReady(db, key);
+        }
+    }
+
+    /** Marks a key as ready, like Redis' {@code signalKeyAsReady}. Its clients are served after the current command. */
+    void signalKeyReady(Database db, byte[] key) {
+        KeyName name = new KeyName(db.index(), key);
+        if (queues.containsKey(name) && !engine.nestedCalls().isForked()) {
+            ready.add(name);
+        }
+    }
+
+    /** Marks all existing keys of the database that have blocked clients as ready. */
+    void signalAll(Database db) {
+        for (BlockingState state : blocked.values()) {
+            for (KeyName name : state.keys) {
+                if (name.database() == db.index() && db.find(name.key()) != null) {
+                    ready.add(name);
+                }
+            }
+        }
+    }
+
+    /** Marks keys as ready for clients that must be unblocked on deletion. */
+    @Override
+    public void beforeReplace(Database db, @Nullable Database replacement) {
+        for (BlockingState state : blocked.values()) {
+            for (KeyName name : state.keys) {
+                if (state.unblockOnNoKey && name.database() == db.index() && db.find(name.key()) != null) {
+                    ready.add(name);
+                }
+            }
+        }
+    }
+
+    /** Retries the commands blocked on ready keys, until no key is ready. */
+    void serve() {
+        if (serving || ready.isEmpty() || engine.nestedCalls().isSuspended()) {
+            return;
+        }
+        serving = true;
+        try {
+            while (!ready.isEmpty()) {
+                LinkedHashSet<KeyName> names = ready;
+                ready = new LinkedHashSet<>();
+                for (KeyName name : names) {
+                    serve(name);
+                }
+            }
+        } finally {
+            serving = false;
+        }
+    }
+
+    private void serve(KeyName name) {
+        LinkedHashSet<Connection> queue = queues.get(name);
+        if (queue == null) {
+            return;
+        }
+        Connection first = queue.iterator().next(); // it usually consumes the value, so avoid copying a long queue
+        serve(first, find(name));
+        if (queue.isEmpty() || (find(name) == null && noKeyClients == 0)) {
+            return;
+        }
+        for (Connection client : new ArrayList<>(queue)) {
+            KeyEntry entry = find(name);
+            if (entry == null && noKeyClients == 0) {
+                return;
+            }
+            if (client != first) {
+                serve(client, entry);
+            }
+        }
+    }
+
+    /** Returns null for an expired key, without deleting it. */
+    private @Nullable KeyEntry find(KeyName name) {
+        KeyEntry entry = engine.database(name.database()).find(name.key());
+        return entry != null && engine.expiry().isExpiredOnMaster(entry) ? null : entry;
+    }
+
+    private void serve(Connection client, @Nullable KeyEntry entry) {
+        BlockingState state = client.blocking;
+        if (state != null
+                && state.cause == BlockingState.Cause.KEYS
+                && (state.unblockOnNoKey || entry != null && entry.type() == state.type)) {
+            retry(state);
+        }
+    }
+
+    private void retry(BlockingState state) {
+        Args args = state.args;
+        assert args != null;
+        engine.startBatch(); // the command that made the key ready may have been slow
+        end(state.client);
+        retryDeadlineMs = state.deadlineMs;
+        retrying = true;
+        try {
+            engine.dispatcher().retry(state, args);
+        } catch (OutOfMemoryError e) {
+            engine.clients().onOutOfMemory(state.client, e); // otherwise the client would never get a reply
+        } finally {
+            retrying = false;
+        }
+    }
+
+    // ---- timeouts
+
+    private void schedule() {
+        if (deadlines.isEmpty()) {
+            return; // a leftover timer is harmless
+        }
+        long deadlineMs = deadlines.first().deadlineMs;
+        if (timer != null && timerAtMs <= deadlineMs) {
+            return;
+        }
+        long soonestMs = engine.nestedCalls().isSuspended() ? SUSPENDED_POLL_MS : 0;
+        Timers.Timer newTimer =
+                engine.timers().after(Math.max(soonestMs, deadlineMs - engine.monotonicMs()), this::onDeadline);
+        if (timer != null) {
+            timer.cancel(); // only after the new timer has been allocated
+        }
+        timerAtMs = deadlineMs;
+        timer = newTimer;
+    }
+
+    private void onDeadline() {
+        timer = null;
+        serve(); // serve ready keys before their clients time out
+        engine.time().update();
+        long nowMs = engine.monotonicMs();
+        for (BlockingState state = nextTimedOut(nowMs); state != null; state = nextTimedOut(nowMs)) {
+            timeOut(state.client);
+        }
+        schedule();
+    }
+
+    /**
+     * Returns the next client that has timed out. While a command is suspended only injected delays end, because the
+     * command may still serve the other clients.
+     */
+    private @Nullable BlockingState nextTimedOut(long nowMs) {
+        boolean suspended = engine.nestedCalls().isSuspended();
+        for (BlockingState state : deadlines) {
+            if (state.deadlineMs > nowMs) {
+                return null;
+            } else if (!suspended || state.cause == BlockingState.Cause.DELAY) {
+                return state;
+            }
+        }
+        return null;
+    }
+
+    private void timeOut(Connection client) {
+        BlockingState state = client.blocking;
+        assert state != null;
+        end(client);
+        if (state.cause == BlockingState.Cause.DELAY) {
+            client.delayed = true;
+            client.postponed = state.args;
+            return;
+        }
+        Runnable reply = state.cause == BlockingState.Cause.PARKED ? state.onTimeout : client.out::nullArray;
+        engine.dispatcher().replyToBlocked(state, reply == null ? () -> {} : reply);
+    }
+
+    // ---- external events
+
+    /** Implements {@code CLIENT UNBLOCK}. Returns false if the client is not in a wait that can be cancelled. */
+    public boolean unblock(Connection client, boolean withError) {
+        BlockingState state = client.blocking;
+        if (state == null
+                || state.cause.precedesCommand()
+                || (state.cause == BlockingState.Cause.PARKED && state.onTimeout == null)) {
+            return false;
+        }
+        if (withError) {
+            endWithError(client, BY_COMMAND);
+        } else {
+            timeOut(client);
+            client.unblocked = true;
+        }
+        return true;
+    }
+
+    /**
+     * Unblocks clients with an error and closes them after a role change. Postponed clients and the client of a
+     * suspended script are exempt.
+     */
+    public void onRoleChanged() {
+        for (BlockingState state : new ArrayList<>(blocked.values())) {
+            if (!state.cause.precedesCommand() && !engine.nestedCalls().isSuspendedFor(state.client)) {
+                endWithError(state.client, ROLE_CHANGED);
+                state.client.closeAfterReply();
+            }
+        }
+    }
+
+    /** Schedules paused clients to retry at the end of the iteration. */
+    void onPauseEnded() {
+        for (BlockingState state : new ArrayList<>(blocked.values())) {
+            if (state.cause == BlockingState.Cause.PAUSE) {
+                scheduleRetry(state);
+            }
+        }
+    }
+
+    private void scheduleRetry(BlockingState state) {
+        end(state.client);
+        state.client.postponed = state.args;
+        state.client.unread = state.unread;
+    }
+
+    /** Schedules a client that waits for reply memory to retry at the end of the iteration. */
+    void onReplyMemoryAvailable(Connection client) {
+        BlockingState state = client.blocking;
+        assert state != null && state.cause == BlockingState.Cause.REPLY_MEMORY : client;
+        scheduleRetry(state);
+    }
+
+    /** Unblocks clients with a cluster error if this node no longer serves their keys. */
+    void checkRedirects(Redirects redirects) {
+        for (BlockingState state : new ArrayList<>(blocked.values())) {
+            if (state.cause == BlockingState.Cause.KEYS && state.client.blocking == state) {
+                String error = redirects.checkBlocked(state.client);
+                if (error != null) {
+                    endWithError(state.client, error);
+                }
+            }
+        }
+    }
+
+    /** Returns the blocked clients in the order in which they blocked. */
+    Collection<BlockingState> all() {
+        return blocked.values();
+    }
+
+    /** Returns the number of blocked clients, including postponed ones. */
+    public int count() {
+        return blocked.size();
+    }
+
+    public int countWithDeadline() {
+        return deadlines.size();
+    }
+
+    /** Returns the number of keys with a client that must be unblocked on deletion. */
+    public int blockingKeysOnNoKey() {
+        Set<KeyName> keys = new HashSet<>(); // never iterated
+        for (BlockingState state : blocked.values()) {
+            if (state.unblockOnNoKey) {
+                keys.addAll(List.of(state.keys));
+            }
+        }
+        return keys.size();
+    }
+
+    public int blockingKeys() {
+        return queues.size();
+    }
+
+    /** Returns the keys on which the client is blocked. */
+    public List<byte[]> keysOf(Connection client) {
+        List<byte[]> keys = new ArrayList<>();
+        if (client.blocking != null) {
+            for (KeyName name : client.blocking.keys) {
+                keys.add(name.key());
+            }
+        }
+        return keys;
+    }
+
+    void close() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+}

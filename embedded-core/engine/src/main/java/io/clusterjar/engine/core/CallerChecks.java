@@ -1,0 +1,129 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.acl.Denial;
+import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.command.CommandTrait;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks on a caller's identity, permissions and connection state. Except for protected commands, they are skipped
+ * for {@linkplain Caller#isPlain() plain} clients.
+ */
+final class CallerChecks implements CommandCheck {
+    static final Rejection NOAUTH = Rejection.of("NOAUTH Authentication required.");
+    private static final Rejection NO_MULTI = Rejection.of("ERR Command not allowed inside a transaction");
+    private static final Rejection NO_KEYS = Rejection.of("ERR Replica can't interact with the keyspace");
+    private static final Stage[] STAGES = {
+        Stage.CONNECTION,
+        Stage.PROTECTED_COMMANDS,
+        Stage.AUTHENTICATION,
+        Stage.TRANSACTION,
+        Stage.PERMISSIONS,
+        Stage.SUBSCRIPTION,
+        Stage.REPLICA_LINK
+    };
+
+    private final Settings settings;
+    private final AccessControl access;
+    private final Stage stage;
+
+    private CallerChecks(Settings settings, AccessControl access, Stage stage) {
+        this.settings = settings;
+        this.access = access;
+        this.stage = stage;
+    }
+
+    static void addTo(CommandChecks checks, Settings settings, AccessControl access) {
+        for (Stage stage : STAGES) {
+            checks.set(stage, new CallerChecks(settings, access, stage));
+        }
+    }
+
+    @Override
+    public int flagMask() {
+        return stage == Stage.PROTECTED_COMMANDS ? CommandFlag.PROTECTED : Request.SPECIAL_CALLER;
+    }
+
+    @Override
+    public @Nullable Rejection check(Request request) {
+        return switch (stage) {
+            case CONNECTION -> checkPersistentConnection(request);
+            case PROTECTED_COMMANDS -> checkProtectedCommand(request);
+            case AUTHENTICATION -> checkAuthentication(request);
+            case TRANSACTION -> checkTransaction(request);
+            case PERMISSIONS -> checkPermissions(request);
+            case SUBSCRIPTION -> checkSubscription(request);
+            case REPLICA_LINK -> checkReplicaLink(request);
+            default -> throw new AssertionError(stage);
+        };
+    }
+
+    /** Rejects commands that need connection state, because an in-process caller has only one request. */
+    private static @Nullable Rejection checkPersistentConnection(Request request) {
+        if (request.caller().kind() != Caller.Kind.IN_PROCESS) {
+            return null;
+        }
+        boolean needsConnection =
+                switch (request.command().trait) {
+                    case MULTI, EXEC, DISCARD, WATCH, ASKING, SUBSCRIBING -> true;
+                    default -> request.command().has(CommandFlag.STREAMS);
+                };
+        return needsConnection
+                ? Rejection.of("ERR '" + request.command().name() + "' requires a persistent connection")
+                : null;
+    }
+
+    private @Nullable Rejection checkProtectedCommand(Request request) {
+        boolean modules = request.command().has(CommandFlag.MODULES);
+        boolean allowed = request.caller().kind() == Caller.Kind.IN_PROCESS
+                || allows(modules ? settings.moduleCommand : settings.debugCommand, request.client());
+        return allowed ? null : Rejection.protectedCommand(request.command());
+    }
+
+    /** Evaluates a parameter whose value is {@code no}, {@code yes} or {@code local}. */
+    static boolean allows(String setting, Connection client) {
+        return setting.equals("yes") || (setting.equals("local") && client.isLocal());
+    }
+
+    private @Nullable Rejection checkAuthentication(Request request) {
+        return !request.session().authenticated()
+                        && access.requiresAuth()
+                        && !request.command().has(CommandFlag.NO_AUTH)
+                ? NOAUTH
+                : null;
+    }
+
+    private static @Nullable Rejection checkTransaction(Request request) {
+        return request.session().inTransaction() && request.command().has(CommandFlag.NO_MULTI) ? NO_MULTI : null;
+    }
+
+    private static @Nullable Rejection checkPermissions(Request request) {
+        if (!request.caller().isRestricted()) {
+            return null;
+        }
+        Denial denial = request.session().user().checkPermissions(request.command(), request.args());
+        return denial == null ? null : Rejection.of(denial);
+    }
+
+    private static @Nullable Rejection checkSubscription(Request request) {
+        Connection client = request.client();
+        if (client.subscriptions() == 0 || client.protocolVersion() != 2) {
+            return null;
+        }
+        CommandTrait trait = request.command().trait;
+        return switch (trait) {
+            case SUBSCRIBING, PING, QUIT, RESET -> null;
+            default ->
+                Rejection.of("ERR Can't execute '" + request.command().name()
+                        + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / "
+                        + "RESET are allowed in this context");
+        };
+    }
+
+    private static @Nullable Rejection checkReplicaLink(Request request) {
+        return request.caller().isReplicaOrMonitor()
+                        && request.hasAny(CommandFlag.WRITE | CommandFlag.MAY_REPLICATE | CommandFlag.READONLY)
+                ? NO_KEYS
+                : null;
+    }
+}

@@ -1,0 +1,193 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.acl.AclTarget;
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandDefinition;
+import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.command.CommandSpec;
+import io.clusterjar.engine.command.CommandTrait;
+import io.clusterjar.engine.protocol.Args;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's entry in the command table: the definition, the implementing group and the statistics. The counterpart of
+ * Redis' {@code redisCommand}.
+ */
+public final class Command implements AclTarget {
+    /** Initial table size, sufficient for the subcommands of most containers. */
+    private static final int SUBCOMMAND_SLOTS = 32;
+
+    private final CommandGroup group;
+    private final CommandDefinition definition;
+    private final CommandSpec spec;
+    private final @Nullable Command parent;
+    private final int number;
+    private final List<Command> children = new ArrayList<>();
+    private @Nullable CommandTable childTable;
+
+    final CommandTrait trait;
+    final int flags;
+    final boolean hasKeys;
+
+    long calls;
+    long nanos;
+    private @Nullable CommandHistogram histogram;
+    long rejected;
+    long failed;
+
+    Command(CommandGroup group, CommandDefinition definition, @Nullable Command parent, int number) {
+        this.group = group;
+        this.definition = definition;
+        this.spec = definition.spec();
+        this.parent = parent;
+        this.number = number;
+        hasKeys = spec.hasKeys();
+        flags = spec.flags() | (hasKeys ? Request.KEYED : 0);
+        trait = definition.trait();
+    }
+
+    CallOutcome run(Call call) {
+        return group.run(definition, call);
+    }
+
+    /** Returns the full lower-case name, such as {@code config|get}. */
+    public String name() {
+        return spec.name();
+    }
+
+    @Override
+    public int number() {
+        return number;
+    }
+
+    @Override
+    public CommandSpec spec() {
+        return spec;
+    }
+
+    public CommandDefinition definition() {
+        return definition;
+    }
+
+    public CommandGroup group() {
+        return group;
+    }
+
+    /** Returns the container of a subcommand, or null for a top-level command. */
+    public @Nullable Command parent() {
+        return parent;
+    }
+
+    /** Returns the subcommands in definition order. */
+    @Override
+    public List<Command> children() {
+        return Collections.unmodifiableList(children);
+    }
+
+    /** Returns true if all the given {@link CommandFlag} bits are set. */
+    public boolean has(int flag) {
+        return (flags & flag) == flag;
+    }
+
+    public CommandTrait trait() {
+        return trait;
+    }
+
+    /** Returns true if the command has key positions and is therefore subject to cluster redirects. */
+    public boolean hasKeys() {
+        return hasKeys;
+    }
+
+    public long calls() {
+        return calls;
+    }
+
+    public long micros() {
+        return nanos / 1000;
+    }
+
+    /** Returns the execution time including that of subcommands. */
+    public long totalMicros() {
+        long micros = micros();
+        for (Command child : children) {
+            micros += child.micros();
+        }
+        return micros;
+    }
+
+    /** Returns the latency histogram, or null if no call was recorded under {@code latency-tracking}. */
+    public @Nullable CommandHistogram histogram() {
+        return histogram;
+    }
+
+    /** Returns the number of calls rejected before execution. */
+    public long rejectedCalls() {
+        return rejected;
+    }
+
+    /** Returns the number of calls that ran and replied with an error. */
+    public long failedCalls() {
+        return failed;
+    }
+
+    public void resetStats() {
+        calls = 0;
+        nanos = 0;
+        histogram = null;
+        rejected = 0;
+        failed = 0;
+    }
+
+    /** Adds execution time, and records it in the histogram if {@code tracked} is set. */
+    void recordDuration(long spentNs, boolean tracked) {
+        nanos += spentNs;
+        if (tracked) {
+            CommandHistogram all = histogram;
+            if (all == null) {
+                all = new CommandHistogram();
+                histogram = all;
+            }
+            all.add(spentNs);
+        }
+    }
+
+    void addChild(Command child) {
+        children.add(child);
+        if (childTable == null) {
+            childTable = new CommandTable(SUBCOMMAND_SLOTS);
+        }
+        childTable.put(child.name().substring(child.name().indexOf('|') + 1), child);
+    }
+
+    boolean isContainer() {
+        return childTable != null;
+    }
+
+    @Nullable
+    Command child(byte[] buffer, int offset, int length) {
+        return childTable == null ? null : childTable.find(buffer, offset, length);
+    }
+
+    /** Returns the indexes of the arguments that must be redacted. */
+    public BitSet secretArgs(Args args) {
+        BitSet indexes = new BitSet();
+        definition.redaction().mark(args, indexes);
+        return indexes;
+    }
+
+    /** Returns true if {@code count} satisfies the arity. */
+    boolean acceptsArgCount(int count) {
+        return spec.acceptsArgCount(count);
+    }
+
+    @Override
+    public String toString() {
+        return spec.name();
+    }
+}

@@ -1,0 +1,84 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An executor of AOF commands without expiry, checks, command statistics or propagation. An instance is used and closed
+ * within one iteration; the next one continues in the same database.
+ */
+public final class CommandReplayer implements AutoCloseable {
+    private final Engine engine;
+    private final Connection client;
+    private final EngineCall call;
+
+    CommandReplayer(Engine engine, int database) {
+        this.engine = engine;
+        client = engine.clients().openDetached(Caller.Kind.MASTER);
+        client.session.setDatabase(database);
+        call = new EngineCall(
+                engine, new Request(client.caller, engine.commands().commands().get(0), new Args()));
+    }
+
+    public boolean isKnown(Args args) {
+        return engine.commands().findPropagated(args) != null;
+    }
+
+    /**
+     * Executes a command for which {@link #isKnown} is true. A failure is counted and logged.
+     *
+     * @param inTransaction whether the AOF has the command between {@code MULTI} and {@code EXEC}
+     * @throws PropagationPanicException if the command fails and {@code propagation-error-behavior} is {@code panic}
+     */
+    public void run(Args args, boolean inTransaction) {
+        Command command = engine.commands().findPropagated(args);
+        if (command == null) {
+            throw new IllegalArgumentException("no command: " + args.text(0));
+        }
+        String error = execute(command, args);
+        if (error != null) {
+            if (!call.isErrorCounted()) {
+                engine.nestedCalls().countRejection(null, error);
+            }
+            engine.dispatcher().propagationErrors().fromAof(inTransaction ? "exec" : command.name(), error);
+        }
+    }
+
+    /** Returns the error reply, or null if the command succeeded. */
+    private @Nullable String execute(Command command, Args args) {
+        call.request().set(client.caller, command, args, false);
+        call.begin(false);
+        if (!command.acceptsArgCount(args.count())) {
+            return Rejection.arity(command).textFor(false);
+        }
+        RespWriter out = client.out;
+        try {
+            command.run(call);
+            call.updateSizes();
+            return out.length() > 0 && out.buffer()[0] == '-' ? Dispatcher.errorText(out, 0) : null;
+        } catch (CommandError e) {
+            return e.text();
+        } finally {
+            out.truncate(0);
+            engine.propagation().discard(); // scripts in old AOFs propagate their nested calls
+            engine.databases().inlineValues(); // offload values, because the data may exceed the heap
+        }
+    }
+
+    /** Selects database 0 at the start of another file. */
+    public void startFile() {
+        client.session.setDatabase(0);
+    }
+
+    /** Returns the selected database. */
+    public int database() {
+        return client.session.database();
+    }
+
+    @Override
+    public void close() {
+        engine.clients().free(client);
+    }
+}

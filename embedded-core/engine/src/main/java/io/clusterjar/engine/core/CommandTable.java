@@ -1,0 +1,222 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.acl.AclTarget;
+import io.clusterjar.engine.acl.AclTargets;
+import io.clusterjar.engine.command.CommandDefinition;
+import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.command.CommandSpec;
+import io.clusterjar.engine.config.CommandRename;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.NameTable;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands of one node, in registration order and by name. Clients use the names set by {@code rename-command}; ACL
+ * rules use the original names.
+ */
+public final class CommandTable {
+    private final List<Command> commands = new ArrayList<>();
+    private final NameTable<Command> byOriginalName;
+    /** The same table as {@link #byOriginalName} until a command is renamed. */
+    private NameTable<Command> byName;
+    /** The commands that {@code rename-command} has not disabled. */
+    private List<Command> enabled = commands;
+    /** Number of registered commands and subcommands. */
+    private int count;
+
+    /** Commands without these flags are not registered. */
+    private final int requiredFlags;
+
+    /** Creates a table that holds {@code slots / 2} commands before it grows. {@code slots} must be a power of two. */
+    CommandTable(int slots) {
+        this(slots, 0);
+    }
+
+    /**
+     * Creates a table that registers only commands with all the required flags. If any are required, the first
+     * registration of a name wins.
+     */
+    CommandTable(int slots, int requiredFlags) {
+        byOriginalName = new NameTable<>(slots);
+        byName = byOriginalName;
+        this.requiredFlags = requiredFlags;
+    }
+
+    /** Registers a group. Each subcommand must follow its container. */
+    void add(CommandGroup group) {
+        for (CommandDefinition definition : group.definitions()) {
+            add(group, definition);
+        }
+    }
+
+    private void add(CommandGroup group, CommandDefinition definition) {
+        if (requiredFlags != 0
+                && (!definition.spec().has(requiredFlags)
+                        || find(definition.spec().name()) != null)) {
+            return;
+        }
+        if (count == AclTarget.LIMIT) {
+            throw new IllegalStateException(
+                    definition.spec().name() + " does not fit in the command table: limit=" + count);
+        }
+        String name = definition.spec().name();
+        int bar = name.indexOf('|');
+        if (bar < 0) {
+            Command command = new Command(group, definition, null, count++);
+            put(name, command);
+            commands.add(command);
+            return;
+        }
+        Command parent = find(name.substring(0, bar));
+        if (parent == null) {
+            throw new IllegalArgumentException("name=" + name + " is registered before its parent command");
+        }
+        parent.addChild(new Command(group, definition, parent, count++));
+    }
+
+    /**
+     * Returns the request's command or subcommand, the container if no subcommand is given, or null if either is
+     * unknown.
+     */
+    public @Nullable Command find(Args args) {
+        return find(byName, args);
+    }
+
+    /** Finds the command of a request under the names that are valid for its caller. */
+    @Nullable
+    Command find(Args args, Caller caller) {
+        if (byName == byOriginalName) {
+            return find(args);
+        }
+        if (caller.session().isAdministrative()) {
+            return find(byOriginalName, args);
+        }
+        return caller.kind() == Caller.Kind.MASTER ? findPropagated(args) : find(args);
+    }
+
+    /**
+     * Finds a command of the replication stream or the AOF. The commands that a slot migration propagates also keep
+     * their original names. Otherwise replicas would lose migrated keys when one of them is renamed.
+     */
+    @Nullable
+    Command findPropagated(Args args) {
+        Command command = find(args);
+        boolean migrates =
+                command == null && (args.is(0, "del") || args.is(0, "restore") || args.is(0, "restore-asking"));
+        return migrates ? find(byOriginalName, args) : command;
+    }
+
+    private static @Nullable Command find(NameTable<Command> table, Args args) {
+        Command command = table.find(args.buffer(), args.offset(0), args.length(0));
+        if (command == null || !command.isContainer() || args.count() < 2) {
+            return command;
+        }
+        return command.child(args.buffer(), args.offset(1), args.length(1));
+    }
+
+    /**
+     * Applies {@code rename-command} directives. No command may be registered afterwards.
+     *
+     * @throws InvalidRenameException if a command does not exist or the new name is taken
+     */
+    public void rename(List<CommandRename> renamings) {
+        if (renamings.isEmpty()) {
+            return;
+        }
+        Map<String, Command> names = new LinkedHashMap<>();
+        commands.forEach(command -> names.put(command.name(), command));
+        for (CommandRename renaming : renamings) {
+            Command command = names.remove(renaming.from().toLowerCase(Locale.ROOT));
+            if (command == null) {
+                throw new InvalidRenameException(renaming, "No such command in rename-command");
+            }
+            if (!renaming.to().isEmpty()
+                    && names.putIfAbsent(renaming.to().toLowerCase(Locale.ROOT), command) != null) {
+                throw new InvalidRenameException(renaming, "Target command name already exists");
+            }
+        }
+        NameTable<Command> table = new NameTable<>(Integer.highestOneBit(names.size()) * 4);
+        names.forEach(table::put);
+        byName = table;
+        enabled = commands.stream().filter(names::containsValue).toList();
+    }
+
+    /** Returns a view that uses the original names. */
+    public AclTargets byOriginalNames() {
+        return new AclTargets() {
+            @Override
+            public @Nullable Command find(String name) {
+                return findOriginal(name);
+            }
+
+            @Override
+            public List<Command> commands() {
+                return all();
+            }
+        };
+    }
+
+    /** Finds a command or {@code container|sub} by its original name, ignoring case. */
+    public @Nullable Command findOriginal(String name) {
+        return find(byOriginalName, name);
+    }
+
+    /** Returns all top-level commands, including disabled ones. */
+    public List<Command> all() {
+        return List.copyOf(commands);
+    }
+
+    /** Finds a command or {@code container|sub} by its current name, ignoring case. */
+    public @Nullable Command find(String name) {
+        return find(byName, name);
+    }
+
+    private static @Nullable Command find(NameTable<Command> table, String name) {
+        int bar = name.indexOf('|');
+        byte[] bytes = name.getBytes(StandardCharsets.ISO_8859_1);
+        if (bar < 0) {
+            return table.find(bytes, 0, bytes.length);
+        }
+        Command parent = table.find(bytes, 0, bar);
+        return parent == null ? null : parent.child(bytes, bar + 1, bytes.length - bar - 1);
+    }
+
+    /** Returns the enabled top-level commands in registration order. */
+    public List<Command> commands() {
+        return List.copyOf(enabled);
+    }
+
+    /** Returns the specifications of enabled commands, each container before its subcommands. */
+    public List<CommandSpec> specs() {
+        List<CommandSpec> all = new ArrayList<>();
+        for (Command command : enabled) {
+            all.add(command.spec());
+            command.children().forEach(child -> all.add(child.spec()));
+        }
+        return all;
+    }
+
+    public void resetStats() {
+        for (Command command : commands) {
+            command.resetStats();
+            for (Command child : command.children()) {
+                child.resetStats();
+            }
+        }
+    }
+
+    @Nullable
+    Command find(byte[] buffer, int offset, int length) {
+        return byName.find(buffer, offset, length);
+    }
+
+    void put(String name, Command command) {
+        byName.put(name, command);
+    }
+}

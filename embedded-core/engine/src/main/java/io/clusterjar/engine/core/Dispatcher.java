@@ -1,0 +1,571 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.acl.Denial;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.command.CommandTrait;
+import io.clusterjar.engine.intercept.RequestRules;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.util.Bytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The command dispatcher: checks and runs a request, updates statistics, feeds monitors and propagates the changes. It
+ * corresponds to Redis' {@code processCommand} and {@code call}.
+ */
+final class Dispatcher {
+    /** Number of bytes of an error reply that are searched for the space after the code. */
+    private static final int ERROR_CODE_LIMIT = 32;
+
+    private final Engine engine;
+    private final CommandTable commands;
+    private final CommandChecks checks;
+    private final Monitors monitors;
+    private final Stats stats;
+    private final List<EngineCall> calls = new ArrayList<>();
+    private final OutOfMemoryHandler outOfMemoryHandler;
+    private final PropagationErrors propagationErrors;
+    private final WriteProgress progress = new WriteProgress();
+    private @Nullable Connection running;
+    private CallListener[] listeners = {};
+    /** Null unless a test uses request faults or the journal. */
+    private @Nullable RequestInterceptor interceptor;
+
+    /** True while the running transaction or script has only read. */
+    private boolean unitReadOnly;
+
+    private int depth;
+
+    /** Execution time of the retried command before it blocked. */
+    private long spentBeforeNs;
+
+    /** End of the last call, or start of the batch. Reusing it needs only one clock read per call. */
+    private long lastCallNs;
+
+    private boolean inIteration;
+    private long iterationStartNs;
+
+    Dispatcher(Engine engine) {
+        this.engine = engine;
+        commands = engine.commands();
+        monitors = engine.monitors();
+        stats = engine.stats;
+        checks = engine.checks();
+        outOfMemoryHandler = new OutOfMemoryHandler(engine);
+        propagationErrors = new PropagationErrors(engine);
+    }
+
+    void addListener(CallListener listener) {
+        listeners = Arrays.copyOf(listeners, listeners.length + 1);
+        listeners[listeners.length - 1] = listener;
+    }
+
+    /** Replaces the request rules and creates the interceptor if necessary. */
+    void setRequestRules(RequestRules rules, Function<Connection, String> libraries) {
+        if (interceptor != null) {
+            interceptor.setRules(rules);
+            removeIdleInterceptor();
+        } else if (!rules.isEmpty()) {
+            interceptor = new RequestInterceptor(engine, rules, libraries);
+        }
+    }
+
+    void removeIdleInterceptor() {
+        if (interceptor != null && interceptor.isIdle()) {
+            interceptor = null;
+        }
+    }
+
+    @Nullable
+    RequestInterceptor interceptor() {
+        return interceptor;
+    }
+
+    void notifyLatencyEvent(String event, long spentNs) {
+        for (CallListener listener : listeners) {
+            listener.onLatencyEvent(event, spentNs);
+        }
+    }
+
+    void notifyDenied(Connection client, Denial.Context context, Denial denial) {
+        for (CallListener listener : listeners) {
+            listener.onDenied(client, context, denial);
+        }
+    }
+
+    void startBatch() {
+        lastCallNs = engine.clock().monotonicNs();
+        if (!inIteration) {
+            inIteration = true;
+            iterationStartNs = lastCallNs;
+        }
+    }
+
+    void endIteration() {
+        if (inIteration) {
+            inIteration = false;
+            stats.iterations++;
+            stats.iterationNanos += lastCallNs - iterationStartNs;
+        }
+    }
+
+    /** Returns the wall time, which is frozen for the commands of a transaction or script. */
+    long nowUs() {
+        return depth > 1 ? engine.time().unitUs() : engine.clock().nowUs();
+    }
+
+    long iterationNs() {
+        return engine.clock().monotonicNs() - iterationStartNs;
+    }
+
+    /** Returns the client whose command is running, or null. */
+    @Nullable
+    Connection running() {
+        return running;
+    }
+
+    /** Returns the client whose own command is running, or null inside a script or outside any command. */
+    @Nullable
+    Connection directClient() {
+        return depth > 0 && calls.get(depth - 1).request().caller().isNested() ? null : running;
+    }
+
+    /** Drops the cached calls that refer to a closed client. */
+    void removeClient(Connection client) {
+        for (int i = calls.size() - 1; i >= depth; i--) {
+            if (calls.get(i).request().client() == client) {
+                calls.remove(i);
+            }
+        }
+    }
+
+    /** Returns true if the client is running a top-level read-only command, which can safely be retried. */
+    boolean isRetryable(Connection client) {
+        if (depth != 1 || running != client) {
+            return false;
+        }
+        Request request = calls.get(0).request();
+        int flags = request.command().flags;
+        return request.caller() == client.caller
+                && (flags & (CommandFlag.READONLY | CommandFlag.NOSCRIPT)) == CommandFlag.READONLY;
+    }
+
+    boolean isBusy() {
+        return depth > 0;
+    }
+
+    /**
+     * Checks and runs one request.
+     *
+     * @param retry true if the request is retried after blocking
+     */
+    void process(Connection client, Args args, boolean retry) {
+        Command command = commands.find(args, client.caller);
+        if (command == null && isAttack(args)) {
+            engine.log()
+                    .fault("Possible SECURITY ATTACK detected. Client " + client.remoteAddress()
+                            + " sent a POST or Host: command. Connection aborted.");
+            client.kill();
+            return;
+        }
+        Connection outer = running;
+        running = client;
+        int start = client.out.length();
+        client.mutedFromBytes = start;
+        boolean blocked = false;
+        if (interceptor != null && interceptor.intercept(client, command, args, retry)) {
+            blocked = client.blocking != null;
+        } else if (command == null) {
+            client.lastCommand = null;
+            boolean container = commands.find(args.buffer(), args.offset(0), args.length(0)) != null;
+            reject(client, null, Rejection.unknown(args, container));
+        } else {
+            if (client.lastCommand != command) {
+                client.lastCommand = command;
+            }
+            blocked = checkAndRun(client, command, args, retry);
+        }
+        running = outer;
+        finish(client, command, args, start, blocked);
+        if (outer == null && depth == 0) {
+            engine.blockedClients().serve();
+        }
+    }
+
+    /** Retries a blocked command. */
+    void retry(BlockingState state, Args args) {
+        spentBeforeNs = state.spentNs;
+        try {
+            process(state.client, args, true);
+        } finally {
+            spentBeforeNs = 0;
+        }
+    }
+
+    /** Returns true if the client is now blocked. */
+    private boolean checkAndRun(Connection client, Command command, Args args, boolean retry) {
+        EngineCall call = nextCall(client.caller, command, args, retry);
+        Rejection rejection =
+                retry || command.acceptsArgCount(args.count()) ? checks.run(call.request()) : Rejection.arity(command);
+        if (rejection == Rejection.POSTPONED) {
+            boolean unread = (!retry || client.unread) && engine.nestedCalls().blocksRequests();
+            engine.blockedClients().postpone(client, command, retry ? args : args.detach(), unread);
+            return true;
+        }
+        if (rejection != null) {
+            reject(client, command, rejection);
+            if (command.trait == CommandTrait.EXEC && !rejection.isRedirect()) {
+                feedMonitors(call.request()); // monitors that saw MULTI must see the transaction end
+            }
+            return false;
+        }
+        if (client.session.inTransaction() && isQueued(command.trait)) {
+            client.session.transaction.add(command, args, call.request().flags());
+            client.out.raw("+QUEUED\r\n");
+            return false;
+        }
+        return run(call, client.caller.canBlock()) == Outcomes.WAITING;
+    }
+
+    /** Returns true if a transaction queues such a command. */
+    static boolean isQueued(CommandTrait trait) {
+        return switch (trait) {
+            case EXEC, DISCARD, MULTI, WATCH, QUIT, RESET -> false;
+            default -> true;
+        };
+    }
+
+    /** Replies with the rejection and aborts any open transaction. */
+    void reject(Connection client, @Nullable Command command, Rejection rejection) {
+        Denial denial = rejection.denial();
+        if (denial != null) {
+            notifyDenied(
+                    client, client.session.inTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL, denial);
+        }
+        boolean exec = command != null && command.trait == CommandTrait.EXEC;
+        if (exec) {
+            engine.watchedKeys().discard(client);
+        } else {
+            client.session.transaction.abort();
+        }
+        if (command != null) {
+            command.rejected++;
+        }
+        replyError(client, rejection.textFor(exec));
+        if (client.kind() == Caller.Kind.MASTER) {
+            propagationErrors.fromMaster(command, rejection.textFor(exec));
+        }
+    }
+
+    private void finish(Connection client, @Nullable Command command, Args args, int start, boolean blocked) {
+        if (client.isMuted()) {
+            client.out.truncate(Math.min(client.mutedFromBytes, client.out.length()));
+        }
+        int end = client.out.length();
+        if (!blocked) {
+            client.session.endOfCommand(command);
+        }
+        client.appendPushes();
+        client.markPending();
+        if (interceptor != null && !blocked) {
+            interceptor.afterReply(client, command, args, start, end);
+        }
+    }
+
+    /** Detects a cross-protocol scripting attempt, such as an HTTP request from a browser. */
+    private static boolean isAttack(Args args) {
+        return args.is(0, "post") || args.is(0, "host:");
+    }
+
+    /**
+     * Runs a nested command of a transaction or script, without checks or blocking. The reply goes to the caller's
+     * writer.
+     */
+    void call(Caller caller, Command command, Args args) {
+        if (interceptor != null && interceptor.interceptNested(caller, command, args)) {
+            return;
+        }
+        try {
+            run(nextCall(caller, command, args, false), false);
+        } catch (OutOfMemoryError e) {
+            abortNestedOnOutOfMemory(e);
+            throw e;
+        }
+    }
+
+    /** Resumes the suspended command of a parked client. Returns true if it has finished. */
+    boolean resume(Connection client, BooleanSupplier step) {
+        assert depth == 0;
+        long startNs = lastCallNs;
+        running = client;
+        depth = 1;
+        boolean ended;
+        try {
+            ended = step.getAsBoolean();
+        } finally {
+            depth = 0;
+            running = null;
+        }
+        lastCallNs = engine.clock().monotonicNs();
+        if (client.blocking != null) {
+            client.blocking.spentNs += lastCallNs - startNs;
+        }
+        if (ended) {
+            engine.propagation().takePropagated(); // earlier propagation does not belong to this client
+            engine.propagation().end(true);
+            progress.markPropagated();
+            if (engine.propagation().takePropagated()) {
+                client.setLastWriteOffset(engine.replicator().offset());
+            }
+        }
+        return ended;
+    }
+
+    /** Runs one check for a nested command. Returns the rejection or null. */
+    @Nullable
+    Rejection check(CommandCheck.Stage stage, Caller caller, Command command, Args args) {
+        return checks.run(nextCall(caller, command, args, false).request(), stage);
+    }
+
+    /**
+     * Abandons the current request after heap exhaustion and closes its client. Rethrows the error if a command is
+     * still running or a value may be partially modified.
+     */
+    void abortOnOutOfMemory(OutOfMemoryError error) {
+        if (depth > 0 || progress.isPartial()) {
+            throw error;
+        }
+        Connection client = running;
+        running = null;
+        if (!progress.isPropagated()) {
+            engine.propagation().discard();
+            engine.forceFullResync();
+            progress.markPropagated();
+        }
+        if (client != null) {
+            client.kill();
+        }
+    }
+
+    /**
+     * Handles heap exhaustion in a nested call. A script can catch the error and continue, so a partial write crashes
+     * the node and an unpropagated one forces a full resync.
+     */
+    private void abortNestedOnOutOfMemory(OutOfMemoryError error) {
+        if (progress.isPartial()) {
+            throw new IllegalStateException("Out of memory during a write; the data may be inconsistent", error);
+        } else if (!progress.isPropagated()) {
+            engine.forceFullResync();
+        }
+    }
+
+    private EngineCall nextCall(Caller caller, Command command, Args args, boolean retry) {
+        while (depth >= calls.size()) {
+            calls.add(new EngineCall(engine, new Request(caller, command, args)));
+        }
+        EngineCall call = calls.get(depth);
+        call.request().set(caller, command, args, retry);
+        return call;
+    }
+
+    private CallOutcome run(EngineCall call, boolean mayBlock) {
+        Request request = call.request();
+        if (depth == 0 && runsNestedCommands(request.command())) {
+            engine.memoryCheck().beginUnit(); // before any state changes, because this can run out of memory too
+        }
+        depth++;
+        boolean outermost = depth == 1;
+        RespWriter out = request.caller().out();
+        long startNs = lastCallNs;
+        int start = out.length();
+        boolean writes = (request.command().flags & CommandFlag.WRITE) != 0;
+        boolean wasTruncated = out.isOverflowed();
+        if (outermost) {
+            unitReadOnly = runsNestedCommands(request.command());
+            if (unitReadOnly) {
+                engine.time().beginUnit();
+            }
+            engine.propagation()
+                    .takePropagated(); // earlier propagation, such as expiry, does not belong to this client
+        } else {
+            unitReadOnly &= (request.command().flags & CommandFlag.READONLY) != 0;
+        }
+        if (writes) {
+            progress.markStarted();
+        }
+        call.begin(mayBlock);
+        CallOutcome outcome;
+        try {
+            outcome = request.command().run(call);
+            if (outermost
+                    && unitReadOnly
+                    && out.isOverflowed()
+                    && !wasTruncated) { // only reads have run, so the whole reply can be replaced
+                throw CommandError.outOfMemory();
+            }
+        } catch (CommandError e) {
+            out.truncate(start);
+            outcome = engine.clients().largeReplies().tryPostpone(call, e)
+                    ? Outcomes.WAITING
+                    : call.reply().error(e.text());
+        } catch (OutOfMemoryError e) {
+            out.truncate(start);
+            engine.memory().await();
+            outcome = call.reply().error(outOfMemoryHandler.handle(call, e).text());
+        } finally {
+            depth--;
+        }
+        if (writes) {
+            progress.markApplied();
+        }
+        lastCallNs = engine.clock().monotonicNs();
+        long spentNs = lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
+        BlockingState state = request.client().blocking;
+        if (outcome != Outcomes.WAITING) { // a blocked command is counted when it gets its reply
+            boolean failed = recordStats(request.command(), out, start, spentNs, call.isErrorCounted());
+            if (failed
+                    && request.caller().kind() == Caller.Kind.MASTER
+                    && !request.caller().isNested()) {
+                propagationErrors.fromMaster(request.client().lastCommand, errorText(out, start));
+            }
+            for (CallListener listener : listeners) {
+                listener.onCompleted(request.client(), request.command(), request.args(), spentNs);
+            }
+            if (interceptor != null) {
+                interceptor.afterCommand(request.caller(), request.command(), request.args(), start, !outermost);
+            }
+        } else if (state != null) {
+            state.saveCommand(request.command(), request.args(), spentNs);
+            for (CallListener listener : listeners) {
+                listener.onBlocked(request.client(), request.command(), request.args());
+            }
+        }
+        boolean unseen = !request.isRetry() || request.client().unread;
+        if (unseen && (request.command().flags & CommandFlag.SKIP_MONITOR) == 0) {
+            feedMonitors(request); // a retried command was already shown when it blocked
+        }
+        propagate(call, outermost);
+        return outcome;
+    }
+
+    private static boolean runsNestedCommands(Command command) {
+        return command.trait == CommandTrait.EXEC || command.trait == CommandTrait.SCRIPT;
+    }
+
+    void feedMonitors(Request request) {
+        if (!monitors.isEmpty() && !engine.nestedCalls().isForked()) {
+            monitors.feed(
+                    request.caller(),
+                    request.command(),
+                    request.args(),
+                    engine.clock().nowUs());
+        }
+    }
+
+    /** Updates the statistics of a command that has ended. Returns true if its reply is an error. */
+    private boolean recordStats(Command command, RespWriter out, int start, long spentNs, boolean counted) {
+        command.calls++;
+        command.recordDuration(spentNs, engine.settings().latencyTracking);
+        stats.commandsProcessed++;
+        boolean failed = out.length() > start && out.buffer()[start] == '-';
+        if (failed) {
+            command.failed++;
+            if (!counted) {
+                countError(out, start);
+            }
+        }
+        return failed;
+    }
+
+    /** Returns the text of the error reply at {@code start}, which is the last reply in {@code out}. */
+    static String errorText(RespWriter out, int start) {
+        return Bytes.text(out.buffer(), start + 1, out.length() - start - "-\r\n".length());
+    }
+
+    PropagationErrors propagationErrors() {
+        return propagationErrors;
+    }
+
+    /** Counts an error under its first word, or under {@code ERR} if no space follows within the limit. */
+    private void countError(RespWriter out, int start) {
+        byte[] buffer = out.buffer();
+        int limit = Math.min(out.length(), start + ERROR_CODE_LIMIT);
+        int end = start + 1;
+        while (end < limit && buffer[end] != ' ' && buffer[end] != '\r') {
+            end++;
+        }
+        boolean named = end < limit && buffer[end] == ' ';
+        stats.countError(named ? Bytes.text(buffer, start + 1, end - start - 1) : "ERR");
+    }
+
+    private void propagate(EngineCall call, boolean outermost) {
+        Propagation propagation = engine.propagation();
+        Request request = call.request();
+        call.propagate(propagation, outermost, !outermost && !request.session().inTransaction());
+        if (!outermost) {
+            return;
+        }
+        propagation.end(!request.command().has(CommandFlag.TOUCHES_ARBITRARY_KEYS));
+        progress.markPropagated();
+        if (propagation.takePropagated() && request.caller().kind() != Caller.Kind.MASTER) {
+            request.client().setLastWriteOffset(engine.replicator().offset());
+        }
+    }
+
+    /** Writes the reply of a blocked command that ends without a retry. */
+    void replyToBlocked(BlockingState state, Runnable reply) {
+        Connection client = state.client;
+        int start = client.out.length();
+        reply.run();
+        if (state.command != null && state.args != null) {
+            recordStats(state.command, client.out, start, state.spentNs, state.errorCounted);
+            for (CallListener listener : listeners) {
+                listener.onUnblocked(client, state.command, state.args, state.spentNs);
+            }
+        }
+        if (client.isMuted()) {
+            client.out.truncate(start);
+        }
+        int end = client.out.length();
+        client.session.endOfCommand(state.command);
+        client.appendPushes();
+        client.markPending();
+        if (interceptor != null && state.command != null && state.args != null) {
+            interceptor.afterCommand(client.caller, state.command, state.args, start, false);
+            interceptor.afterReply(client, state.command, state.args, start, end);
+        }
+    }
+
+    /** Writes and counts an error reply outside any command. */
+    void replyError(Connection client, String error) {
+        int start = client.out.length();
+        client.out.error(error);
+        countError(client.out, start);
+        client.markPending();
+    }
+
+    /** Runs one command without a connection and returns the RESP2 reply. */
+    byte[] executeDetached(Caller.Kind kind, boolean administrative, int database, Args args) {
+        Connection client = engine.clients().openDetached(kind);
+        if (administrative) {
+            client.session.makeAdministrative(engine.access().users().superuser());
+        }
+        client.session.setDatabase(database);
+        client.session.setReadOnly(true);
+        process(client, args, false);
+        if (client.out.isOverflowed()) {
+            client.out.truncate(0);
+            client.out.error(CommandError.outOfMemory().text());
+        }
+        byte[] reply = Arrays.copyOf(client.out.buffer(), client.out.length());
+        engine.clients().free(client);
+        return reply;
+    }
+}

@@ -1,0 +1,72 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.acl.Denial;
+import io.clusterjar.engine.acl.User;
+import io.clusterjar.engine.acl.Users;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.Bytes;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A simulated new connection that predicts authentication, ACL and unknown-command errors. It runs no command and
+ * leaves no trace in statistics or in {@code ACL LOG}. Arguments have one char per byte. Used while the node is at a
+ * safepoint.
+ */
+public final class DryRun {
+    private final Engine engine;
+    /** Null while the connection is not authenticated. */
+    private @Nullable User user;
+
+    /** Starts as the default user, if that user needs no password. */
+    public DryRun(Engine engine) {
+        this.engine = engine;
+        user = engine.access().requiresAuth() ? null : engine.access().users().defaultUser();
+    }
+
+    /**
+     * Authenticates the connection.
+     *
+     * @param auth {@code AUTH [user] password}, or no arguments if the client does not authenticate
+     * @return the error reply, or null on success
+     */
+    public @Nullable String login(List<String> auth) {
+        if (auth.isEmpty()) {
+            return null;
+        }
+        if (engine.commands().find(auth.get(0)) == null) {
+            return unknown(auth.get(0));
+        }
+        Users users = engine.access().users();
+        boolean named = auth.size() > 2;
+        if (!named && users.defaultUser().isNoPass()) {
+            return AccessControl.NO_PASSWORD_CONFIGURED;
+        }
+        User found = users.authenticate(named ? auth.get(1) : Users.DEFAULT, Bytes.latin1(auth.get(auth.size() - 1)));
+        if (found == null) {
+            return AccessControl.WRONGPASS;
+        }
+        user = found;
+        return null;
+    }
+
+    /** Returns the error reply that would reject the request, or null if it would run. */
+    public @Nullable String rejection(String... request) {
+        Args args = Args.of(Arrays.stream(request).map(Bytes::latin1).toArray(byte[][]::new));
+        Command command = engine.commands().find(args);
+        if (command == null) {
+            return unknown(request[0]);
+        }
+        if (user == null) {
+            return CallerChecks.NOAUTH.textFor(false);
+        }
+        Denial denial = user.checkPermissions(command, args);
+        return denial == null ? null : Rejection.of(denial).textFor(false);
+    }
+
+    /** Omits the arguments that Redis would repeat, because they can contain a password. */
+    private static String unknown(String command) {
+        return "ERR unknown command '" + command + "'";
+    }
+}

@@ -1,0 +1,180 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.command.KeyEvent;
+import io.clusterjar.engine.notification.KeyName;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.LfuCounter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * <a href="https://redis.io/docs/latest/develop/reference/eviction/">Key eviction</a> under {@code maxmemory-policy}.
+ * As in Redis, it samples random keys and keeps the best candidates in a pool.
+ */
+final class Eviction {
+    private static final int POOL_SIZE = 16;
+    /** The {@code maxmemory-eviction-tenacity} that removes the limit per run. */
+    private static final int UNLIMITED_TENACITY = 100;
+
+    /** A pool entry. The highest rank is evicted first. */
+    private record Candidate(KeyName name, long rank) {}
+
+    private final Engine engine;
+    private final Settings settings;
+    private final RandomSource random;
+    private final List<Candidate> candidates = new ArrayList<>(); // in ascending rank
+    private int nextDatabase;
+    private boolean full;
+
+    Eviction(Engine engine, RandomSource random) {
+        this.engine = engine;
+        this.settings = engine.settings();
+        this.random = random;
+    }
+
+    boolean isEnabled() {
+        return settings.maxMemoryBytes > 0;
+    }
+
+    /** Returns true if the last {@link #evictIfNeeded} could not free enough memory. */
+    boolean isFull() {
+        return full;
+    }
+
+    /**
+     * Evicts keys until memory is within {@code maxmemory} or the limit per run is reached, like Redis'
+     * {@code performEvictions}. Returns false if no evictable key is left. Nothing is evicted while a script is
+     * suspended, because replicas would receive the deletions before the script's writes.
+     */
+    boolean evictIfNeeded() {
+        if (engine.nestedCalls().isSuspended()) {
+            return true;
+        }
+        full = false;
+        if (!isEnabled() || engine.usedMemory().countedBytes() <= settings.maxMemoryBytes || !isSafeToEvict()) {
+            engine.stats.setAboveMaxMemory(false, engine.monotonicMs());
+            return true;
+        }
+        if (settings.evictionPolicy.equals("noeviction")) {
+            engine.stats.setAboveMaxMemory(true, engine.monotonicMs());
+            full = true;
+            return false;
+        }
+        long startNs = engine.clock().monotonicNs();
+        int remaining = maxKeysPerRun(settings.evictionTenacity);
+        do {
+            full = !evict();
+        } while (!full && --remaining > 0 && engine.usedMemory().countedBytes() > settings.maxMemoryBytes);
+        engine.stats.setAboveMaxMemory(full || remaining == 0, engine.monotonicMs());
+        engine.dispatcher().notifyLatencyEvent("eviction-cycle", engine.clock().monotonicNs() - startNs);
+        return !full;
+    }
+
+    private boolean isSafeToEvict() {
+        return !(engine.isReplica() && settings.replicaIgnoresMaxMemory)
+                && !engine.replicator().isLoading()
+                && !engine.pauses().isActive();
+    }
+
+    /**
+     * Returns the key limit per run. Redis uses a time limit, 500 microseconds by default; a count is deterministic.
+     */
+    private static int maxKeysPerRun(int tenacity) {
+        return tenacity >= UNLIMITED_TENACITY
+                ? Integer.MAX_VALUE
+                : tenacity <= 10 ? 16 + 50 * tenacity : (int) Math.min(1e9, 500 * Math.pow(1.15, tenacity - 10.0));
+    }
+
+    /** Evicts one key. Returns false if none is evictable. */
+    private boolean evict() {
+        if (settings.evictionPolicy.endsWith("-random")) {
+            for (int i = 0; i < engine.databases().count(); i++) {
+                nextDatabase = (nextDatabase + 1) % engine.databases().count();
+                Database database = engine.database(nextDatabase);
+                KeyEntry any = randomKey(database);
+                if (any != null) {
+                    remove(database, any);
+                    return true;
+                }
+            }
+            return false;
+        }
+        while (populatePool()) {
+            while (!candidates.isEmpty()) {
+                KeyName name = candidates.remove(candidates.size() - 1).name;
+                Database database = engine.database(name.database());
+                KeyEntry entry = database.find(name.key());
+                if (entry != null && isEvictable(entry)) {
+                    remove(database, entry);
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isVolatilePolicy() {
+        return settings.evictionPolicy.startsWith("volatile-");
+    }
+
+    private boolean isEvictable(KeyEntry entry) {
+        return !isVolatilePolicy() || entry.expireAtMs() != KeyEntry.NEVER;
+    }
+
+    private @Nullable KeyEntry randomKey(Database database) {
+        return isVolatilePolicy() ? database.randomExpiring(random) : database.random(random);
+    }
+
+    /** Samples each database. Returns false if no key is evictable. */
+    private boolean populatePool() {
+        boolean any = false;
+        for (Database database : engine.databases().all()) {
+            int keys = isVolatilePolicy() ? database.expiresCount() : database.size();
+            any |= keys > 0;
+            for (int i = Math.min(keys, settings.evictionSamples); i > 0; i--) {
+                KeyEntry entry = randomKey(database);
+                if (entry != null) {
+                    addCandidate(database, entry);
+                }
+            }
+        }
+        return any;
+    }
+
+    private void addCandidate(Database database, KeyEntry entry) {
+        long rank = rank(entry);
+        int position = 0;
+        while (position < candidates.size() && candidates.get(position).rank < rank) {
+            position++;
+        }
+        boolean isFull = candidates.size() == POOL_SIZE;
+        if (position > 0 || !isFull) {
+            candidates.add(position, new Candidate(new KeyName(database.index(), entry.key()), rank));
+            if (isFull) {
+                candidates.remove(0);
+            }
+        }
+    }
+
+    /** Returns the idle time, inverse frequency or inverse expiry time, depending on the policy. */
+    private long rank(KeyEntry entry) {
+        long nowMs = engine.nowMs();
+        if (settings.evictionPolicy.endsWith("-ttl")) {
+            return Long.MAX_VALUE - entry.expireAtMs();
+        }
+        return settings.lfu
+                ? 255 - LfuCounter.counter(entry.access(), nowMs, settings.lfuDecayMinutes)
+                : nowMs / 1000 - Integer.toUnsignedLong(entry.access());
+    }
+
+    private void remove(Database database, KeyEntry entry) {
+        byte[] key = entry.key();
+        engine.stats.evictedKeys++;
+        engine.remove(database, entry, key, settings.lazyEviction);
+        engine.notifications().publish(database.index(), key, KeyEvent.EVICTED, "evicted");
+        engine.propagation().end(false);
+    }
+}

@@ -1,0 +1,144 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.command.KeyEvent;
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.KeyEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Key expiry: lazily on access, and actively in a sampling cycle.
+ *
+ * <p>A replica expires only keys written by its own clients. Other expired keys are hidden from clients, but stay
+ * visible to the replication stream until the master deletes them.
+ */
+public final class Expiry {
+    /** Keys sampled per round. */
+    static final int SAMPLE_SIZE = 20;
+    /** Sampling continues while more than this share of a sample has expired. */
+    static final int ACCEPTED_STALE_PERCENT = 10;
+    /** Maximum number of keys sampled per cycle. Redis uses a time limit instead. */
+    static final int CYCLE_LIMIT = 20_000;
+
+    private final Engine engine;
+    private final RandomSource random;
+    private final ReplicaExpiry replicaExpiry;
+    private boolean active = true;
+    private int nextDatabase;
+    private double stalePercent;
+
+    Expiry(Engine engine, RandomSource random) {
+        this.engine = engine;
+        this.random = random;
+        replicaExpiry = new ReplicaExpiry(engine);
+    }
+
+    /** Called when the role or {@code replica-read-only} may have changed. */
+    void refresh() {
+        replicaExpiry.refresh();
+    }
+
+    /** Implements {@code DEBUG SET-ACTIVE-EXPIRE}. */
+    public void setActive(boolean active) {
+        this.active = active;
+    }
+
+    /** Returns the estimated percentage of volatile keys that have expired. */
+    public double stalePercent() {
+        return stalePercent;
+    }
+
+    /**
+     * Returns true if the entry has expired for this client, and deletes it where allowed, like Redis'
+     * {@code expireIfNeeded}.
+     */
+    boolean expireIfNeeded(Database db, KeyEntry entry, Connection client, boolean forWriting) {
+        boolean seesAll = client.kind() == Caller.Kind.MASTER
+                || client.kind()
+                        == Caller.Kind.NODE; // its deletions must apply during a pause too, as they do on replicas
+        if (!entry.isExpired(engine.nowMs()) || seesAll) {
+            return false;
+        }
+        if (engine.isReplica() && !(forWriting && !engine.settings().replicaReadOnly)) {
+            return true;
+        }
+        if (!engine.pauses().isActive()) {
+            remove(db, entry);
+        }
+        return true;
+    }
+
+    /** Returns true if the entry has expired and this node is a master. Has no side effects. */
+    boolean isExpiredOnMaster(KeyEntry entry) {
+        return entry.isExpired(engine.nowMs()) && !engine.isReplica();
+    }
+
+    void remove(Database db, KeyEntry entry) {
+        byte[] key = entry.key();
+        engine.stats.expiredKeys++;
+        engine.remove(db, entry, key, engine.settings().lazyExpire);
+        engine.notifications().publish(db.index(), key, KeyEvent.EXPIRED, "expired");
+    }
+
+    /** Returns true if any key has a TTL. */
+    boolean hasWork() {
+        for (int i = 0; i < engine.databases().count(); i++) {
+            if (engine.database(i).expiresCount() > 0) {
+                return true;
+            }
+        }
+        return replicaExpiry.hasAny();
+    }
+
+    /** Runs one active expiry cycle over all databases. */
+    void cycle() {
+        if (!active || engine.replicator().isLoading() || engine.pauses().isActive()) {
+            return;
+        }
+        if (engine.isReplica() && !engine.config().isInjected(InjectedBug.EXPIRES_ON_REPLICAS)) {
+            replicaExpiry.cycle();
+            return;
+        }
+        int budget = CYCLE_LIMIT;
+        for (int i = 0; i < engine.databases().count() && budget > 0; i++) {
+            budget = cycle(engine.database(nextDatabase), budget);
+            nextDatabase = (nextDatabase + 1) % engine.databases().count();
+        }
+        if (budget <= 0) {
+            engine.stats.expireCyclesCapped++;
+        }
+    }
+
+    /** Returns how many keys with a TTL the clients of this replica have written. */
+    public int replicaTrackedKeys() {
+        return replicaExpiry.expiringCount();
+    }
+
+    private int cycle(Database db, int budget) {
+        int remaining = budget;
+        while (remaining > 0 && db.expiresCount() > 0) {
+            int sample = Math.min(SAMPLE_SIZE, db.expiresCount());
+            boolean all = db.expiresCount() <= SAMPLE_SIZE;
+            int expired = 0;
+            for (int i = sample - 1; i >= 0; i--) {
+                KeyEntry entry = all ? db.expiring(i) : randomKey(db);
+                if (entry != null && entry.isExpired(engine.nowMs())) {
+                    remove(db, entry);
+                    engine.propagation().end(false);
+                    expired++;
+                }
+            }
+            remaining -= sample;
+            stalePercent = stalePercent * 0.95 + 5.0 * expired / sample;
+            if (all || expired * 100 <= sample * ACCEPTED_STALE_PERCENT) {
+                break;
+            }
+        }
+        return remaining;
+    }
+
+    private @Nullable KeyEntry randomKey(Database db) {
+        return db.randomExpiring(random);
+    }
+}

@@ -1,0 +1,118 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.port.memory.Memory;
+import java.util.List;
+
+/**
+ * Enforcement of {@code client-output-buffer-limit}. Regardless of the limits, a client is also closed if the heap
+ * cannot hold its pending output.
+ */
+final class OutputLimits {
+    /** Redis' static reply buffer, which does not count towards the limits. */
+    private static final int UNCOUNTED_BYTES = 16 * 1024;
+
+    /** The limit for unauthenticated clients, which must not be able to fill the memory. */
+    private static final int UNAUTHENTICATED_LIMIT_BYTES = 1024;
+
+    /** How many bytes of requests Redis reads from a client before it sends replies. */
+    static final int REQUEST_BATCH_BYTES = 16 * 1024;
+
+    private final Engine engine;
+    private final Settings settings;
+    private final NodeTime time;
+    private final Stats stats;
+    private final Memory memory;
+
+    OutputLimits(Engine engine) {
+        this.engine = engine;
+        memory = engine.memory();
+        settings = engine.settings();
+        time = engine.time();
+        stats = engine.stats;
+    }
+
+    /** Returns the index of the hard limit of the client's class. The soft limit and its seconds follow it. */
+    private static int limitsIndex(Connection client) {
+        return client.kind() == Caller.Kind.REPLICA ? 3 : client.subscriptions() > 0 ? 6 : 0;
+    }
+
+    /**
+     * Closes the client if its output exceeds the hard limit before it is sent. Only the output of the current batch of
+     * requests counts: a node reads more requests at once than Redis, which would have sent the earlier replies by now.
+     *
+     * @return true if the client was closed
+     */
+    boolean closeIfBatchTooLarge(Connection client) {
+        if (client.out.length() - client.batchStartBytes <= UNCOUNTED_BYTES
+                || client.kind() != Caller.Kind.CLIENT
+                || client.closed) {
+            return false;
+        }
+        long hard = settings.outputLimits[limitsIndex(client)];
+        boolean exceeded = hard > 0 && client.outputBytes() - client.batchStartBytes - UNCOUNTED_BYTES > hard;
+        if (exceeded) {
+            close(client);
+        }
+        return exceeded;
+    }
+
+    /** Ends a batch of requests, which may have produced output for any of {@code clients}. */
+    void endBatch(List<Connection> clients) {
+        for (int i = 0; i < clients.size(); i++) { // closing a client may add others
+            Connection client = clients.get(i);
+            closeIfBatchTooLarge(client);
+            client.batchStartBytes = client.out.length();
+        }
+    }
+
+    void check(Connection client, long queuedBytes) {
+        int index = limitsIndex(client);
+        long[] limits = settings.outputLimits;
+        long hard = limits[index];
+        if (client.kind() == Caller.Kind.REPLICA && hard > 0) {
+            hard = Math.max(hard, settings.backlogBytes); // the backlog is retained anyway
+        }
+        long soft = limits[index + 1];
+        long softMs = limits[index + 2] * 1000;
+        long countedBytes =
+                client.kind() == Caller.Kind.REPLICA ? queuedBytes : Math.max(0, queuedBytes - UNCOUNTED_BYTES);
+        if ((hard > 0 && countedBytes > hard)
+                || (countedBytes > UNAUTHENTICATED_LIMIT_BYTES && client.requiresAuth())
+                || !canBuffer(client, queuedBytes)) {
+            close(client);
+            return;
+        }
+        if (soft == 0 || countedBytes <= soft) {
+            client.softLimitSinceMs = -1;
+            return;
+        }
+        long nowMs = time.monotonicMs();
+        if (client.softLimitSinceMs < 0) {
+            client.softLimitSinceMs = nowMs;
+        } else if (nowMs - client.softLimitSinceMs > softMs) {
+            close(client);
+        }
+    }
+
+    /**
+     * Returns true if the heap can hold the client's unread output. A single reply that could be allocated always
+     * passes.
+     */
+    private boolean canBuffer(Connection client, long queuedBytes) {
+        long neededBytes = client.kind() == Caller.Kind.REPLICA ? queuedBytes : queuedBytes / 2;
+        return queuedBytes <= Memory.SMALL_BYTES || memory.canAllocate(neededBytes);
+    }
+
+    /** Returns true if there is enough memory to send the bytes. TLS needs a second, encrypted copy. */
+    boolean canSend(Connection client, int lengthBytes) {
+        return !client.usesTls() || memory.canAllocate(lengthBytes);
+    }
+
+    void close(Connection client) {
+        engine.log()
+                .fault("Client " + client.describe()
+                        + " scheduled to be closed ASAP for overcoming of output buffer limits.");
+        stats.outputLimitDisconnections++;
+        client.kill();
+    }
+}

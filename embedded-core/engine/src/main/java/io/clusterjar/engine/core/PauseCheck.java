@@ -1,0 +1,34 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.command.CommandFlag;
+import org.jspecify.annotations.Nullable;
+
+/** The check for client pauses. It runs last, so that a request that would be rejected does not wait. */
+final class PauseCheck implements CommandCheck {
+    private static final Rejection CANNOT_WAIT =
+            Rejection.of("ERR clients are paused, and a call without a client connection cannot wait");
+
+    private final Pauses pauses;
+
+    PauseCheck(Pauses pauses) {
+        this.pauses = pauses;
+    }
+
+    @Override
+    public int flagMask() {
+        return pauses.isIdle() ? NONE : ALL;
+    }
+
+    @Override
+    public @Nullable Rejection check(Request request) {
+        boolean mayReplicate = request.hasAny(CommandFlag.WRITE | CommandFlag.MAY_REPLICATE);
+        Caller caller = request.caller();
+        if (caller.isReplicaOrMonitor() || !pauses.blocks(mayReplicate)) {
+            return null;
+        }
+        if (caller.canBlock()) {
+            return Rejection.POSTPONED;
+        }
+        return mayReplicate ? CANNOT_WAIT : null; // a read is harmless
+    }
+}

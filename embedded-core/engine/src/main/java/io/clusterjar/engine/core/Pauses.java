@@ -1,0 +1,146 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.port.time.Timers;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Client pauses. Each purpose has its own deadline, and the strictest active mode applies. Keys do not expire during a
+ * pause.
+ */
+public final class Pauses {
+    public enum Purpose {
+        /** {@code CLIENT PAUSE}. */
+        CLIENT_COMMAND,
+        /** A manual failover, which needs a stable replication offset. */
+        FAILOVER,
+        /** {@code MIGRATE}, whose keys must not change until the target replies. */
+        MIGRATE,
+        /** {@code SHUTDOWN}, while the replicas catch up. */
+        SHUTDOWN
+    }
+
+    public enum Mode {
+        /** Commands that write or are propagated. */
+        WRITE,
+        ALL
+    }
+
+    private final long[] untilMs = new long[Purpose.values().length];
+    private final Mode[] modes = {Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE};
+    private final NodeTime time;
+    private final Timers timers;
+    private final Runnable onChange;
+    private final Runnable onEnd;
+    private boolean idle = true;
+    private Timers.@Nullable Timer timer;
+
+    /**
+     * Creates an instance without active pauses.
+     *
+     * @param onChange runs when a pause starts or ends
+     * @param onEnd runs when a pause ends, to resume paused clients
+     */
+    Pauses(NodeTime time, Timers timers, Runnable onChange, Runnable onEnd) {
+        this.time = time;
+        this.timers = timers;
+        this.onChange = onChange;
+        this.onEnd = onEnd;
+    }
+
+    /**
+     * Pauses clients for the duration or until {@link #end}. If a pause of this purpose is active, the later deadline
+     * and the stricter mode apply.
+     */
+    public void begin(Purpose purpose, long durationMs, Mode mode) {
+        long nowMs = time.monotonicMs();
+        long until = durationMs > Long.MAX_VALUE - 1 - nowMs ? Long.MAX_VALUE : nowMs + durationMs;
+        int i = purpose.ordinal();
+        boolean active = untilMs[i] > nowMs;
+        modes[i] = active && modes[i] == Mode.ALL ? Mode.ALL : mode;
+        untilMs[i] = active ? Math.max(untilMs[i], until) : until;
+        schedule();
+    }
+
+    public void end(Purpose purpose) {
+        untilMs[purpose.ordinal()] = 0;
+        onEnd.run();
+        schedule();
+    }
+
+    /** Ends all pauses when the node is reset. */
+    public void endAll() {
+        Arrays.fill(untilMs, 0);
+        onEnd.run();
+        schedule();
+    }
+
+    private void schedule() {
+        stop();
+        long nowMs = time.monotonicMs();
+        long next = nextEndMs(nowMs);
+        idle = next == 0;
+        onChange.run();
+        if (next > 0 && next < Long.MAX_VALUE) {
+            timer = timers.after(next - nowMs, () -> {
+                onEnd.run();
+                schedule();
+            });
+        }
+    }
+
+    /** Cancels the expiry timer. */
+    void stop() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+
+    /** Returns true if no pause is scheduled, without reading the clock. */
+    boolean isIdle() {
+        return idle;
+    }
+
+    public boolean isActive() {
+        if (idle) {
+            return false;
+        }
+        long nowMs = time.monotonicMs();
+        for (long until : untilMs) {
+            if (until > nowMs) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean isActive(Purpose purpose) {
+        return !idle && untilMs[purpose.ordinal()] > time.monotonicMs();
+    }
+
+    /** Returns true if an active pause applies to such a command. */
+    boolean blocks(boolean mayReplicate) {
+        if (idle) {
+            return false;
+        }
+        long nowMs = time.monotonicMs();
+        for (int i = 0; i < untilMs.length; i++) {
+            if (untilMs[i] > nowMs && (mayReplicate || modes[i] == Mode.ALL)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the earliest deadline, or 0 if no pause is active. */
+    private long nextEndMs(long nowMs) {
+        long next = 0;
+        for (long until : untilMs) {
+            if (until > nowMs && (next == 0 || until < next)) {
+                next = until;
+            }
+        }
+        return next;
+    }
+}

@@ -1,0 +1,97 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.notification.KeyEvents;
+import io.clusterjar.engine.notification.KeyListener;
+import io.clusterjar.engine.notification.KeyName;
+import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.KeyEntry;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Active expiry of keys written by the clients of a writable replica, which the master never deletes. The counterpart
+ * of Redis' {@code expireSlaveKeys}.
+ */
+final class ReplicaExpiry implements KeyListener {
+    /** Maximum number of keys examined per cycle. */
+    private static final int CYCLE_LIMIT = 1000;
+
+    private final Engine engine;
+    private final KeyEvents.ListenerHandle registration;
+    /** Keys changed since the last cycle, with or without a TTL. */
+    private final Set<KeyName> changed = new LinkedHashSet<>();
+    /** Keys with a TTL, least recently examined first. */
+    private final Set<KeyName> expiring = new LinkedHashSet<>();
+
+    ReplicaExpiry(Engine engine) {
+        this.engine = engine;
+        registration = engine.addKeyListener(this);
+    }
+
+    /** Called when the role or {@code replica-read-only} may have changed. */
+    void refresh() {
+        boolean replica = engine.isReplica();
+        registration.setEnabled(replica && !engine.settings().replicaReadOnly);
+        if (!replica) {
+            changed.clear(); // a master expires all keys in the normal cycle
+            expiring.clear();
+        }
+    }
+
+    boolean hasAny() {
+        return !changed.isEmpty() || !expiring.isEmpty();
+    }
+
+    /** Returns how many of the keys have a TTL. Keys from earlier cycles are not looked up again. */
+    int expiringCount() {
+        int count = expiring.size();
+        for (KeyName name : changed) {
+            KeyEntry entry = engine.database(name.database()).find(name.key());
+            if (entry != null && entry.expireAtMs() != KeyEntry.NEVER && !expiring.contains(name)) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    @Override
+    public void onChanged(Database db, byte[] key) {
+        Connection client = engine.running();
+        if (client != null && client.kind() != Caller.Kind.MASTER) {
+            changed.add(new KeyName(db.index(), key));
+        }
+    }
+
+    @Override
+    public void beforeReplace(Database db, @Nullable Database replacement) {
+        changed.removeIf(name -> name.database() == db.index());
+        expiring.removeIf(name -> name.database() == db.index());
+    }
+
+    /** Deletes expired keys and stops tracking keys without a TTL. */
+    void cycle() {
+        for (KeyName name : changed) {
+            KeyEntry entry = engine.database(name.database()).find(name.key());
+            if (entry != null && entry.expireAtMs() != KeyEntry.NEVER) {
+                expiring.add(name);
+            }
+        }
+        changed.clear();
+        for (int remaining = Math.min(expiring.size(), CYCLE_LIMIT); remaining > 0; remaining--) {
+            KeyName name = expiring.iterator().next();
+            expiring.remove(name);
+            Database db = engine.database(name.database());
+            KeyEntry entry = db.find(name.key());
+            if (entry == null || entry.expireAtMs() == KeyEntry.NEVER) {
+                continue;
+            }
+            if (entry.isExpired(engine.nowMs())) {
+                engine.expiry().remove(db, entry);
+                engine.propagation().end(false);
+            } else {
+                expiring.add(name);
+            }
+        }
+    }
+}

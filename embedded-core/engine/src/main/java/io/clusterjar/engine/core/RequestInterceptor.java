@@ -1,0 +1,368 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.command.CommandTrait;
+import io.clusterjar.engine.intercept.InjectedCrashException;
+import io.clusterjar.engine.intercept.JournalBuffer;
+import io.clusterjar.engine.intercept.JournalRecord;
+import io.clusterjar.engine.intercept.JournalRecord.Source;
+import io.clusterjar.engine.intercept.RequestAction;
+import io.clusterjar.engine.intercept.RequestPhase;
+import io.clusterjar.engine.intercept.RequestRule;
+import io.clusterjar.engine.intercept.RequestRules;
+import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.util.Bytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies request faults and records the journal for client connections. Exists only while a test uses either.
+ * Replication links and in-process calls are not intercepted.
+ *
+ * <p>A request is intercepted twice: on arrival, before any check, and after each command has run. The commands of a
+ * transaction or script are also intercepted when they run.
+ */
+final class RequestInterceptor {
+    private static final int MAX_REPLY_BYTES = 1024;
+
+    private final Engine engine;
+    private final Function<Connection, String> libraries;
+    /** Start of recording. Earlier requests have no arrival time. */
+    private final long startNs;
+    /** Arrival time of the last request. */
+    private long lastNs;
+
+    private RequestRules rules;
+    /** Actions that wait for their client's reply to be written. */
+    private final List<PendingAction> pending = new ArrayList<>();
+    /** Actions to run after replication, before replies are sent. */
+    private final List<RequestAction> beforeReplies = new ArrayList<>();
+
+    /** Actions to run after replies are sent. */
+    private final List<RequestAction> afterReplies = new ArrayList<>();
+
+    private record PendingAction(Connection client, RequestAction action) {}
+
+    RequestInterceptor(Engine engine, RequestRules rules, Function<Connection, String> libraries) {
+        this.engine = engine;
+        this.rules = rules;
+        this.libraries = libraries;
+        startNs = rules.nowNs().getAsLong();
+    }
+
+    /** Replaces the rules. Delays caused by removed rules are cancelled. */
+    void setRules(RequestRules newRules) {
+        rules = newRules;
+        for (BlockingState state : engine.blockedClients().all()) {
+            List<RequestRule> remaining =
+                    state.delays.stream().filter(rules.rules()::contains).toList();
+            if (remaining.size() < state.delays.size()) {
+                long reductionMs = durationMs(state.delays) - durationMs(remaining);
+                state.delays = remaining;
+                engine.blockedClients().shortenWait(state, reductionMs);
+            }
+        }
+    }
+
+    private static long durationMs(List<RequestRule> delays) {
+        long durationMs = 0;
+        for (RequestRule rule : delays) {
+            durationMs += rule.action() instanceof RequestAction.Delay delay ? delay.durationMs() : 0;
+        }
+        return durationMs;
+    }
+
+    /** Returns true if there are no rules, journals or pending actions. */
+    boolean isIdle() {
+        pending.removeIf(item -> item.client().closed);
+        return rules.isEmpty() && pending.isEmpty() && beforeReplies.isEmpty() && afterReplies.isEmpty();
+    }
+
+    private static boolean isIntercepted(Connection client) {
+        return client.kind() == Caller.Kind.CLIENT
+                && client.stream() != null
+                && client.stream().plane() == StreamPlane.CLIENT;
+    }
+
+    // ---- before execution
+
+    /** Intercepts a request before any check. Returns true if a fault answered, delayed or dropped it. */
+    boolean intercept(Connection client, @Nullable Command command, Args args, boolean retry) {
+        if (!isIntercepted(client)) {
+            return false;
+        }
+        if (client.delayed) {
+            return client.pendingAction != null && apply(client.pendingAction, client, command, args);
+        }
+        if (retry) {
+            return false;
+        }
+        lastNs = Math.max(lastNs + 1, rules.nowNs().getAsLong()); // strictly increasing, even on a frozen clock
+        client.arrivalNs = lastNs;
+        if (rules.rules().isEmpty()) {
+            return false;
+        }
+        boolean queued = client.session.inTransaction() && command != null && Dispatcher.isQueued(command.trait);
+        LiveRequestView request = new LiveRequestView(rules.node(), client, command, args);
+        List<RequestRule> delays = new ArrayList<>();
+        RequestAction chosen = null;
+        for (RequestRule rule : rules.rules()) {
+            RequestAction action = rule.action();
+            boolean later = action.phase() != RequestPhase.BEFORE_COMMAND
+                    || queued && action instanceof RequestAction.StubReply;
+            if (later || !rule.trigger(request)) {
+                continue;
+            }
+            if (action instanceof RequestAction.Delay) {
+                delays.add(rule);
+            } else if (action instanceof RequestAction.Callback callback) {
+                callback.action().run();
+            } else if (chosen == null) {
+                chosen = action;
+            }
+        }
+        delays.retainAll(rules.rules()); // a callback may have removed a rule
+        if (!delays.isEmpty()) {
+            client.pendingAction = chosen;
+            engine.blockedClients().delay(client, command, args, delays, durationMs(delays));
+            return true;
+        }
+        return chosen != null && apply(chosen, client, command, args);
+    }
+
+    private boolean apply(RequestAction action, Connection client, @Nullable Command command, Args args) {
+        if (action instanceof RequestAction.Drop) {
+            client.closeAfterReply();
+        } else if (action instanceof RequestAction.Crash crash) {
+            record(client, Source.CLIENT, command, args, client.out, client.out.length(), client.out.length());
+            throw new InjectedCrashException(crash.phase());
+        } else if (action instanceof RequestAction.StubReply stub) {
+            if (command != null && command.trait == CommandTrait.EXEC) {
+                engine.watchedKeys().discard(client);
+            }
+            stub.reply().accept(client.out);
+        } else {
+            engine.dispatcher().reject(client, command, Rejection.redirect(errorOf(action, client, command, args)));
+        }
+        return true;
+    }
+
+    private String errorOf(RequestAction action, Connection client, @Nullable Command command, Args args) {
+        if (action instanceof RequestAction.Redirect redirect) {
+            int slot = Math.max(0, new LiveRequestView(rules.node(), client, command, args).slot());
+            return redirect.code() + " " + slot + " "
+                    + client.translate(redirect.target().get());
+        }
+        return ((RequestAction.Reject) action).error();
+    }
+
+    /**
+     * Intercepts a command of a transaction or script. Returns true if a fault wrote its reply. A queued command was
+     * already intercepted on arrival, so only stubbed replies apply to it here.
+     */
+    boolean interceptNested(Caller caller, Command command, Args args) {
+        Connection client = caller.client();
+        if (rules.rules().isEmpty() || !isIntercepted(client)) {
+            return false;
+        }
+        LiveRequestView request = new LiveRequestView(rules.node(), client, command, args);
+        RequestAction chosen = null;
+        for (RequestRule rule : rules.rules()) {
+            RequestAction action = rule.action();
+            boolean error = action instanceof RequestAction.Reject || action instanceof RequestAction.Redirect;
+            if ((action instanceof RequestAction.StubReply || error && caller.isNested()) && rule.trigger(request)) {
+                chosen = chosen == null ? action : chosen;
+            }
+        }
+        if (chosen == null) {
+            return false;
+        }
+        int start = caller.out().length();
+        if (chosen instanceof RequestAction.StubReply stub) {
+            stub.reply().accept(caller.out());
+        } else {
+            caller.out().error(errorOf(chosen, client, command, args));
+        }
+        record(
+                client,
+                sourceOf(caller),
+                command,
+                args,
+                caller.out(),
+                start,
+                caller.out().length());
+        return true;
+    }
+
+    // ---- after execution
+
+    /**
+     * Called after a command has run.
+     *
+     * @param start the offset of its reply
+     * @param nested true inside a transaction or script
+     */
+    void afterCommand(Caller caller, Command command, Args args, int start, boolean nested) {
+        Connection client = caller.client();
+        if (!isIntercepted(client)) {
+            return;
+        }
+        if (nested) {
+            record(
+                    client,
+                    sourceOf(caller),
+                    command,
+                    args,
+                    caller.out(),
+                    start,
+                    caller.out().length());
+        }
+        if (rules.rules().isEmpty()) {
+            return;
+        }
+        LiveRequestView request = new LiveRequestView(rules.node(), client, command, args);
+        for (RequestRule rule : rules.rules()) {
+            if (rule.action().phase() != RequestPhase.BEFORE_COMMAND && rule.trigger(request)) {
+                pending.add(new PendingAction(client, rule.action()));
+            }
+        }
+    }
+
+    /**
+     * Called when a request's reply has been written but not sent.
+     *
+     * @param end the end of the reply, which push messages may follow
+     */
+    void afterReply(Connection client, @Nullable Command command, Args args, int start, int end) {
+        if (!isIntercepted(client)) {
+            return;
+        }
+        record(client, Source.CLIENT, command, args, client.out, start, end);
+        if (pending.isEmpty()) {
+            return;
+        }
+        List<PendingAction> batch = List.copyOf(pending);
+        pending.removeIf(item -> item.client() == client || item.client().closed);
+        for (PendingAction item : batch) {
+            RequestAction action = item.action();
+            if (item.client() != client) {
+                continue;
+            }
+            if (!(action instanceof RequestAction.Callback)) {
+                client.out.truncate(deliveredBytes(action.phase(), start, end, client.out.length()));
+                client.closeAfterReply(); // run no further requests
+            }
+            if (!(action instanceof RequestAction.Drop)) {
+                switch (action.phase()) {
+                    case BEFORE_REPLY -> beforeReplies.add(action);
+                    case WITHIN_REPLY, AFTER_REPLY -> afterReplies.add(action);
+                    default -> apply(action);
+                }
+            }
+        }
+    }
+
+    private static void apply(RequestAction action) {
+        if (action instanceof RequestAction.Callback callback) {
+            callback.action().run();
+        } else {
+            throw new InjectedCrashException(action.phase());
+        }
+    }
+
+    /** Returns how many bytes of the output the client receives. */
+    private static int deliveredBytes(RequestPhase phase, int start, int end, int all) {
+        return switch (phase) {
+            case WITHIN_REPLY -> Math.min(all, start + (end - start) / 2);
+            case AFTER_REPLY -> all;
+            default -> Math.min(all, start);
+        };
+    }
+
+    /** Called after replication, before replies are sent. */
+    void beforeReplies() {
+        if (!beforeReplies.isEmpty()) {
+            List<RequestAction> batch = List.copyOf(beforeReplies);
+            beforeReplies.clear();
+            batch.forEach(RequestInterceptor::apply);
+        }
+    }
+
+    /** Called after replies are written to their streams. They are delivered even if the node crashes now. */
+    void afterReplies() {
+        if (!afterReplies.isEmpty()) {
+            List<RequestAction> batch = List.copyOf(afterReplies);
+            afterReplies.clear();
+            for (RequestAction action : batch) {
+                if (action instanceof RequestAction.Callback callback) {
+                    engine.timers().after(0, callback.action());
+                } else {
+                    apply(action);
+                }
+            }
+        }
+    }
+
+    // ---- journal
+
+    private static Source sourceOf(Caller caller) {
+        return caller.isNested() ? Source.SCRIPT : Source.TRANSACTION;
+    }
+
+    /** Records a request whose reply is in {@code out} from {@code start} to {@code end}. */
+    private void record(
+            Connection client,
+            Source source,
+            @Nullable Command command,
+            Args args,
+            RespWriter out,
+            int start,
+            int end) {
+        if (rules.journals().isEmpty()) {
+            return;
+        }
+        byte[] reply = Arrays.copyOfRange(out.buffer(), start, Math.min(end, start + MAX_REPLY_BYTES));
+        JournalRecord entry = toRecord(client, source, command, args, reply);
+        for (JournalBuffer journal : rules.journals()) {
+            journal.add(entry);
+        }
+    }
+
+    /** Returns the blocked requests in the order in which they blocked. */
+    List<JournalRecord> blockedRequests() {
+        List<JournalRecord> found = new ArrayList<>();
+        for (BlockingState state : engine.blockedClients().all()) {
+            if (isIntercepted(state.client) && state.args != null) {
+                found.add(toRecord(state.client, Source.CLIENT, state.command, state.args, Bytes.EMPTY));
+            }
+        }
+        return found;
+    }
+
+    private JournalRecord toRecord(
+            Connection client, Source source, @Nullable Command command, Args args, byte[] reply) {
+        LiveRequestView request = new LiveRequestView(rules.node(), client, command, args);
+        long arrivalNs = Math.max(startNs, client.arrivalNs);
+        return new JournalRecord(
+                arrivalNs,
+                Math.max(0, rules.nowNs().getAsLong() - arrivalNs),
+                rules.node(),
+                engine.isReplica(),
+                source,
+                client.id(),
+                request.clientName(),
+                libraries.apply(client),
+                request.endpoint(),
+                request.command(),
+                request.isReadOnly(),
+                request.isWrite(),
+                request.args(),
+                request.keys(),
+                request.slot(),
+                reply);
+    }
+}

@@ -1,0 +1,102 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.protocol.Args;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** The queued commands and watched keys of one client, like Redis' {@code multiState}. */
+public final class Transaction {
+    /** A queued command with its own copy of the arguments. */
+    public record Queued(Command command, Args args) {}
+
+    /** Flags that a transaction has if any of its commands has them. */
+    private static final int ANY_COMMAND_FLAGS = CommandFlag.READONLY
+            | CommandFlag.WRITE
+            | CommandFlag.DENYOOM
+            | CommandFlag.MAY_REPLICATE
+            | CommandFlag.NO_ASYNC_LOADING;
+    /** Flags that a transaction has only if all of its commands have them. */
+    private static final int ALL_COMMAND_FLAGS = CommandFlag.STALE | CommandFlag.LOADING;
+
+    private final List<Queued> queue = new ArrayList<>();
+    final List<WatchedKeys.WatchedKey> watched = new ArrayList<>();
+    private boolean active;
+    private boolean aborted;
+    private boolean dirtyWatch;
+    private int flagsOfAny;
+    private int flagsOfAll = -1;
+    private long queuedBytes;
+
+    Transaction() {}
+
+    /** Returns true between {@code MULTI} and {@code EXEC} or {@code DISCARD}. */
+    public boolean isActive() {
+        return active;
+    }
+
+    public List<Queued> queue() {
+        return Collections.unmodifiableList(queue);
+    }
+
+    /** Returns true if a command was rejected while queueing, so that {@code EXEC} will abort. */
+    public boolean isAborted() {
+        return aborted;
+    }
+
+    /** Returns true if a watched key has changed, so that {@code EXEC} will return null. */
+    public boolean isDirtyWatch() {
+        return dirtyWatch;
+    }
+
+    /** Combines the flags of {@code EXEC} with those of the queued commands. */
+    int execFlags(int baseFlags) {
+        return (baseFlags | (flagsOfAny & ANY_COMMAND_FLAGS)) & (flagsOfAll | ~ALL_COMMAND_FLAGS);
+    }
+
+    /** Returns the size of the queued arguments, for {@code multi-mem}. */
+    public long queuedBytes() {
+        return queuedBytes;
+    }
+
+    void begin() {
+        active = true;
+    }
+
+    void add(Command command, Args args, int flags) {
+        if (aborted || dirtyWatch) {
+            return; // the transaction will not run
+        }
+        Args copy = args.detach();
+        queue.add(new Queued(command, copy));
+        queuedBytes += copy.buffer().length;
+        flagsOfAny |= flags;
+        flagsOfAll &= flags;
+    }
+
+    void abort() {
+        if (active) {
+            aborted = true;
+        }
+    }
+
+    void markDirtyWatch() {
+        dirtyWatch = true;
+    }
+
+    void clearDirtyWatch() {
+        dirtyWatch = false;
+    }
+
+    /** Ends the transaction. {@link WatchedKeys#discard} also removes the watched keys. */
+    void end() {
+        queue.clear();
+        active = false;
+        aborted = false;
+        dirtyWatch = false;
+        flagsOfAny = 0;
+        flagsOfAll = -1;
+        queuedBytes = 0;
+    }
+}

@@ -1,0 +1,120 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.FunctionLibraries;
+import io.clusterjar.engine.store.RedisSizes;
+
+/**
+ * Estimates the {@code used_memory} that Redis 7.2 would report, which drives eviction and OOM errors. The estimate is
+ * deterministic and independent of the JVM's heap, which {@link io.clusterjar.engine.port.memory.Memory} protects. Its
+ * cost does not depend on the number or size of keys. Used by the node's thread only.
+ */
+public final class UsedMemory {
+    private static final long STANDALONE_STARTUP_BYTES = 900_000;
+    /** Includes the per-slot arrays of cluster mode. */
+    private static final long CLUSTER_STARTUP_BYTES = 1_600_000;
+
+    private final Engine engine;
+    private final SharedIntegers integers = new SharedIntegers();
+    private long clientBytes;
+    private long functionBytes;
+    private long functionsGeneration = -1;
+
+    UsedMemory(Engine engine) {
+        this.engine = engine;
+    }
+
+    /** Registers for configuration changes. */
+    void start() {
+        engine.config().onChange(ConfigKey.MAXMEMORY, this::updateSharing);
+        engine.config().onChange(ConfigKey.MAXMEMORY_POLICY, this::updateSharing);
+        updateSharing();
+    }
+
+    private void updateSharing() {
+        if (integers.isSharing() != engine.config().sharesIntegers()) {
+            integers.setSharing(!integers.isSharing(), smallIntegers());
+        }
+    }
+
+    private long smallIntegers() {
+        long count = 0;
+        for (int i = 0; i < engine.databases().count(); i++) {
+            count += engine.database(i).smallIntegers();
+        }
+        return count;
+    }
+
+    /** Returns the memory of an empty server. */
+    public long startupBytes() {
+        return engine.clusterEnabled() ? CLUSTER_STARTUP_BYTES : STANDALONE_STARTUP_BYTES;
+    }
+
+    /** Returns the memory of the hash tables of all databases. */
+    public long tableBytes() {
+        long bytes = 0;
+        for (int i = 0; i < engine.databases().count(); i++) {
+            bytes += tableBytes(engine.database(i));
+        }
+        return bytes;
+    }
+
+    private static long tableBytes(Database db) {
+        return db.redisKeyTableBytes() + db.redisExpiryTableBytes() + db.redisSlotLinkBytes();
+    }
+
+    /** Returns the memory of all keys, values and their hash tables. */
+    public long keyspaceBytes() {
+        long bytes = 0;
+        long smallIntegers = 0;
+        for (int i = 0; i < engine.databases().count(); i++) {
+            Database db = engine.database(i);
+            if (db.size() > 0) {
+                bytes += db.redisDataBytes() + tableBytes(db);
+                smallIntegers += db.smallIntegers();
+            }
+        }
+        return bytes + integers.unshared(smallIntegers) * RedisSizes.OBJECT;
+    }
+
+    /** Returns the memory of all function libraries. */
+    public long functionBytes() {
+        FunctionLibraries libraries = engine.libraries();
+        if (functionsGeneration != libraries.generation()) {
+            functionsGeneration = libraries.generation();
+            functionBytes = libraries.sizeBytes();
+        }
+        return functionBytes;
+    }
+
+    /** Returns the memory of the replication backlog. */
+    public long backlogBytes() {
+        return engine.replicator().backlogBytes();
+    }
+
+    /**
+     * Returns the pending output of replicas beyond the backlog, with which they share one buffer in Redis. It does not
+     * count against {@code maxmemory}.
+     */
+    public long replicaOutputBytes() {
+        return Math.max(0, engine.replicator().largestPendingBytes() - backlogBytes());
+    }
+
+    /** Measures and returns the memory of normal clients. {@code maxmemory} uses this value until the next call. */
+    public long measureClients() {
+        clientBytes = 0;
+        for (Connection client : engine.connections()) {
+            if (client.kind() == Caller.Kind.CLIENT) {
+                clientBytes += ClientMemory.used(client, engine.nowMs());
+            }
+        }
+        return clientBytes;
+    }
+
+    /** Returns the memory that is compared with {@code maxmemory}: everything except {@link #replicaOutputBytes()}. */
+    public long countedBytes() {
+        long scripts = engine.stats.scriptBytes + functionBytes();
+        return startupBytes() + clientBytes + backlogBytes() + scripts + keyspaceBytes();
+    }
+}

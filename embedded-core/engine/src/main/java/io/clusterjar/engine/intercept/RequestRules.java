@@ -1,0 +1,21 @@
+package io.clusterjar.engine.intercept;
+
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * The request rules and journals that are active on one node.
+ *
+ * @param rules the rules in registration order
+ * @param nowNs the deployment's base time
+ */
+public record RequestRules(String node, List<RequestRule> rules, List<JournalBuffer> journals, LongSupplier nowNs) {
+    public RequestRules {
+        rules = List.copyOf(rules);
+        journals = List.copyOf(journals);
+    }
+
+    public boolean isEmpty() {
+        return rules.isEmpty() && journals.isEmpty();
+    }
+}

@@ -1,0 +1,140 @@
+package io.clusterjar.engine.persistence.aof;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.persistence.rdb.KeyspaceWriter;
+import io.clusterjar.engine.persistence.rdb.RdbInfo;
+import io.clusterjar.engine.persistence.rdb.RdbSink;
+import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
+import io.clusterjar.engine.persistence.snapshot.IncrementalFsyncSink;
+import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.RedisVersion;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a new AOF base file: a point-in-time snapshot as an RDB or as commands ({@code aof-use-rdb-preamble}). The
+ * file is temporary until it is durable, so the existing files stay valid.
+ */
+final class AofBaseWriter {
+    private final Engine engine;
+    private final SnapshotWriter snapshotWriter;
+    private final AofFiles files;
+    private final boolean asRdb;
+    private final long startMs;
+    private Disk.@Nullable Appender file;
+
+    AofBaseWriter(Engine engine, SnapshotWriter snapshotWriter, AofFiles files) {
+        this.engine = engine;
+        this.snapshotWriter = snapshotWriter;
+        this.files = files;
+        asRdb = engine.config().flag(ConfigKey.AOF_USE_RDB_PREAMBLE);
+        startMs = engine.clock().nowMs();
+    }
+
+    /**
+     * Writes and fsyncs the file synchronously.
+     *
+     * @throws UncheckedIOException on a disk error; the file is then deleted
+     */
+    void writeBlocking() {
+        Disk.Appender created = files.createBase();
+        file = created;
+        try {
+            if (asRdb) {
+                RdbSnapshots.write(
+                        engine.databases(),
+                        engine.libraries().sources(),
+                        info(),
+                        engine.config(),
+                        engine.memory(),
+                        created::write);
+            } else {
+                RdbSnapshots.write(engine.databases(), commands(created::write));
+            }
+            created.sync();
+        } catch (UncheckedIOException e) {
+            discard();
+            throw e;
+        }
+    }
+
+    /**
+     * Writes and fsyncs the file in the background. {@code whenDone} receives null or the failure, possibly before this
+     * method returns.
+     */
+    void write(Consumer<@Nullable Throwable> whenDone) {
+        try {
+            Disk.Appender created = files.createBase();
+            file = created;
+            IncrementalFsyncSink to = new IncrementalFsyncSink(
+                    snapshotWriter, created, engine.config().flag(ConfigKey.AOF_REWRITE_INCREMENTAL_FSYNC));
+            write(to, failure -> {
+                if (failure == null) {
+                    to.syncAsync(whenDone);
+                } else {
+                    whenDone.accept(failure);
+                }
+            });
+        } catch (UncheckedIOException e) {
+            whenDone.accept(e);
+        }
+    }
+
+    private void write(IncrementalFsyncSink to, SnapshotWriter.Callback whenWritten) {
+        if (asRdb) {
+            snapshotWriter.start(SnapshotWriter.Task.AOF_REWRITE, info(), to, whenWritten);
+        } else {
+            snapshotWriter.start(SnapshotWriter.Task.AOF_REWRITE, commands(to), whenWritten);
+        }
+    }
+
+    private RdbInfo info() {
+        return new RdbInfo(RedisVersion.TEXT, startMs, 0, -1, null, 0, true);
+    }
+
+    /** Writes the timestamp and function libraries, and returns the writer for the keys. */
+    private KeyspaceWriter commands(RdbSink to) {
+        AofCommandWriter commands = new AofCommandWriter(to);
+        if (engine.config().flag(ConfigKey.AOF_TIMESTAMP_ENABLED)) {
+            commands.writeTimestamp(startMs / 1000);
+        }
+        commands.writeFunctions(engine.libraries().sources());
+        return commands;
+    }
+
+    boolean isRdb() {
+        return asRdb;
+    }
+
+    long elapsedSeconds() {
+        return Math.max(0, engine.clock().nowMs() - startMs) / 1000;
+    }
+
+    /** Closes the completed file and returns its length. */
+    long close() {
+        Disk.Appender written = file;
+        file = null;
+        if (written == null) {
+            throw new IllegalStateException("no AOF base file is open");
+        }
+        long lengthBytes = written.lengthBytes();
+        written.close();
+        return lengthBytes;
+    }
+
+    /** Cancels writing and deletes the temporary file. */
+    void discard() {
+        if (snapshotWriter.task() == SnapshotWriter.Task.AOF_REWRITE) {
+            snapshotWriter.cancel();
+        }
+        Disk.Appender written = file;
+        file = null;
+        if (written != null) {
+            written.close();
+            files.removeTemporary();
+        }
+    }
+}

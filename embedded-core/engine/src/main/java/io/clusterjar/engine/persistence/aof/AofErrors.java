@@ -1,0 +1,69 @@
+package io.clusterjar.engine.persistence.aof;
+
+import io.clusterjar.engine.core.Engine;
+import org.jspecify.annotations.Nullable;
+
+/** The current AOF write and fsync errors, as operating system messages. Writes are rejected while either is set. */
+final class AofErrors {
+    private static final long WARN_INTERVAL_MS = 30_000;
+
+    private final Engine engine;
+    private long warnedMs = Long.MIN_VALUE / 2;
+    private @Nullable String writeError;
+    private @Nullable String fsyncError;
+
+    AofErrors(Engine engine) {
+        this.engine = engine;
+    }
+
+    /** Sets the write error, or clears it if null. */
+    void setWriteError(@Nullable String message) {
+        if (message == null && writeError != null) {
+            engine.log().warning("AOF write error looks solved. The AOF can be written again.");
+        }
+        writeError = message;
+        engine.conditionsChanged();
+    }
+
+    /** Sets the fsync error, or clears it if null. */
+    void setFsyncError(@Nullable String message) {
+        fsyncError = message;
+        engine.conditionsChanged();
+    }
+
+    /** Returns the current error, or null. */
+    @Nullable
+    String current() {
+        return writeError != null ? writeError : fsyncError;
+    }
+
+    boolean hasWriteError() {
+        return writeError != null;
+    }
+
+    boolean hasFsyncError() {
+        return fsyncError != null;
+    }
+
+    void clear() {
+        writeError = null;
+        fsyncError = null;
+        engine.conditionsChanged();
+    }
+
+    /** Logs a warning, at most once every 30 seconds. */
+    void warn(String message) {
+        long nowMs = engine.clock().monotonicNs() / 1_000_000;
+        if (nowMs - warnedMs >= WARN_INTERVAL_MS) {
+            warnedMs = nowMs;
+            engine.log().warning(message);
+        }
+    }
+
+    /** Extracts the operating system's message, which ends the message of a disk exception. */
+    static String osMessage(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        int colon = message.lastIndexOf(": ");
+        return colon < 0 ? message : message.substring(colon + 2);
+    }
+}

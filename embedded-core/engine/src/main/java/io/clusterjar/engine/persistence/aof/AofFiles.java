@@ -1,0 +1,177 @@
+package io.clusterjar.engine.persistence.aof;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.disk.Disk;
+import java.io.UncheckedIOException;
+
+/**
+ * The files of a multi-part AOF in {@code appenddirname}. Every change to the file set is one atomic replacement of the
+ * manifest, so a crash leaves either the old set or the new one.
+ */
+final class AofFiles {
+    private final Disk disk;
+    private final ServerConfig config;
+    private AofManifest manifest = AofManifest.EMPTY;
+
+    AofFiles(Disk disk, ServerConfig config) {
+        this.disk = disk;
+        this.config = config;
+    }
+
+    private String baseName() {
+        return config.text(ConfigKey.APPENDFILENAME);
+    }
+
+    private String inDirectory(String name) {
+        return config.text(ConfigKey.APPENDDIRNAME) + "/" + name;
+    }
+
+    /** Returns the temporary name of a new base. It includes the AOF name, because servers may share the directory. */
+    private String tempBaseName() {
+        return inDirectory("temp-rewriteaof-" + baseName());
+    }
+
+    private String manifestName() {
+        return inDirectory(baseName() + ".manifest");
+    }
+
+    /** Returns the full path of a file, for messages. */
+    String path(AofManifest.Part part) {
+        return disk.path() + "/" + inDirectory(part.name());
+    }
+
+    AofManifest manifest() {
+        return manifest;
+    }
+
+    Disk disk() {
+        return disk;
+    }
+
+    String fileOf(AofManifest.Part part) {
+        return inDirectory(part.name());
+    }
+
+    /**
+     * Reads the manifest without changing any file.
+     *
+     * @throws CorruptAofException if the manifest is invalid
+     */
+    void readManifest() {
+        byte[] text = disk.read(manifestName());
+        AofManifest found =
+                text == null ? AofManifest.EMPTY : AofManifest.parse(text, disk.path() + "/" + manifestName());
+        manifest = found.withMinLastIncrement(manifest.lastIncrement());
+    }
+
+    /**
+     * Reads the manifest and upgrades a legacy single-file AOF. Call this only before loading: an upgraded file that is
+     * not loaded would be deleted by the next rewrite.
+     */
+    void readManifestAndUpgrade() {
+        readManifest();
+        if (disk.list().contains(baseName()) && needsUpgrade()) {
+            AofManifest.Part legacy = new AofManifest.Part(baseName(), 1);
+            save(manifest.withLegacyBase(legacy));
+            disk.rename(baseName(), fileOf(legacy));
+        }
+    }
+
+    /** Returns true if the upgrade of a legacy file has not started or was interrupted. */
+    private boolean needsUpgrade() {
+        AofManifest.Part base = manifest.base();
+        return manifest.increments().isEmpty()
+                && (base == null
+                        || base.name().equals(baseName()) && !disk.list().contains(fileOf(base)));
+    }
+
+    private void save(AofManifest next) {
+        disk.replace(manifestName(), next.text());
+        manifest = next;
+    }
+
+    /** Returns the length of a file, or -1 if it does not exist. */
+    long lengthBytes(AofManifest.Part part) {
+        try (var source = disk.open(fileOf(part))) {
+            return source == null ? -1 : source.lengthBytes();
+        }
+    }
+
+    /** Opens the newest incremental file for appending, creating one if necessary. */
+    Disk.Appender openIncrement() {
+        if (manifest.increments().isEmpty()) {
+            return createIncrement();
+        }
+        return disk.append(fileOf(manifest.newestIncrement()));
+    }
+
+    /** Creates an incremental file and adds it to the manifest. */
+    Disk.Appender createIncrement() {
+        AofManifest next = manifest.withIncrement(baseName());
+        Disk.Appender file = disk.create(fileOf(next.newestIncrement()));
+        saveOrClose(next, file);
+        return file;
+    }
+
+    private void saveOrClose(AofManifest next, Disk.Appender file) {
+        try {
+            save(next);
+        } catch (UncheckedIOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Creates an incremental file that stays out of the manifest until {@link #installBase}. */
+    Disk.Appender createUnlistedIncrement() {
+        return disk.create(fileOf(manifest.withIncrement(baseName()).newestIncrement()));
+    }
+
+    Disk.Appender createBase() {
+        return disk.create(tempBaseName());
+    }
+
+    /** Deletes the temporary base of a failed or interrupted rewrite. */
+    void removeTemporary() {
+        disk.delete(tempBaseName());
+    }
+
+    /**
+     * Replaces the old base and incremental files with the new, durable base.
+     *
+     * @param unlisted true if the newest incremental file was created by {@link #createUnlistedIncrement}
+     * @param increments the number of incremental files to keep: 1, or 0 if the AOF is off
+     */
+    void installBase(boolean asRdb, boolean unlisted, int increments) {
+        AofManifest from = unlisted ? manifest.withIncrement(baseName()) : manifest;
+        AofManifest next = from.withBase(baseName(), asRdb, increments);
+        AofManifest.Part base = next.base();
+        if (base == null) {
+            throw new IllegalStateException("the AOF has no base file");
+        }
+        disk.rename(tempBaseName(), fileOf(base));
+        save(next);
+    }
+
+    /** Deletes the history files. After a disk error they are deleted on a later call. */
+    void removeHistory() {
+        if (manifest.history().isEmpty() || config.flag(ConfigKey.AOF_DISABLE_AUTO_GC)) {
+            return;
+        }
+        manifest.history().forEach(part -> disk.deleteAsync(fileOf(part)));
+        AofManifest next = manifest.withoutHistory();
+        save(next);
+    }
+
+    /** Deletes all files, when the node is reset. */
+    void removeAll() {
+        String directory = inDirectory("");
+        for (String name : disk.list()) {
+            if (name.startsWith(directory)) {
+                disk.delete(name);
+            }
+        }
+        manifest = AofManifest.EMPTY;
+    }
+}

@@ -1,0 +1,231 @@
+package io.clusterjar.engine.persistence.aof;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.CommandReplayer;
+import io.clusterjar.engine.core.DatasetLoader;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.engine.persistence.rdb.RdbInfo;
+import io.clusterjar.engine.persistence.snapshot.LoadingLog;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads an AOF into empty databases: first the base, which may be an RDB, then the incremental files. If the last file
+ * ends inside a command or transaction, as after a kill, it is truncated to the last complete one, provided that
+ * {@code aof-load-truncated} allows it. No other file is modified.
+ */
+final class AofLoader implements DatasetLoader {
+    private static final int MAGIC_BYTES = 5;
+
+    private final Engine engine;
+    private final AofFiles files;
+    private final Consumer<String> logger;
+    private final LoadingLog log;
+    /** The files that remain to be loaded. */
+    private final List<AofManifest.Part> parts;
+
+    private final boolean foundAny;
+    /** The start offset in the first remaining file. */
+    private long startOffset;
+
+    private long totalBytes;
+    private long baseBytes;
+    /** The total length of the files already loaded. */
+    private long completedBytes;
+
+    private long entries;
+
+    private @Nullable AofFileLoader part;
+    private LoadingLog partLog;
+    /** The database that the next command applies to. */
+    private int database;
+
+    private @Nullable RdbInfo replicationInfo;
+
+    /**
+     * Checks the files listed in the manifest.
+     *
+     * @param start the position to load from, or null for the beginning
+     * @param logger receives progress messages
+     * @throws CorruptAofException if a file is missing
+     */
+    AofLoader(Engine engine, AofFiles files, @Nullable AofPosition start, Consumer<String> logger) {
+        this.engine = engine;
+        this.files = files;
+        this.logger = logger;
+        log = new LoadingLog(logger, engine.clock());
+        partLog = log;
+        parts = new ArrayList<>(files.manifest().parts());
+        foundAny = !parts.isEmpty();
+        for (AofManifest.Part listed : parts) {
+            long lengthBytes = files.lengthBytes(listed);
+            if (lengthBytes < 0) {
+                throw new CorruptAofException("Unable to obtain the AOF file " + files.path(listed)
+                        + " length. stat: No such file or directory");
+            }
+            totalBytes += lengthBytes;
+            if (listed.equals(files.manifest().base())) {
+                baseBytes = lengthBytes;
+            }
+        }
+        if (start != null) {
+            while (!parts.isEmpty() && !parts.get(0).name().equals(start.file())) {
+                completedBytes += files.lengthBytes(parts.remove(0));
+            }
+            startOffset = start.offsetBytes();
+        }
+    }
+
+    /** Returns true if the manifest lists any file, even an empty one. */
+    boolean foundAny() {
+        return foundAny;
+    }
+
+    /** Returns the replication state recorded at the end of the last file, or null. */
+    @Nullable
+    RdbInfo replicationInfo() {
+        return replicationInfo;
+    }
+
+    long baseBytes() {
+        return baseBytes;
+    }
+
+    @Override
+    public long totalBytes() {
+        return totalBytes;
+    }
+
+    @Override
+    public long entries() {
+        return entries;
+    }
+
+    @Override
+    public long loadedBytes() {
+        return completedBytes + (part == null ? 0 : part.loadedBytes());
+    }
+
+    /**
+     * Continues loading.
+     *
+     * @throws CorruptAofException if a file is corrupt; the message gives the file and byte offset
+     */
+    @Override
+    public boolean load(long bytes) {
+        long startBytes = loadedBytes();
+        try (CommandReplayer replay = engine.replay(database)) {
+            while (!parts.isEmpty()) {
+                long remainingBytes = bytes - (loadedBytes() - startBytes);
+                if (remainingBytes <= 0 || !loadFirst(remainingBytes, replay)) {
+                    database = replay.database();
+                    return false;
+                }
+            }
+        }
+        if (foundAny) {
+            log.logLoadedFrom("append only file");
+        }
+        engine.stats().unsavedChanges = 0;
+        return true;
+    }
+
+    /** Continues loading the first remaining file. Returns true when that file is complete. */
+    private boolean loadFirst(long bytes, CommandReplayer replay) {
+        AofManifest.Part first = parts.get(0);
+        AofFileLoader loaded = part;
+        if (loaded == null) {
+            replay.startFile();
+            loaded = openPart(first);
+            part = loaded;
+        }
+        try {
+            if (!loaded.load(bytes, replay)) {
+                return false;
+            }
+        } catch (CorruptRdbException e) {
+            throw new CorruptAofException(
+                    "Error reading the RDB base file " + files.path(first) + ", AOF loading aborted: " + e.getMessage(),
+                    e);
+        }
+        replicationInfo = loaded.replicationInfo();
+        entries += loaded.entries();
+        long lengthBytes = loaded.lengthBytes();
+        close();
+        if (loaded.validBytes() < lengthBytes) {
+            truncate(first, loaded.validBytes(), parts.size() == 1);
+        }
+        boolean isBase = first.equals(files.manifest().base());
+        partLog.logLoadedFrom((isBase ? "base file " : "incr file ") + first.name());
+        completedBytes += lengthBytes;
+        parts.remove(0);
+        return true;
+    }
+
+    private AofFileLoader openPart(AofManifest.Part first) {
+        long offset = startOffset;
+        startOffset = 0;
+        boolean rdb = offset == 0 && isRdb(first);
+        partLog = new LoadingLog(logger, engine.clock());
+        if (rdb) {
+            partLog.log("Reading RDB base file on AOF loading...");
+        }
+        return new AofFileLoader(files.path(first), open(first), offset, rdb, engine, partLog);
+    }
+
+    private ByteSource open(AofManifest.Part file) {
+        ByteSource source = files.disk().open(files.fileOf(file));
+        if (source == null) {
+            throw new CorruptAofException(
+                    "Can't open the append log file " + files.path(file) + " for reading: No such file or directory");
+        }
+        return source;
+    }
+
+    private boolean isRdb(AofManifest.Part file) {
+        byte[] magic = new byte[MAGIC_BYTES];
+        int read = 0;
+        try (ByteSource source = open(file)) {
+            for (int count; read < MAGIC_BYTES && (count = source.read(magic, read, MAGIC_BYTES - read)) > 0; ) {
+                read += count;
+            }
+        }
+        return read == MAGIC_BYTES && Bytes.text(magic).equals("REDIS");
+    }
+
+    private void truncate(AofManifest.Part file, long validBytes, boolean last) {
+        String path = files.path(file);
+        if (!engine.config().flag(ConfigKey.AOF_LOAD_TRUNCATED)) {
+            throw new CorruptAofException("Unexpected end of file reading the append only file " + path + " after byte "
+                    + validBytes + ". You can: 1) Make a backup of your AOF file, then use ./redis-check-aof --fix "
+                    + "<filename.manifest>. 2) Alternatively you can set the 'aof-load-truncated' configuration "
+                    + "option to yes and restart the server.");
+        }
+        if (!last) {
+            throw new CorruptAofException("Fatal error: the truncated file is not the last file: " + path
+                    + " ends inside the command or transaction that starts at byte " + validBytes);
+        }
+        engine.log().fault("!!! Warning: short read while loading the AOF file " + file.name() + "!!!");
+        engine.log().warning("!!! Truncating the AOF " + file.name() + " at offset " + validBytes + " !!!");
+        try (Disk.Appender appender = files.disk().append(files.fileOf(file))) {
+            totalBytes -= appender.lengthBytes() - validBytes;
+            appender.truncate(validBytes);
+            appender.sync();
+        }
+        engine.log().fault("AOF " + file.name() + " loaded anyway because aof-load-truncated is enabled");
+    }
+
+    @Override
+    public void close() {
+        if (part != null) {
+            part.close();
+            part = null;
+        }
+    }
+}

@@ -1,0 +1,564 @@
+package io.clusterjar.engine.persistence.aof;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the open incremental file. Commands are buffered during an event-loop iteration, written at its end, and
+ * fsynced according to {@code appendfsync}. With {@code always}, the iteration's replies wait for the fsync. With
+ * {@code everysec}, it runs in the background once a second.
+ *
+ * <p>After a write error the data stays buffered and is retried. With {@code always} the node exits instead, because it
+ * cannot guarantee durability.
+ */
+final class AofWriter {
+    private static final long SYNC_INTERVAL_MS = 1000;
+    /** The longest time that {@code everysec} postpones a write while an fsync is in progress. */
+    private static final long MAX_POSTPONED_MS = 2000;
+
+    /** The result of {@link #markPosition} if the buffer could not be written. */
+    static final long NO_POSITION = -1;
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    private final Engine engine;
+    private final ServerConfig config;
+    private final boolean inMemory;
+    private final BooleanSupplier busy;
+    private final Runnable onFsynced;
+    private final AofErrors errors;
+    private final AofBuffer encoder;
+    private final RespWriter buffer;
+    private Disk.@Nullable Appender file;
+    private long writtenBytes;
+    private long fsyncedBytes;
+    private long fsyncedOffset = -1;
+    private boolean always;
+    private boolean everySecond;
+    /** True while an fsync of the open file is in progress. */
+    private boolean syncing;
+    /** Runs when that fsync succeeds. */
+    private @Nullable Runnable whenSynced;
+    /** The number of earlier files whose fsync is still in progress. */
+    private int closing;
+    /** Earlier files that stay open until their background sync ends. */
+    private final List<Disk.Appender> retired = new ArrayList<>();
+    /** True while replies are held for an fsync. */
+    private boolean holdingReplies;
+    /**
+     * The length of the buffer prefix that the base being written also contains. It must not be applied twice, so
+     * nothing is written until the rewrite succeeds or fails.
+     */
+    private int bytesInBase;
+    /** Incremented on close, so that callbacks of earlier fsyncs are ignored. */
+    private int generation;
+
+    private long syncedMs = NEVER;
+    private long postponedMs = NEVER;
+    private long delayedSyncs;
+    private Timers.@Nullable Timer wakeTimer;
+
+    /**
+     * Creates a writer without an open file.
+     *
+     * @param busy returns true while a background save or rewrite is running
+     * @param onFsynced runs when {@link #fsyncedOffset} changes
+     */
+    AofWriter(Engine engine, Disk disk, BooleanSupplier busy, Runnable onFsynced) {
+        this.engine = engine;
+        this.config = engine.config();
+        errors = new AofErrors(engine);
+        encoder = new AofBuffer(engine.clock(), config);
+        buffer = encoder.buffer();
+        this.inMemory = disk.isInMemory();
+        this.busy = busy;
+        this.onFsynced = onFsynced;
+        config.onChange(ConfigKey.APPENDFSYNC, this::readPolicy);
+        readPolicy();
+    }
+
+    private void readPolicy() {
+        String policy = config.text(ConfigKey.APPENDFSYNC);
+        always = policy.equals("always");
+        everySecond = policy.equals("everysec");
+    }
+
+    private long nowMs() {
+        return engine.clock().monotonicNs() / NANOS_PER_MILLI;
+    }
+
+    // ---- file lifecycle
+
+    boolean isOpen() {
+        return file != null;
+    }
+
+    /**
+     * Runs {@code next} once the bytes written so far are fsynced, so that {@link #finish} blocks only briefly. It does
+     * not run if the fsync fails or the file is closed first.
+     */
+    void prepareToFinish(Runnable next) {
+        Disk.Appender open = file;
+        if (open == null || !everySecond || writtenBytes == fsyncedBytes) {
+            next.run();
+            return;
+        }
+        whenSynced = next;
+        if (!syncing) {
+            syncLater(open);
+        }
+    }
+
+    /**
+     * Writes and fsyncs the file before a new one is started. A power loss may truncate only the last file, or the AOF
+     * would have a gap. With {@code appendfsync no} the fsync is skipped.
+     *
+     * @return false if the fsync fails; with {@code always} the method throws instead
+     */
+    boolean finish() {
+        write();
+        Disk.Appender open = file;
+        if (open == null || writtenBytes == fsyncedBytes || !always && !everySecond) {
+            return true;
+        }
+        if (always) {
+            syncNow(open);
+            return true;
+        }
+        try {
+            open.sync();
+        } catch (UncheckedIOException e) {
+            onFsyncError(e);
+            return false;
+        }
+        markFsynced(writtenBytes, buffer.length() == 0 ? engine.replicationOffset() : fsyncedOffset);
+        return true;
+    }
+
+    /**
+     * Switches to {@code next}, whose length is {@code lengthBytes}, and closes the previous file. {@link #finish} must
+     * have been called. Bytes still buffered wait for {@link #onRewriteEnded}.
+     *
+     * @return the length of the previous file
+     */
+    long open(Disk.Appender next, long lengthBytes) {
+        Disk.Appender before = file;
+        if (before != null) {
+            closeLater(before);
+        }
+        encoder.prependSelect();
+        bytesInBase = buffer.length();
+        long bytesBefore = writtenBytes;
+        file = next;
+        writtenBytes = lengthBytes;
+        fsyncedBytes = 0; // a killed process may have left bytes that are only in the page cache
+        encoder.resetContext();
+        return bytesBefore;
+    }
+
+    /** Handles the end of the rewrite that started with the open file. */
+    void onRewriteEnded(boolean succeeded) {
+        if (bytesInBase == 0) {
+            return;
+        }
+        if (succeeded) {
+            buffer.drop(bytesInBase);
+        }
+        bytesInBase = 0;
+        if (buffer.length() == 0) {
+            errors.setWriteError(null);
+        } else {
+            write();
+        }
+    }
+
+    private void closeLater(Disk.Appender before) {
+        int startGeneration = generation;
+        closing++;
+        retired.add(before);
+        if (always) {
+            holdReplies();
+        }
+        before.syncAsync(failure -> {
+            retired.remove(before);
+            before.close();
+            if (generation == startGeneration) {
+                closing--;
+                onSyncDone(failure);
+            }
+        });
+    }
+
+    /** Appends an annotation, then calls {@link #flushAndSync()}. */
+    void flushAndSync(String annotation) {
+        if (file != null) {
+            buffer.raw(annotation);
+        }
+        flushAndSync();
+    }
+
+    /** Writes and fsyncs the buffer, usually before shutdown. A failure is only logged. */
+    void flushAndSync() {
+        Disk.Appender open = file;
+        if (open == null) {
+            return;
+        }
+        try {
+            open.write(buffer.buffer(), 0, buffer.length());
+            writtenBytes += buffer.length();
+            buffer.truncate(0);
+            bytesInBase = 0;
+            open.sync();
+        } catch (UncheckedIOException e) {
+            engine.log().warning("Fail to fsync the AOF file: " + AofErrors.osMessage(e));
+            undoPartialWrite(open); // allows a retry when disk space is available
+        }
+    }
+
+    /** Closes the file and discards the buffer. */
+    void close() {
+        Disk.Appender open = file;
+        file = null;
+        if (wakeTimer != null) {
+            wakeTimer.cancel();
+            wakeTimer = null;
+        }
+        if (open != null) {
+            open.close();
+        }
+        buffer.truncate(0);
+        bytesInBase = 0;
+        whenSynced = null;
+        writtenBytes = 0;
+        fsyncedBytes = 0;
+        fsyncedOffset = -1;
+        postponedMs = NEVER;
+        errors.clear();
+        syncing = false;
+        closing = 0;
+        generation++;
+        if (holdingReplies) {
+            holdingReplies = false;
+            engine.timers().after(0, engine::releaseReplies); // not inside the command that closes the AOF
+        }
+    }
+
+    /** Closes earlier files without waiting for their sync, so that Windows can delete them. Follows {@link #close}. */
+    void closeRetired() {
+        retired.forEach(Disk.Appender::close);
+        retired.clear();
+    }
+
+    // ---- writing
+
+    void append(int db, Args args) {
+        encoder.append(db, args);
+    }
+
+    /**
+     * Writes the buffer and returns an offset from which loading can start, or {@link #NO_POSITION}. The next command
+     * will be preceded by {@code SELECT}.
+     */
+    long markPosition() {
+        write();
+        encoder.resetContext();
+        return file == null || buffer.length() > 0 ? NO_POSITION : writtenBytes;
+    }
+
+    /** Writes the buffer and fsyncs as the policy requires. Called at the end of each iteration. */
+    void flush() {
+        if (file == null) {
+            return;
+        }
+        if (buffer.length() > 0 && !shouldPostponeWrite()) {
+            write();
+        }
+        sync();
+    }
+
+    /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
+    void ensureDurable() {
+        Disk.Appender open = file;
+        if (open != null) {
+            write();
+            if (always && writtenBytes > fsyncedBytes && !isFsyncSuppressed()) {
+                syncNow(open);
+            }
+        }
+    }
+
+    /**
+     * Returns a condition that becomes true when the writes so far satisfy the fsync policy, for a caller whose reply
+     * the engine does not hold. Returns null if they already do.
+     */
+    @Nullable
+    BooleanSupplier durabilityCondition() {
+        if (!canHoldReplies()) {
+            ensureDurable();
+            return null;
+        }
+        Disk.Appender open = file;
+        long upTo = writtenBytes + buffer.length();
+        if (open == null || !always || isFsyncSuppressed() || fsyncedBytes == upTo && closing == 0) {
+            return null;
+        }
+        int startGeneration = generation;
+        return () -> generation != startGeneration
+                || closing == 0 && (file != open || fsyncedBytes >= upTo)
+                || !holdingReplies && (!always || isFsyncSuppressed());
+    }
+
+    /** Returns true if the write should be postponed, because writing during an fsync can block. */
+    private boolean shouldPostponeWrite() {
+        if (!syncing || inMemory) {
+            return false;
+        }
+        if (!everySecond) {
+            return holdingReplies; // the next fsync covers these writes and their replies
+        }
+        if (postponedMs == NEVER) {
+            postponedMs = nowMs();
+        }
+        long remainingMs = postponedMs + MAX_POSTPONED_MS - nowMs();
+        if (remainingMs > 0) {
+            wakeAfter(remainingMs);
+            return true;
+        }
+        delayedSyncs++;
+        errors.warn(
+                "Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF buffer without waiting for "
+                        + "fsync to complete, this may slow down Redis.");
+        return false;
+    }
+
+    private void write() {
+        Disk.Appender to = file;
+        int length = buffer.length();
+        postponedMs = NEVER;
+        if (to == null || length == 0 || bytesInBase > 0) {
+            return;
+        }
+        long startNs = engine.clock().monotonicNs();
+        try {
+            to.write(buffer.buffer(), 0, length);
+        } catch (UncheckedIOException e) {
+            onWriteError(to, e);
+            return;
+        }
+        engine.recordLatency("aof-write", engine.clock().monotonicNs() - startNs);
+        writtenBytes += length;
+        buffer.truncate(0);
+        if (errors.hasWriteError()) {
+            errors.setWriteError(null);
+        }
+    }
+
+    private void onWriteError(Disk.Appender to, UncheckedIOException failure) {
+        errors.warn("Error writing to the AOF file: " + AofErrors.osMessage(failure));
+        if (always) {
+            engine.log()
+                    .warning("Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
+            throw failure;
+        }
+        undoPartialWrite(to);
+        errors.setWriteError(AofErrors.osMessage(failure));
+        wakeAfter(SYNC_INTERVAL_MS);
+    }
+
+    /** Truncates a partial write. If that fails, the partial bytes count as written. */
+    private void undoPartialWrite(Disk.Appender to) {
+        try {
+            to.truncate(writtenBytes);
+        } catch (UncheckedIOException e) {
+            int part = (int) Math.max(0, Math.min(buffer.length(), to.lengthBytes() - writtenBytes));
+            writtenBytes += part;
+            buffer.drop(part);
+            bytesInBase = Math.max(0, bytesInBase - part);
+        }
+    }
+
+    // ---- fsync
+
+    private boolean canHoldReplies() {
+        return !inMemory && engine.mayHoldReplies();
+    }
+
+    private void holdReplies() {
+        if (!holdingReplies && canHoldReplies()) {
+            holdingReplies = true;
+            engine.holdReplies();
+        }
+    }
+
+    private void releaseReplies() {
+        if (holdingReplies && !syncing && closing == 0) {
+            holdingReplies = false;
+            engine.releaseReplies();
+        }
+    }
+
+    private boolean isFsyncSuppressed() {
+        return busy.getAsBoolean() && config.flag(ConfigKey.NO_APPENDFSYNC_ON_REWRITE);
+    }
+
+    private void sync() {
+        Disk.Appender open = file;
+        if (open == null || syncing && (holdingReplies || !always)) {
+            return;
+        }
+        if (writtenBytes == fsyncedBytes && !errors.hasFsyncError()) {
+            markAllFsynced();
+        } else if (always && !isFsyncSuppressed()) {
+            if (canHoldReplies() && !syncing) {
+                holdReplies();
+                syncLater(open);
+            } else {
+                syncNow(open);
+            }
+        } else if (always || everySecond) {
+            long waitMs = syncedMs + SYNC_INTERVAL_MS - nowMs();
+            if (waitMs <= 0 && !isFsyncSuppressed()) {
+                syncLater(open);
+            } else {
+                wakeAfter(waitMs > 0 ? waitMs : SYNC_INTERVAL_MS);
+            }
+        }
+    }
+
+    /** Fsyncs on the node's thread: for an in-memory disk, or when replies cannot be held, as in an in-process call. */
+    private void syncNow(Disk.Appender open) {
+        long startNs = engine.clock().monotonicNs();
+        try {
+            open.sync();
+        } catch (UncheckedIOException e) {
+            throw fatalFsyncError(e);
+        }
+        long tookNs = engine.clock().monotonicNs() - startNs;
+        engine.recordLatency("aof-fsync-always", tookNs);
+        if (inMemory && tookNs >= NANOS_PER_MILLI && !holdingReplies && engine.mayHoldReplies()) {
+            holdingReplies = true;
+            engine.holdReplies();
+            // models the fsync latency: the node is stalled until the timer fires
+            engine.timers().after(0, this::releaseReplies);
+        }
+        markFsynced(writtenBytes, engine.replicationOffset());
+    }
+
+    private void syncLater(Disk.Appender open) {
+        int startGeneration = generation;
+        long bytes = writtenBytes;
+        long upTo = buffer.length() == 0 ? engine.replicationOffset() : fsyncedOffset;
+        long startNs = engine.clock().monotonicNs();
+        syncing = true;
+        syncedMs = nowMs();
+        open.syncAsync(failure -> {
+            if (generation != startGeneration) {
+                return;
+            }
+            syncing = false;
+            if (holdingReplies) {
+                engine.recordLatency("aof-fsync-always", engine.clock().monotonicNs() - startNs);
+            }
+            if (failure == null && file == open) {
+                markFsynced(bytes, upTo);
+            }
+            onSyncDone(failure);
+            Runnable next = whenSynced;
+            whenSynced = null;
+            if (next != null && failure == null) {
+                next.run();
+            }
+        });
+    }
+
+    /** Handles the completion of a background fsync. */
+    private void onSyncDone(@Nullable Throwable failure) {
+        if (failure != null) {
+            if (always) {
+                throw fatalFsyncError(failure);
+            }
+            onFsyncError(failure);
+        }
+        releaseReplies();
+    }
+
+    private RuntimeException fatalFsyncError(Throwable failure) {
+        engine.log()
+                .warning("Can't persist AOF for fsync error when the AOF fsync policy is 'always': "
+                        + AofErrors.osMessage(failure) + ". Exiting...");
+        return failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
+    }
+
+    private void onFsyncError(Throwable failure) {
+        errors.warn("Fail to fsync the AOF file: " + AofErrors.osMessage(failure));
+        errors.setFsyncError(AofErrors.osMessage(failure));
+        wakeAfter(SYNC_INTERVAL_MS);
+    }
+
+    private void markFsynced(long bytes, long upTo) {
+        fsyncedBytes = Math.max(fsyncedBytes, bytes);
+        if (errors.hasFsyncError()) {
+            errors.setFsyncError(null);
+        }
+        advanceFsyncedOffset(upTo);
+    }
+
+    /** Marks the whole replication offset as durable, including stream bytes such as pings that are not in the AOF. */
+    private void markAllFsynced() {
+        if (buffer.length() == 0 && (always || everySecond)) {
+            advanceFsyncedOffset(engine.replicationOffset());
+        }
+    }
+
+    private void advanceFsyncedOffset(long upTo) {
+        if (closing == 0 && upTo > fsyncedOffset) {
+            fsyncedOffset = upTo;
+            onFsynced.run();
+        }
+    }
+
+    /** Ensures that an iteration runs within {@code delayMs}; its end retries the write or fsync. */
+    private void wakeAfter(long delayMs) {
+        if (wakeTimer == null) {
+            wakeTimer = engine.timers().after(delayMs, () -> wakeTimer = null);
+        }
+    }
+
+    // ---- status
+
+    AofErrors errors() {
+        return errors;
+    }
+
+    /** Returns the replication offset up to which all writes are fsynced, or -1 if no file is open. */
+    long fsyncedOffset() {
+        return file == null ? -1 : fsyncedOffset;
+    }
+
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
+    int bufferedBytes() {
+        return buffer.length();
+    }
+
+    int pendingSyncs() {
+        return closing + (syncing ? 1 : 0);
+    }
+
+    long delayedSyncs() {
+        return delayedSyncs;
+    }
+}

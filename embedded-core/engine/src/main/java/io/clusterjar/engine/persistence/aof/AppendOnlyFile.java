@@ -1,0 +1,645 @@
+package io.clusterjar.engine.persistence.aof;
+
+import io.clusterjar.engine.admin.InfoText;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.InvalidConfigException;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Caller;
+import io.clusterjar.engine.core.CommandCheck;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.DatasetLoader;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.PropagationSink;
+import io.clusterjar.engine.persistence.rdb.RdbInfo;
+import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
+import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.Args;
+import java.io.UncheckedIOException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's AOF. It is loaded at start-up, written at the end of each event-loop iteration, and rewritten in the
+ * background on request or when it has grown. On a replica it records the master's stream.
+ *
+ * <p>A rewrite starts a new incremental file at the instant of the new base's snapshot. Once the base is durable, the
+ * two replace all earlier files. Enabling {@code appendonly} at run time starts with a rewrite, and the AOF is valid
+ * only after it. Confined to the node's thread.
+ */
+public final class AppendOnlyFile implements PropagationSink {
+    private static final long DISK_WARNING_INTERVAL_MS = 10_000;
+    private static final long CHECK_INTERVAL_MS = 1000;
+
+    private enum State {
+        OFF,
+        /** The first base is being written, so there is no loadable AOF yet. */
+        WAIT_REWRITE,
+        ON
+    }
+
+    private final Engine engine;
+    private final SnapshotWriter snapshotWriter;
+    private final ServerConfig config;
+    private final Disk disk;
+    private final RdbPersistence saving;
+    private final AofFiles files;
+    private final AofWriter writer;
+    private final Runnable onFsynced;
+    private final RewriteBackoff backoff = new RewriteBackoff();
+    private final Runnable checkTask = this::check;
+    private State state = State.OFF;
+    private boolean started;
+    private @Nullable AofBaseWriter base;
+    private boolean scheduled;
+    private boolean lastFailed;
+    private long nextDiskWarningMs = Long.MIN_VALUE;
+    private long lastSeconds = -1;
+    private long rewriteCount;
+    /** The total length of the files that precede the open one. */
+    private long closedBytes;
+    /** The total length after the last rewrite. */
+    private long rewrittenBytes;
+
+    private @Nullable RdbInfo replicationInfo;
+    private Timers.@Nullable Timer check;
+
+    /**
+     * Creates the AOF of {@code engine} and registers its command and write check.
+     *
+     * @param snapshotWriter writes the base files
+     * @param saving the RDB saves, which never run concurrently with a rewrite
+     * @param onFsynced runs when {@link #fsyncedOffset} changes
+     */
+    public AppendOnlyFile(
+            Engine engine, SnapshotWriter snapshotWriter, RdbPersistence saving, Disk disk, Runnable onFsynced) {
+        this.engine = engine;
+        this.config = engine.config();
+        this.snapshotWriter = snapshotWriter;
+        this.saving = saving;
+        this.disk = disk;
+        this.onFsynced = onFsynced;
+        files = new AofFiles(disk, config);
+        writer = new AofWriter(engine, disk, () -> isRewriting() || isSnapshotRunning(), onFsynced);
+        engine.addSink(this);
+        engine.addCommands(new AofCommands(this));
+        engine.setCheck(CommandCheck.Stage.AOF, new AofCheck(this));
+        snapshotWriter.onIdle(this::rewriteIfScheduled);
+        config.onChange(ConfigKey.APPENDONLY, this::onAppendOnlyChanged);
+    }
+
+    // ---- lifecycle
+
+    /**
+     * Starts loading the AOF if it is enabled. It is opened for writing when loading completes.
+     *
+     * @param logger receives progress messages
+     * @return null if the AOF is disabled; otherwise, as in Redis, no RDB must be loaded
+     * @throws CorruptAofException if the AOF is corrupt, now or during loading; no file is changed and the node must
+     *     not start
+     * @throws UncheckedIOException on a disk error
+     */
+    public @Nullable DatasetLoader start(Consumer<String> logger) {
+        started = true;
+        if (!config.flag(ConfigKey.APPENDONLY)) {
+            return null;
+        }
+        files.readManifestAndUpgrade();
+        return new StartupLoad(null, logger);
+    }
+
+    /**
+     * Starts loading the commands after {@code from}, on top of data that was restored up to that position.
+     *
+     * @return null, without any effect, if the AOF no longer contains that position
+     * @throws CorruptAofException as for {@link #start}
+     */
+    public @Nullable DatasetLoader resume(AofPosition from, Consumer<String> logger) {
+        files.readManifest();
+        boolean containsPosition = files.manifest().increments().stream()
+                .anyMatch(part -> part.name().equals(from.file()) && files.lengthBytes(part) >= from.offsetBytes());
+        if (!containsPosition) {
+            return null;
+        }
+        started = true;
+        return new StartupLoad(from, logger);
+    }
+
+    /** Returns true if nothing has been appended after {@code position}. */
+    public boolean endsAt(AofPosition position) {
+        AofManifest.Part newest = files.manifest().newestIncrement();
+        return newest.name().equals(position.file()) && files.lengthBytes(newest) == position.offsetBytes();
+    }
+
+    /** Returns true if the manifest still lists that incremental file. */
+    public boolean hasIncrement(String increment) {
+        return files.manifest().increments().stream()
+                .anyMatch(part -> part.name().equals(increment));
+    }
+
+    /**
+     * Creates a new AOF, if enabled, from data that is already in memory.
+     *
+     * @throws UncheckedIOException if that fails, so that the node does not silently run without persistence
+     */
+    public void startFromMemory() {
+        started = true;
+        if (config.flag(ConfigKey.APPENDONLY) && !enable()) {
+            throw Disk.failure("Cannot create the append only file in " + disk.path());
+        }
+    }
+
+    /** Returns true if the AOF is on or its first base is being written. */
+    public boolean isEnabled() {
+        return state != State.OFF;
+    }
+
+    /** Returns the position of the next command, or null if the AOF is off or cannot be written. */
+    public @Nullable AofPosition position() {
+        long offsetBytes = state == State.ON ? writer.markPosition() : AofWriter.NO_POSITION;
+        return offsetBytes == AofWriter.NO_POSITION
+                ? null
+                : new AofPosition(files.manifest().newestIncrement().name(), offsetBytes);
+    }
+
+    /**
+     * Returns the name of the newest incremental file on disk, or empty if there is no loadable AOF. The name changes
+     * with every rewrite.
+     */
+    public String newestIncrementName() {
+        AofFiles found = new AofFiles(disk, config);
+        try {
+            found.readManifest();
+        } catch (CorruptAofException e) {
+            return "";
+        }
+        return found.manifest().increments().isEmpty()
+                ? ""
+                : found.manifest().newestIncrement().name();
+    }
+
+    /** Returns the total length of the base and incremental files, or 0 if the AOF is off. */
+    public long lengthBytes() {
+        return state == State.ON ? currentBytes() : 0;
+    }
+
+    /** Loads the files, then opens the last one for writing. */
+    private final class StartupLoad implements DatasetLoader {
+        private final AofLoader loader;
+
+        StartupLoad(@Nullable AofPosition from, Consumer<String> logger) {
+            files.removeTemporary();
+            loader = new AofLoader(engine, files, from, logger);
+        }
+
+        @Override
+        public boolean load(long bytes) {
+            boolean all = loader.load(bytes);
+            if (all) {
+                open(loader);
+            }
+            return all;
+        }
+
+        @Override
+        public long totalBytes() {
+            return loader.totalBytes();
+        }
+
+        @Override
+        public long loadedBytes() {
+            return loader.loadedBytes();
+        }
+
+        @Override
+        public long entries() {
+            return loader.entries();
+        }
+
+        @Override
+        public void close() {
+            loader.close();
+        }
+    }
+
+    private void open(AofLoader loader) {
+        closedBytes = 0;
+        rewrittenBytes = 0;
+        replicationInfo = loader.replicationInfo();
+        if (loader.foundAny()) {
+            rewrittenBytes = loader.baseBytes();
+            closedBytes = loader.totalBytes();
+        } else {
+            AofBaseWriter first = new AofBaseWriter(engine, snapshotWriter, files);
+            first.writeBlocking(); // the data set is empty
+            closedBytes = first.close();
+            rewrittenBytes = closedBytes;
+            files.installBase(first.isRdb(), false, 0);
+        }
+        Disk.Appender increment = files.openIncrement();
+        writer.open(increment, increment.lengthBytes());
+        closedBytes -= increment.lengthBytes();
+        files.removeHistory();
+        state = State.ON;
+        scheduleCheck();
+    }
+
+    private void scheduleCheck() {
+        if (check == null) {
+            check = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
+        }
+    }
+
+    /**
+     * Writes a pending first base synchronously before shutdown, unless the data is only partly loaded. Otherwise a
+     * restart would load the state from before the AOF was enabled.
+     */
+    public void writeFirstBase() {
+        if (canShutDown() || engine.isLoading()) {
+            return;
+        }
+        cancelRewrite();
+        scheduled = false;
+        AofBaseWriter first = new AofBaseWriter(engine, snapshotWriter, files);
+        try {
+            writer.close();
+            writer.open(files.createUnlistedIncrement(), 0);
+            first.writeBlocking();
+        } catch (UncheckedIOException e) {
+            onRewriteFailed(e);
+            return;
+        }
+        onBaseWritten(first, null);
+    }
+
+    /**
+     * Writes and fsyncs everything before shutdown, and records the replication state. A node that is still loading
+     * does not know that state and leaves the existing record in place.
+     */
+    public void flushAndSync(RdbInfo replicationInfo) {
+        writer.flushAndSync(engine.isLoading() ? "" : AofReplicationMark.format(replicationInfo));
+    }
+
+    /** Returns the replication state found in the AOF at start-up, or null. */
+    public @Nullable RdbInfo replicationInfo() {
+        return replicationInfo;
+    }
+
+    /** Writes, fsyncs and closes the AOF. */
+    public void close() {
+        stop();
+        started = false;
+    }
+
+    private void stop() {
+        state = State.OFF;
+        scheduled = false;
+        cancelRewrite();
+        writer.flushAndSync();
+        writer.close();
+        if (check != null) {
+            check.cancel();
+            check = null;
+        }
+        engine.conditionsChanged();
+        onFsynced.run(); // unblocks WAITAOF clients with an error
+    }
+
+    /** Closes the AOF and deletes all its files, when the node is reset. */
+    public void reset() {
+        close();
+        writer.closeRetired();
+        files.removeAll();
+        replicationInfo = null;
+        lastFailed = false;
+        lastSeconds = -1;
+        rewriteCount = 0;
+        backoff.reset();
+    }
+
+    private void onAppendOnlyChanged() {
+        if (!started) {
+            return;
+        }
+        boolean enabled = config.flag(ConfigKey.APPENDONLY);
+        if (!enabled && state != State.OFF) {
+            stop();
+        } else if (enabled && state == State.OFF && !enable()) {
+            throw new InvalidConfigException("Unable to turn on AOF. Check server logs.");
+        }
+    }
+
+    /** Turns the AOF on for existing data. Returns false on failure. */
+    private boolean enable() {
+        cancelRewrite(); // a rewrite requested while the AOF was off has no incremental file
+        try {
+            files.readManifest();
+        } catch (CorruptAofException | UncheckedIOException e) {
+            engine.log().warning("Cannot enable the AOF: " + e.getMessage());
+            return false;
+        }
+        state = State.WAIT_REWRITE;
+        scheduleCheck();
+        if (!canRewrite()) {
+            scheduleRewrite();
+        } else if (!rewrite()) {
+            state = State.OFF;
+            scheduled = false;
+            return false;
+        }
+        return true;
+    }
+
+    /** Implements {@code DEBUG LOADAOF}. Returns false if the AOF is missing or corrupt. */
+    public boolean reload() {
+        writer.flushAndSync();
+        engine.clear();
+        AofFiles found = new AofFiles(disk, config);
+        try {
+            found.readManifestAndUpgrade();
+            try (AofLoader loader = new AofLoader(engine, found, null, line -> {})) {
+                loader.load(Long.MAX_VALUE);
+                return loader.foundAny();
+            }
+        } catch (CorruptAofException | UncheckedIOException e) {
+            engine.log().warning("Cannot load the AOF: " + e.getMessage());
+        }
+        return false;
+    }
+
+    // ---- engine callbacks
+
+    @Override
+    public int kind() {
+        return PropagationSink.AOF;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return !writer.isOpen() && !saving.rejectsWrites();
+    }
+
+    @Override
+    public void feed(int database, Args args) {
+        String failure = saving.rejectsWrites()
+                ? "the last background save failed"
+                : writer.errors().current();
+        if (failure != null && engine.isReplica() && !isClientCommand()) {
+            checkReplicaDiskError(failure);
+        }
+        if (writer.isOpen()) {
+            writer.append(database, args);
+        }
+    }
+
+    /** Stops a replica that cannot persist a write, unless {@code replica-ignore-disk-write-errors} is set. */
+    private void checkReplicaDiskError(String failure) {
+        if (!config.flag(ConfigKey.REPLICA_IGNORE_DISK_WRITE_ERRORS)) {
+            throw Disk.failure("Replica was unable to write command to disk: " + failure);
+        }
+        if (engine.monotonicMs() >= nextDiskWarningMs) {
+            nextDiskWarningMs = engine.monotonicMs() + DISK_WARNING_INTERVAL_MS;
+            engine.log().warning("Replica is applying a command even though it is unable to write to disk.");
+        }
+    }
+
+    /**
+     * Returns true if a client caused the write. On a replica, a read such as {@code PFCOUNT} can update a cached
+     * value.
+     */
+    private boolean isClientCommand() {
+        Connection caller = engine.running();
+        return caller != null && caller.kind() != Caller.Kind.MASTER && caller.kind() != Caller.Kind.NODE;
+    }
+
+    /** Stops appending to an AOF that has missed a write, and schedules a rewrite after this iteration. */
+    @Override
+    public void onUnpropagatedChange() {
+        if (state != State.OFF) {
+            cancelRewrite();
+            writer.close();
+            state = State.WAIT_REWRITE;
+            scheduleRewrite();
+        }
+    }
+
+    @Override
+    public void endIteration() {
+        writer.flush();
+    }
+
+    /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
+    public void ensureDurable() {
+        writer.ensureDurable();
+    }
+
+    /**
+     * Returns a condition that becomes true when the writes so far satisfy the fsync policy, or null if they already
+     * do. It must be evaluated between iterations.
+     */
+    public @Nullable BooleanSupplier durabilityCondition() {
+        return writer.durabilityCondition();
+    }
+
+    // ---- rewriting
+
+    public boolean isRewriting() {
+        return base != null;
+    }
+
+    /**
+     * Returns true if a rewrite can start now. Inside a transaction or script it cannot: the base would contain some of
+     * the writes, and the incremental file all of them again.
+     */
+    boolean canRewrite() {
+        Connection running = engine.running();
+        return !isRewriting()
+                && !isSnapshotRunning()
+                && !engine.isLoading()
+                && !engine.nestedCalls().isSuspended()
+                && (running == null || !running.session().inTransaction());
+    }
+
+    private boolean isSnapshotRunning() {
+        return snapshotWriter.task() != null || saving.inProgress();
+    }
+
+    /** Schedules a rewrite for the earliest opportunity, and clears the backoff from earlier failures. */
+    void scheduleRewrite() {
+        scheduled = true;
+        backoff.reset();
+        engine.timers().after(0, this::rewriteIfScheduled);
+        scheduleCheck();
+    }
+
+    private void rewriteIfScheduled() {
+        if (scheduled && canRewrite() && !backoff.isActive(engine.monotonicMs())) {
+            rewrite();
+        }
+    }
+
+    /** Starts a rewrite. Returns false if it cannot be started. */
+    boolean rewrite() {
+        scheduled = false;
+        if (state == State.ON && !writer.finish()) {
+            onRewriteFailed(Disk.failure("cannot fsync the previous AOF file"));
+            return false;
+        }
+        try {
+            if (state == State.OFF) {
+                files.readManifest(); // the manifest is unread, or may have changed since it was read
+            } else if (state == State.WAIT_REWRITE) {
+                writer.close();
+                writer.open(files.createUnlistedIncrement(), 0);
+            } else {
+                closedBytes += writer.open(files.createIncrement(), 0);
+            }
+        } catch (CorruptAofException | UncheckedIOException e) {
+            onRewriteFailed(e);
+            return false;
+        }
+        rewriteCount++;
+        engine.log().progress("Background append only file rewriting started");
+        AofBaseWriter newBase = new AofBaseWriter(engine, snapshotWriter, files);
+        base = newBase;
+        newBase.write(failure -> {
+            if (base == newBase) {
+                onBaseWritten(newBase, failure);
+            }
+        });
+        return true;
+    }
+
+    private void onBaseWritten(AofBaseWriter written, @Nullable Throwable failure) {
+        lastSeconds = written.elapsedSeconds();
+        if (failure != null) {
+            written.discard();
+            base = null;
+            onRewriteFailed(failure);
+            return;
+        }
+        long baseBytes = written.close();
+        base = null;
+        try {
+            files.installBase(written.isRdb(), state == State.WAIT_REWRITE, state == State.OFF ? 0 : 1);
+        } catch (UncheckedIOException e) {
+            onRewriteFailed(e);
+            return;
+        }
+        writer.onRewriteEnded(true);
+        try {
+            files.removeHistory();
+        } catch (UncheckedIOException e) {
+            engine.log().warning("Cannot remove the old AOF files after the rewrite: " + e.getMessage());
+        }
+        engine.log().progress("Background AOF rewrite terminated with success");
+        engine.log().progress("Background AOF rewrite finished successfully");
+        closedBytes = baseBytes;
+        rewrittenBytes = baseBytes + writer.writtenBytes();
+        lastFailed = false;
+        backoff.reset();
+        if (state == State.WAIT_REWRITE) {
+            state = State.ON;
+            onFsynced.run();
+        }
+    }
+
+    private void onRewriteFailed(Throwable failure) {
+        engine.log().warning("Background AOF rewrite terminated with error: " + failure.getMessage());
+        lastFailed = true;
+        backoff.onFailure(engine.monotonicMs());
+        writer.onRewriteEnded(false);
+        if (state == State.WAIT_REWRITE) {
+            writer.close(); // the incremental file is useless without a base
+            scheduled = true;
+        }
+    }
+
+    private void cancelRewrite() {
+        AofBaseWriter cancelled = base;
+        base = null;
+        if (cancelled != null) {
+            lastSeconds = cancelled.elapsedSeconds();
+            cancelled.discard();
+            writer.onRewriteEnded(false);
+        }
+    }
+
+    private void check() {
+        check = null;
+        if (state != State.OFF || scheduled) {
+            scheduleCheck();
+        }
+        rewriteIfScheduled();
+        if (shouldAutoRewrite()) {
+            writer.prepareToFinish(() -> {
+                if (shouldAutoRewrite()) {
+                    rewrite();
+                }
+            });
+        }
+    }
+
+    private boolean shouldAutoRewrite() {
+        return state == State.ON && canRewrite() && hasGrown() && !backoff.isActive(engine.monotonicMs());
+    }
+
+    private boolean hasGrown() {
+        long percent = config.number(ConfigKey.AUTO_AOF_REWRITE_PERCENTAGE);
+        long bytes = currentBytes();
+        return percent > 0
+                && bytes > config.number(ConfigKey.AUTO_AOF_REWRITE_MIN_SIZE)
+                && bytes * 100 / Math.max(1, rewrittenBytes) - 100 >= percent;
+    }
+
+    private long currentBytes() {
+        return closedBytes + writer.writtenBytes();
+    }
+
+    // ---- status
+
+    /** Returns the disk error that blocks writes, or null. */
+    @Nullable
+    String failure() {
+        return state == State.OFF ? null : writer.errors().current();
+    }
+
+    /** Returns the replication offset up to which all writes are fsynced, or -1 if the AOF is off. */
+    public long fsyncedOffset() {
+        return state == State.ON ? writer.fsyncedOffset() : -1;
+    }
+
+    /** Returns false while the first base is being written, when a shutdown would lose data. */
+    public boolean canShutDown() {
+        return state != State.WAIT_REWRITE;
+    }
+
+    /** Writes the {@code Persistence} section of {@code INFO}. */
+    public void writeInfo(InfoText out) {
+        AofBaseWriter running = base;
+        saving.writeInfo(out);
+        out.add("aof_enabled", state == State.OFF ? 0 : 1)
+                .add("aof_rewrite_in_progress", running == null ? 0 : 1)
+                .add("aof_rewrite_scheduled", scheduled ? 1 : 0)
+                .add("aof_last_rewrite_time_sec", lastSeconds)
+                .add("aof_current_rewrite_time_sec", running == null ? -1 : running.elapsedSeconds())
+                .add("aof_last_bgrewrite_status", lastFailed ? "err" : "ok")
+                .add("aof_rewrites", rewriteCount)
+                .add("aof_rewrites_consecutive_failures", backoff.failures())
+                .add("aof_last_write_status", writer.errors().current() != null ? "err" : "ok")
+                .add("aof_last_cow_size", 0)
+                .add("module_fork_in_progress", 0)
+                .add("module_fork_last_cow_size", 0);
+        if (state != State.OFF || config.flag(ConfigKey.APPENDONLY)) { // also while the AOF is being loaded
+            out.add("aof_current_size", currentBytes())
+                    .add("aof_base_size", rewrittenBytes)
+                    .add("aof_pending_rewrite", scheduled ? 1 : 0)
+                    .add("aof_buffer_length", writer.bufferedBytes())
+                    .add("aof_pending_bio_fsync", writer.pendingSyncs())
+                    .add("aof_delayed_fsync", writer.delayedSyncs());
+        }
+        saving.writeProgress(out);
+    }
+}

@@ -1,0 +1,34 @@
+package io.clusterjar.engine.persistence.aof;
+
+/** Exponential backoff for automatic rewrites: one minute after three consecutive failures, doubling up to an hour. */
+final class RewriteBackoff {
+    private static final int FAILURE_THRESHOLD = 3;
+    private static final int MAX_MINUTES = 60;
+    private static final long MINUTE_MS = 60_000;
+
+    private long failures;
+    private int minutes;
+    private long untilMs;
+
+    void reset() {
+        failures = 0;
+        minutes = 0;
+        untilMs = 0;
+    }
+
+    void onFailure(long nowMs) {
+        failures++;
+        if (failures >= FAILURE_THRESHOLD) {
+            minutes = Math.min(MAX_MINUTES, Math.max(1, minutes * 2));
+            untilMs = nowMs + minutes * MINUTE_MS;
+        }
+    }
+
+    long failures() {
+        return failures;
+    }
+
+    boolean isActive(long nowMs) {
+        return nowMs < untilMs;
+    }
+}

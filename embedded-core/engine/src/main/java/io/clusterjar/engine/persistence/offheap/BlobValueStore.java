@@ -1,0 +1,210 @@
+package io.clusterjar.engine.persistence.offheap;
+
+import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.engine.persistence.rdb.RdbFormat;
+import io.clusterjar.engine.persistence.rdb.RdbInput;
+import io.clusterjar.engine.persistence.rdb.RdbOutput;
+import io.clusterjar.engine.persistence.rdb.RdbSink;
+import io.clusterjar.engine.persistence.rdb.RdbValueReader;
+import io.clusterjar.engine.persistence.rdb.RdbValueWriter;
+import io.clusterjar.engine.port.disk.BlobStore;
+import io.clusterjar.engine.port.disk.BlobStore.CorruptBlobStoreException;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.store.OffHeapStore;
+import io.clusterjar.engine.store.StringValue;
+import io.clusterjar.engine.store.Value;
+import io.clusterjar.engine.util.Bytes;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.agrona.collections.LongArrayList;
+import org.agrona.collections.LongHashSet;
+
+/**
+ * An off-heap store on top of a {@link BlobStore}. Strings are stored raw and other values in their RDB encoding, in as
+ * many chunks as necessary.
+ *
+ * <p>A handle is the ID of the first blob, shifted left by one. The low bit is set if that blob is an index.
+ *
+ * <p>Values that the last checkpoint references are kept until the next checkpoint is durable, even if their keys have
+ * changed, so that recovery finds them.
+ */
+public final class BlobValueStore implements OffHeapStore {
+    private final BlobStore blobs;
+    private final Supplier<EncodingLimits> limits;
+    private final ChunkedBlobs chunks;
+    /** Handles below this may be referenced by a checkpoint. */
+    private long checkpointLimit;
+    /** Removed values that are kept for a checkpoint, in order of removal. */
+    private final LongArrayList deferredRemovals = new LongArrayList();
+
+    /** The number of leading {@link #deferredRemovals} that the checkpoint in progress does not reference. */
+    private int removableCount;
+
+    private long size;
+
+    public BlobValueStore(BlobStore blobs, Supplier<EncodingLimits> limits) {
+        this.blobs = blobs;
+        this.limits = limits;
+        chunks = new ChunkedBlobs(blobs);
+    }
+
+    @Override
+    public long put(byte[] buffer, int offset, int length) {
+        chunks.begin();
+        chunks.write(RdbFormat.TYPE_STRING);
+        chunks.write(buffer, offset, length);
+        return countIfStored(chunks.end());
+    }
+
+    @Override
+    public long put(Value value) {
+        chunks.begin();
+        encode(value, chunks);
+        return countIfStored(chunks.end());
+    }
+
+    private long countIfStored(long handle) {
+        size += handle == NONE ? 0 : 1;
+        return handle;
+    }
+
+    private static void encode(Value value, RdbSink sink) {
+        if (value instanceof StringValue text) {
+            sink.write(new byte[] {RdbFormat.TYPE_STRING}, 0, 1);
+            text.forEachPart(0, text.lengthBytes(), (buffer, offset, length) -> {
+                sink.write(buffer, offset, length);
+                return true;
+            });
+        } else {
+            RdbOutput out = new RdbOutput(sink, false, bytes -> false);
+            out.raw(RdbValueWriter.type(value, false));
+            RdbValueWriter.write(out, value, false);
+            out.flush();
+        }
+    }
+
+    @Override
+    public Value get(long handle) {
+        byte[] first = chunks.first(handle);
+        boolean single = ChunkedBlobs.isSingleChunk(handle);
+        if (single && first[0] == RdbFormat.TYPE_STRING) {
+            return StringValue.text(first, 1, first.length - 1);
+        }
+        try (ByteSource source = single ? ByteSource.of(first) : chunks.open(first)) {
+            RdbInput in = new RdbInput(source, bytes -> {});
+            int type = in.raw();
+            if (type == RdbFormat.TYPE_STRING) {
+                return StringValue.raw(in.raw(Math.toIntExact(source.lengthBytes() - 1)));
+            }
+            Value value = RdbValueReader.read(in, type, limits.get());
+            if (value == null) {
+                throw new CorruptBlobStoreException("value " + handle + " is empty", null);
+            }
+            return value;
+        } catch (CorruptRdbException e) {
+            throw new CorruptBlobStoreException("value " + handle + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void remove(long handle) {
+        size--;
+        if (handle < checkpointLimit) {
+            deferredRemovals.addLong(handle);
+        } else {
+            chunks.remove(handle);
+        }
+    }
+
+    @Override
+    public void clear() {
+        blobs.clear();
+        deferredRemovals.clear();
+        removableCount = 0;
+        checkpointLimit = 0;
+        size = 0;
+    }
+
+    @Override
+    public long size() {
+        return size;
+    }
+
+    /** Returns the number of blobs in use. */
+    public long chunkCount() {
+        return blobs.count();
+    }
+
+    public long diskBytes() {
+        return blobs.diskBytes();
+    }
+
+    /** Also compares with a re-encoded copy, because loading a table changes its iteration order. */
+    @Override
+    public boolean matches(long handle, Value value) {
+        byte[] now = bytes(value);
+        return Arrays.equals(now, chunks.readAll(handle)) || Arrays.equals(now, bytes(get(handle)));
+    }
+
+    private static byte[] bytes(Value value) {
+        byte[][] all = {Bytes.EMPTY};
+        encode(value, (bytes, offset, length) -> {
+            int before = all[0].length;
+            all[0] = Arrays.copyOf(all[0], before + length);
+            System.arraycopy(bytes, offset, all[0], before, length);
+        });
+        return all[0];
+    }
+
+    /** Protects all current values for a checkpoint that is being written. {@link #commitCheckpoint} completes it. */
+    public void beginCheckpoint() {
+        removableCount = deferredRemovals.size();
+        checkpointLimit = blobs.lastId() + 1 << 1;
+    }
+
+    /** Removes the values that only the previous checkpoint referenced, once the new one is durable. */
+    public void commitCheckpoint() {
+        LongArrayList remaining = new LongArrayList();
+        for (int i = 0; i < deferredRemovals.size(); i++) {
+            if (i < removableCount) {
+                chunks.remove(deferredRemovals.getLong(i));
+            } else {
+                remaining.addLong(deferredRemovals.getLong(i));
+            }
+        }
+        deferredRemovals.clear();
+        deferredRemovals.addAll(remaining);
+        removableCount = 0;
+    }
+
+    /**
+     * Resumes from a checkpoint.
+     *
+     * @param count the number of values that it references
+     * @param handles visits their handles
+     * @param cleanShutdown false to remove unreferenced blobs and verify that the others exist
+     * @throws CorruptBlobStoreException if a blob is missing
+     */
+    public void resume(long count, Consumer<LongConsumer> handles, boolean cleanShutdown) {
+        beginCheckpoint();
+        size = count;
+        if (!cleanShutdown) {
+            LongHashSet referenced = new LongHashSet();
+            handles.accept(handle -> chunks.forEach(handle, referenced::add));
+            long found = blobs.retain(referenced::contains);
+            if (found != referenced.size()) {
+                throw new CorruptBlobStoreException(
+                        referenced.size() - found + " off-heap value chunks are missing", null);
+            }
+        }
+    }
+
+    /** Performs the deferred removals and closes the store cleanly. */
+    public void close() {
+        deferredRemovals.forEachOrderedLong(chunks::remove);
+        blobs.close();
+    }
+}

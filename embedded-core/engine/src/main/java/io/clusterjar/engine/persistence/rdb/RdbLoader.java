@@ -1,0 +1,150 @@
+package io.clusterjar.engine.persistence.rdb;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.store.FunctionLibraries;
+import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.Keyspace;
+import io.clusterjar.engine.store.LfuCounter;
+import io.clusterjar.engine.store.LibraryHeader;
+import io.clusterjar.engine.store.Value;
+import io.clusterjar.engine.util.Bytes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Loads the content of an RDB into a keyspace and its function libraries, which are normally empty. */
+public final class RdbLoader implements RdbVisitor {
+    /** Cap on the key count hint of a file. */
+    private static final int MAX_SIZE_HINT = 1 << 20;
+
+    private final Keyspace keyspace;
+    private final FunctionLibraries libraries;
+    private final EncodingLimits limits;
+    private final long nowMs;
+    private final boolean keepExpired;
+    private final Map<String, String> auxiliary = new LinkedHashMap<>();
+    private boolean lfu;
+    private boolean ignoresChecksum;
+    private boolean replaceExisting;
+    private boolean duplicateKey;
+    private long loaded;
+    private final List<ExpiredKey> expired = new ArrayList<>();
+
+    /**
+     * Creates a loader.
+     *
+     * @param keepExpired true to load expired keys too, as a replica does because its master deletes them
+     */
+    public RdbLoader(
+            Keyspace keyspace, FunctionLibraries libraries, EncodingLimits limits, long nowMs, boolean keepExpired) {
+        this.keyspace = keyspace;
+        this.libraries = libraries;
+        this.limits = limits;
+        this.nowMs = nowMs;
+        this.keepExpired = keepExpired;
+    }
+
+    @Override
+    public void auxiliary(byte[] name, byte[] value) {
+        auxiliary.put(Bytes.text(name), Bytes.text(value));
+    }
+
+    @Override
+    public void function(byte[] source) {
+        try {
+            String name = LibraryHeader.of(source).name();
+            if (!replaceExisting && libraries.contains(name)) {
+                throw new RdbRejectedException("Library '" + name + "' already exists");
+            }
+            libraries.put(source);
+        } catch (IllegalArgumentException e) {
+            throw new RdbRejectedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void database(int index, long keys, long expires) {
+        if (index < keyspace.count()) {
+            keyspace.db(index).expand((int) Math.min(MAX_SIZE_HINT, Math.max(0, keys)));
+        }
+    }
+
+    @Override
+    public boolean ignoresChecksum() {
+        return ignoresChecksum;
+    }
+
+    @Override
+    public void entry(int database, byte[] key, Value value, long expireAtMs, int idleSeconds, int frequency) {
+        if (database >= keyspace.count()) {
+            throw new RdbRejectedException(
+                    "database " + database + " is out of range for databases=" + keyspace.count());
+        }
+        if (!keepExpired && expireAtMs != KeyEntry.NEVER && expireAtMs < nowMs) {
+            expired.add(new ExpiredKey(database, key));
+            return;
+        }
+        Database db = keyspace.db(database);
+        if (db.find(key) != null) {
+            if (!replaceExisting) {
+                duplicateKey = true;
+                throw new RdbRejectedException("duplicate key '" + Bytes.text(key) + "'");
+            }
+            db.remove(key);
+        }
+        KeyEntry entry = db.put(key, value, false);
+        if (expireAtMs != KeyEntry.NEVER) {
+            db.setExpire(entry, expireAtMs);
+        }
+        if (lfu) {
+            entry.access(LfuCounter.encode(frequency == UNKNOWN ? LfuCounter.INITIAL : frequency, nowMs));
+        } else {
+            entry.access((int) (nowMs / 1000 - (idleSeconds == UNKNOWN ? 0 : idleSeconds)));
+        }
+        keyspace.inlineValues();
+        loaded++;
+    }
+
+    /** Applies {@code rdbchecksum}, and selects LFU or LRU metadata according to {@code maxmemory-policy}. */
+    public RdbLoader configure(ServerConfig config) {
+        lfu = config.isLfu();
+        ignoresChecksum = !config.flag(ConfigKey.RDBCHECKSUM);
+        return this;
+    }
+
+    /** Sets whether duplicate keys and libraries replace existing ones. Otherwise they are an error. */
+    public RdbLoader replaceExisting(boolean on) {
+        replaceExisting = on;
+        return this;
+    }
+
+    public EncodingLimits limits() {
+        return limits;
+    }
+
+    /** Returns the auxiliary fields in file order. */
+    public Map<String, String> auxiliary() {
+        return auxiliary;
+    }
+
+    /** Returns true if loading failed on a duplicate key. */
+    public boolean hasDuplicateKey() {
+        return duplicateKey;
+    }
+
+    /** Returns the number of keys loaded. */
+    public long loaded() {
+        return loaded;
+    }
+
+    /** An expired key that was skipped. */
+    public record ExpiredKey(int database, byte[] key) {}
+
+    public List<ExpiredKey> expired() {
+        return expired;
+    }
+}

@@ -1,0 +1,159 @@
+package io.clusterjar.engine.persistence.rdb;
+
+import io.clusterjar.engine.store.CorruptEncodingException;
+import io.clusterjar.engine.store.Listpack;
+import io.clusterjar.engine.store.StreamConsumer;
+import io.clusterjar.engine.store.StreamDelivery;
+import io.clusterjar.engine.store.StreamGroup;
+import io.clusterjar.engine.store.StreamId;
+import io.clusterjar.engine.store.StreamValue;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The RDB encoding of streams: the raw nodes, then the counters and consumer groups. Version 1 lacks some counters, and
+ * versions 1 and 2 lack the consumers' active times. Missing values are derived from the rest.
+ */
+final class RdbStreamCodec {
+    private static final int ID_BYTES = 16;
+
+    private RdbStreamCodec() {}
+
+    /** Writes a stream in version 3 if {@code activeTimes} is set, otherwise in version 2. */
+    static void write(RdbOutput out, StreamValue stream, boolean activeTimes) {
+        out.length(stream.nodeCount());
+        for (int i = 0; i < stream.nodeCount(); i++) {
+            Listpack pack = stream.nodePack(i);
+            out.string(stream.nodeId(i).toBytes());
+            out.string(pack.array(), pack.offset(), pack.lengthBytes());
+        }
+        out.length(stream.length());
+        id(out, stream.lastId());
+        id(out, stream.firstId());
+        id(out, stream.maxDeletedId());
+        out.length(stream.entriesAdded());
+        out.length(stream.groups().size());
+        for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
+            out.string(entry.getKey());
+            group(out, entry.getValue(), activeTimes);
+        }
+    }
+
+    private static void id(RdbOutput out, StreamId id) {
+        out.length(id.ms());
+        out.length(id.seq());
+    }
+
+    private static void group(RdbOutput out, StreamGroup group, boolean activeTimes) {
+        id(out, group.lastId());
+        out.length(group.entriesRead());
+        out.length(group.pending().size());
+        for (Map.Entry<StreamId, StreamDelivery> pending : group.pending().entrySet()) {
+            out.raw(pending.getKey().toBytes(), 0, ID_BYTES);
+            out.longLe(pending.getValue().deliveredAtMs());
+            out.length(pending.getValue().count());
+        }
+        out.length(group.consumers().size());
+        for (StreamConsumer consumer : group.consumers()) {
+            out.string(consumer.name());
+            out.longLe(consumer.seenAtMs());
+            if (activeTimes) {
+                out.longLe(consumer.activeAtMs());
+            }
+            out.length(consumer.pending().size());
+            for (StreamId pending : consumer.pending().keySet()) {
+                out.raw(pending.toBytes(), 0, ID_BYTES);
+            }
+        }
+    }
+
+    static StreamValue read(RdbInput in, int type) {
+        StreamValue stream = new StreamValue();
+        for (long left = in.length(); left != 0; left--) {
+            node(in, stream);
+        }
+        long length = in.length();
+        StreamId lastId = id(in);
+        if (type == RdbFormat.TYPE_STREAM_LISTPACKS) {
+            StreamId first = stream.edgeId(true);
+            stream.restore(length, lastId, first == null ? StreamId.MIN : first, StreamId.MIN, length);
+        } else {
+            StreamId firstId = id(in);
+            StreamId maxDeletedId = id(in);
+            stream.restore(length, lastId, firstId, maxDeletedId, in.length());
+        }
+        if (length != stream.countEntries()) {
+            throw in.corrupt("stream length does not match its entries");
+        }
+        for (long left = in.length(); left != 0; left--) {
+            group(in, stream, type);
+        }
+        return stream;
+    }
+
+    private static void node(RdbInput in, StreamValue stream) {
+        byte[] key = in.string();
+        if (key.length != ID_BYTES) {
+            throw in.corrupt("invalid stream node ID of " + key.length + " bytes");
+        }
+        long before = in.offset();
+        try {
+            stream.addNode(StreamId.read(key, 0), Listpack.wrap(in.string()));
+        } catch (CorruptEncodingException corrupt) {
+            throw new CorruptRdbException("corrupt encoded value (" + corrupt.getMessage() + " of the value)", before);
+        }
+    }
+
+    private static StreamId id(RdbInput in) {
+        long ms = in.length();
+        return new StreamId(ms, in.length());
+    }
+
+    private static StreamId rawId(RdbInput in) {
+        return StreamId.read(in.raw(ID_BYTES), 0);
+    }
+
+    private static void group(RdbInput in, StreamValue stream, int type) {
+        byte[] name = in.string();
+        StreamId lastId = id(in);
+        long read = type == RdbFormat.TYPE_STREAM_LISTPACKS ? stream.estimateEntriesUpTo(lastId) : in.length();
+        if (stream.group(name) != null) {
+            throw in.corrupt("duplicate consumer group in stream");
+        }
+        StreamGroup group = stream.addGroup(name, lastId, read);
+        TreeMap<StreamId, Pending> unowned = new TreeMap<>();
+        for (long left = in.length(); left != 0; left--) {
+            StreamId id = rawId(in);
+            long deliveredAtMs = in.longLe();
+            if (unowned.put(id, new Pending(deliveredAtMs, in.length())) != null) {
+                throw in.corrupt("duplicate pending entry in consumer group");
+            }
+        }
+        for (long left = in.length(); left != 0; left--) {
+            consumer(in, group, unowned, type);
+        }
+        if (!unowned.isEmpty()) {
+            throw in.corrupt("pending entry of a group has no consumer");
+        }
+    }
+
+    private static void consumer(RdbInput in, StreamGroup group, TreeMap<StreamId, Pending> unowned, int type) {
+        byte[] name = in.string();
+        long seenAtMs = in.longLe();
+        long activeAtMs = type == RdbFormat.TYPE_STREAM_LISTPACKS_3 ? in.longLe() : seenAtMs;
+        if (group.consumer(name) != null) {
+            throw in.corrupt("duplicate consumer in consumer group");
+        }
+        StreamConsumer consumer = group.addConsumer(name, seenAtMs, activeAtMs);
+        for (long left = in.length(); left != 0; left--) {
+            StreamId id = rawId(in);
+            Pending pending = unowned.remove(id);
+            if (pending == null) {
+                throw in.corrupt("pending entry of a consumer is missing from its group");
+            }
+            group.deliver(id, consumer, pending.deliveredAtMs, pending.count);
+        }
+    }
+
+    private record Pending(long deliveredAtMs, long count) {}
+}

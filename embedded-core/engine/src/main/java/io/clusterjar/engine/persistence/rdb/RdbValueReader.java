@@ -1,0 +1,274 @@
+package io.clusterjar.engine.persistence.rdb;
+
+import io.clusterjar.engine.store.CorruptEncodingException;
+import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.store.HashValue;
+import io.clusterjar.engine.store.Intset;
+import io.clusterjar.engine.store.ListValue;
+import io.clusterjar.engine.store.Listpack;
+import io.clusterjar.engine.store.SetValue;
+import io.clusterjar.engine.store.SortedSetValue;
+import io.clusterjar.engine.store.StringValue;
+import io.clusterjar.engine.store.Value;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.InvalidNumberException;
+import io.clusterjar.engine.util.Numbers;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads values of every type and encoding up to RDB version 11, except module types. */
+public final class RdbValueReader {
+    /** Up to this many entries, pairwise comparison finds duplicates faster than a hash set. */
+    private static final int LINEAR_SEARCH_MAX = 16;
+
+    private final RdbInput in;
+    private final EncodingLimits limits;
+
+    private RdbValueReader(RdbInput in, EncodingLimits limits) {
+        this.in = in;
+        this.limits = limits;
+    }
+
+    /** Reads a value, or returns null for an empty collection. */
+    public static @Nullable Value read(RdbInput in, int type, EncodingLimits limits) {
+        return new RdbValueReader(in, limits).read(type);
+    }
+
+    private @Nullable Value read(int type) {
+        return switch (type) {
+            case RdbFormat.TYPE_STRING -> string(in.string());
+            case RdbFormat.TYPE_LIST -> list();
+            case RdbFormat.TYPE_LIST_ZIPLIST -> list(List.of(pack(type)));
+            case RdbFormat.TYPE_LIST_QUICKLIST, RdbFormat.TYPE_LIST_QUICKLIST_2 -> list(nodes(type));
+            case RdbFormat.TYPE_SET -> set();
+            case RdbFormat.TYPE_SET_INTSET -> intset();
+            case RdbFormat.TYPE_SET_LISTPACK -> set(pack(type));
+            case RdbFormat.TYPE_ZSET, RdbFormat.TYPE_ZSET_2 -> sortedSet(type);
+            case RdbFormat.TYPE_ZSET_LISTPACK, RdbFormat.TYPE_ZSET_ZIPLIST -> sortedSet(pack(type));
+            case RdbFormat.TYPE_HASH -> hash();
+            case RdbFormat.TYPE_HASH_LISTPACK, RdbFormat.TYPE_HASH_ZIPLIST, RdbFormat.TYPE_HASH_ZIPMAP ->
+                hash(pack(type));
+            case RdbFormat.TYPE_STREAM_LISTPACKS,
+                    RdbFormat.TYPE_STREAM_LISTPACKS_2,
+                    RdbFormat.TYPE_STREAM_LISTPACKS_3 -> RdbStreamCodec.read(in, type);
+            case RdbFormat.TYPE_MODULE_PRE_GA, RdbFormat.TYPE_MODULE_2 ->
+                throw in.corrupt("modules are not supported: value of type " + type);
+            default -> throw in.corrupt(unknown(type));
+        };
+    }
+
+    private static String unknown(int type) {
+        boolean fieldsExpire = type >= RdbFormat.TYPE_HASH_METADATA_PRE_GA && type <= RdbFormat.TYPE_HASH_LISTPACK_EX;
+        return (fieldsExpire ? "hash field expiration (Redis 7.4) is not supported: " : "") + "value of unknown type "
+                + type;
+    }
+
+    private static Value string(byte[] bytes) {
+        return Numbers.isLong(bytes, 0, bytes.length)
+                ? StringValue.of(Numbers.parseLong(bytes, 0, bytes.length))
+                : StringValue.text(bytes);
+    }
+
+    private @Nullable Value list() {
+        int count = in.count();
+        ListValue list = new ListValue(limits.listMaxListpackSize());
+        for (int i = 0; i < count; i++) {
+            byte[] element = in.string();
+            list.beforeGrow(element.length, 1, limits.listMaxListpackSize());
+            list.push(false, element, 0, element.length);
+        }
+        return count == 0 ? null : list;
+    }
+
+    private List<Listpack> nodes(int type) {
+        int count = in.count();
+        List<Listpack> nodes = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int container = type == RdbFormat.TYPE_LIST_QUICKLIST_2 ? in.count() : RdbFormat.CONTAINER_PACKED;
+            if (container == RdbFormat.CONTAINER_PLAIN) {
+                Listpack plain = new Listpack();
+                plain.append(in.string());
+                nodes.add(plain);
+            } else if (container == RdbFormat.CONTAINER_PACKED) {
+                nodes.add(pack(type));
+            } else {
+                throw in.corrupt("list node of unknown container " + container);
+            }
+        }
+        return nodes;
+    }
+
+    private @Nullable Value list(List<Listpack> packs) {
+        List<Listpack> nodes = packs.stream().filter(pack -> !pack.isEmpty()).toList();
+        return nodes.isEmpty() ? null : ListValue.of(nodes, limits.listMaxListpackSize());
+    }
+
+    private @Nullable Value set() {
+        int count = in.count();
+        SetValue set = new SetValue();
+        set.beforeGrow(count, limits);
+        for (int i = 0; i < count; i++) {
+            byte[] member = in.string();
+            if (!set.add(member, 0, member.length, limits)) {
+                throw in.corrupt("duplicate set member");
+            }
+        }
+        return count == 0 ? null : set;
+    }
+
+    private @Nullable Value set(Listpack pack) {
+        checkNoDuplicates(pack, 0);
+        SetValue set = new SetValue(pack);
+        set.beforeGrow(pack.count(), limits);
+        return pack.isEmpty() ? null : set;
+    }
+
+    private @Nullable Value intset() {
+        long before = in.offset();
+        try {
+            Intset integers = Intset.wrap(in.string());
+            SetValue set = new SetValue(integers);
+            set.beforeGrow(integers.size(), limits);
+            return integers.size() == 0 ? null : set;
+        } catch (CorruptEncodingException corrupt) {
+            throw corruptValue(corrupt, before);
+        }
+    }
+
+    private @Nullable Value sortedSet(int type) {
+        int count = in.count();
+        SortedSetValue sorted = new SortedSetValue();
+        if (count > limits.zsetMaxListpackEntries()) {
+            sorted.toTable();
+        }
+        for (int i = 0; i < count; i++) {
+            byte[] member = in.string();
+            double score = type == RdbFormat.TYPE_ZSET_2 ? in.doubleLe() : in.doubleText();
+            if (Double.isNaN(score)) {
+                throw in.corrupt("sorted set score is not a number");
+            }
+            if (!sorted.put(member, 0, member.length, score, limits)) {
+                throw in.corrupt("duplicate sorted set member");
+            }
+        }
+        return count == 0 ? null : sorted;
+    }
+
+    private @Nullable Value sortedSet(Listpack pack) {
+        checkNoDuplicates(pack, 1);
+        byte[] before = null;
+        double lower = Double.NEGATIVE_INFINITY;
+        for (int at = pack.first(); at != Listpack.NONE; ) {
+            byte[] member = pack.get(at);
+            int scoreAt = pack.next(at);
+            byte[] text = pack.get(scoreAt);
+            double score;
+            try {
+                score = Numbers.parseDouble(text, 0, text.length);
+            } catch (InvalidNumberException none) {
+                throw in.corrupt("sorted set score is not a number");
+            }
+            if (score < lower || score == lower && before != null && Bytes.compare(before, member) > 0) {
+                throw in.corrupt("sorted set out of order");
+            }
+            before = member;
+            lower = score;
+            at = pack.next(scoreAt);
+        }
+        SortedSetValue sorted = new SortedSetValue(pack);
+        if (sorted.size() > limits.zsetMaxListpackEntries()) {
+            sorted.toTable();
+        }
+        return pack.isEmpty() ? null : sorted;
+    }
+
+    private @Nullable Value hash() {
+        int count = in.count();
+        HashValue hash = new HashValue();
+        if (count > limits.hashMaxListpackEntries()) {
+            hash.toTable();
+        }
+        for (int i = 0; i < count; i++) {
+            byte[] field = in.string();
+            byte[] value = in.string();
+            if (Math.max(field.length, value.length) > limits.hashMaxListpackValue()
+                    || hash.wouldOverflow(field.length + value.length)) {
+                hash.toTable();
+            }
+            if (!hash.set(field, value)) {
+                throw in.corrupt("duplicate hash field");
+            }
+        }
+        return count == 0 ? null : hash;
+    }
+
+    private @Nullable Value hash(Listpack pack) {
+        checkNoDuplicates(pack, 1);
+        HashValue hash = new HashValue(pack);
+        if (hash.size() > limits.hashMaxListpackEntries()) {
+            hash.toTable();
+        }
+        return pack.isEmpty() ? null : hash;
+    }
+
+    /** Reads the next string as a listpack, converting legacy encodings. */
+    private Listpack pack(int type) {
+        long before = in.offset();
+        byte[] blob = in.string();
+        try {
+            return switch (type) {
+                case RdbFormat.TYPE_HASH_ZIPMAP -> Zipmap.read(blob);
+                case RdbFormat.TYPE_HASH_ZIPLIST,
+                        RdbFormat.TYPE_ZSET_ZIPLIST,
+                        RdbFormat.TYPE_LIST_ZIPLIST,
+                        RdbFormat.TYPE_LIST_QUICKLIST -> Ziplist.read(blob);
+                default -> Listpack.wrap(blob);
+            };
+        } catch (CorruptEncodingException corrupt) {
+            throw corruptValue(corrupt, before);
+        }
+    }
+
+    private static CorruptRdbException corruptValue(CorruptEncodingException corrupt, long offset) {
+        return new CorruptRdbException("corrupt encoded value (" + corrupt.getMessage() + " of the value)", offset);
+    }
+
+    /**
+     * Checks that there are no duplicates and no incomplete pair. With {@code skip} 1, only every second entry is
+     * compared.
+     */
+    private void checkNoDuplicates(Listpack pack, int skip) {
+        if (pack.count() % (skip + 1) != 0) {
+            throw in.corrupt("listpack of pairs has an odd number of entries");
+        }
+        Set<ByteBuffer> seen = pack.count() > LINEAR_SEARCH_MAX ? new HashSet<>() : null;
+        int at = pack.first();
+        while (at != Listpack.NONE) {
+            byte[] entry = pack.get(at);
+            if (seen == null ? occursBefore(pack, at, skip, entry) : !seen.add(ByteBuffer.wrap(entry))) {
+                throw in.corrupt("duplicate listpack entry");
+            }
+            at = after(pack, at, skip);
+        }
+    }
+
+    private static boolean occursBefore(Listpack pack, int end, int skip, byte[] entry) {
+        int at = pack.first();
+        while (at != end && !pack.matches(at, entry, 0, entry.length)) {
+            at = after(pack, at, skip);
+        }
+        return at != end;
+    }
+
+    private static int after(Listpack pack, int position, int skip) {
+        int at = position;
+        for (int i = 0; i <= skip; i++) {
+            at = pack.next(at);
+        }
+        return at;
+    }
+}

@@ -1,0 +1,111 @@
+package io.clusterjar.engine.persistence.rdb;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.LfuCounter;
+import io.clusterjar.engine.store.Value;
+import io.clusterjar.engine.util.Bytes;
+import java.util.Map;
+
+/**
+ * Writes an RDB of version 11, or 10 for Redis 7.0, to a sink in chunks of about 16 KiB. Call {@link #begin}, then
+ * write the functions and each database with its entries, then call {@link #end}. Not thread-safe.
+ */
+public final class RdbWriter implements KeyspaceWriter {
+    private static final String LRU_SUFFIX = "-lru";
+    private static final long SECOND_MS = 1000;
+
+    private final RdbOutput out;
+    private final boolean checksum;
+    private final boolean idleTimes;
+    private final boolean frequencies;
+    private final int decayMinutes;
+    private final long nowMs;
+    private boolean redis70Format;
+
+    /**
+     * Creates a writer. The configuration selects compression, the checksum, and LRU or LFU metadata according to
+     * {@code maxmemory-policy}.
+     *
+     * @param memory limits the buffers for compression
+     * @param atMs the current time in Unix milliseconds
+     */
+    public RdbWriter(RdbSink sink, ServerConfig config, Memory memory, long atMs) {
+        out = new RdbOutput(sink, config.flag(ConfigKey.RDBCOMPRESSION), memory::canAllocate);
+        checksum = config.flag(ConfigKey.RDBCHECKSUM);
+        idleTimes = config.text(ConfigKey.MAXMEMORY_POLICY).endsWith(LRU_SUFFIX);
+        frequencies = config.isLfu();
+        decayMinutes = config.integer(ConfigKey.LFU_DECAY_TIME);
+        nowMs = atMs;
+    }
+
+    /** Selects the format of Redis 7.0, which loses only the active times of stream consumers. */
+    public RdbWriter redis70Format(boolean on) {
+        redis70Format = on;
+        return this;
+    }
+
+    /** Writes the file header and the auxiliary fields, in map order. */
+    public void begin(Map<String, String> auxiliary) {
+        byte[] magic = Bytes.latin1(RdbFormat.MAGIC + (redis70Format ? RdbFormat.VERSION_OF_7_0 : RdbFormat.VERSION));
+        out.raw(magic, 0, magic.length);
+        auxiliary.forEach((name, value) -> {
+            out.raw(RdbFormat.OPCODE_AUX);
+            out.string(Bytes.latin1(name));
+            out.string(Bytes.latin1(value));
+        });
+    }
+
+    /** Writes the source of a function library, including its shebang line. */
+    public void function(byte[] source) {
+        out.raw(RdbFormat.OPCODE_FUNCTION2);
+        out.string(source);
+    }
+
+    @Override
+    public void database(int index, long keys, long expires) {
+        select(index);
+        out.raw(RdbFormat.OPCODE_RESIZEDB);
+        out.length(keys);
+        out.length(expires);
+    }
+
+    @Override
+    public void select(int index) {
+        out.raw(RdbFormat.OPCODE_SELECTDB);
+        out.length(index);
+    }
+
+    @Override
+    public void entry(KeyEntry entry) {
+        if (entry.expireAtMs() != KeyEntry.NEVER) {
+            out.raw(RdbFormat.OPCODE_EXPIRETIME_MS);
+            out.longLe(entry.expireAtMs());
+        }
+        if (idleTimes) {
+            out.raw(RdbFormat.OPCODE_IDLE);
+            out.length(Math.max(0, nowMs / SECOND_MS - Integer.toUnsignedLong(entry.access())));
+        } else if (frequencies) {
+            out.raw(RdbFormat.OPCODE_FREQ);
+            out.raw(LfuCounter.counter(entry.access(), nowMs, decayMinutes));
+        }
+        Value value = entry.value();
+        out.raw(RdbValueWriter.type(value, redis70Format));
+        out.string(entry.key());
+        RdbValueWriter.write(out, value, redis70Format);
+    }
+
+    @Override
+    public void end() {
+        out.raw(RdbFormat.OPCODE_EOF);
+        out.longLe(checksum ? out.crc() : 0);
+        out.flush();
+    }
+
+    @Override
+    public long lengthBytes() {
+        return out.lengthBytes();
+    }
+}

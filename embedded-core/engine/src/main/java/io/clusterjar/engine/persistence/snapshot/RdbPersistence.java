@@ -1,0 +1,468 @@
+package io.clusterjar.engine.persistence.snapshot;
+
+import io.clusterjar.engine.admin.InfoText;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.CommandCheck;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Persistence;
+import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.engine.persistence.rdb.RdbInfo;
+import io.clusterjar.engine.persistence.rdb.RdbLoader;
+import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.util.SafeLog;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages a node's RDB file ({@code dbfilename}): foreground and background saves, save points and the start-up load.
+ * It rejects writes after a failed save if so configured.
+ *
+ * <p>Background saves use a {@link SnapshotWriter} instead of a child process. Used by the node's thread only.
+ */
+public final class RdbPersistence implements Persistence {
+    /** Interval between checks of the save points. */
+    private static final long CHECK_INTERVAL_MS = 1000;
+    /** Delay before a save point retries a failed save ({@code CONFIG_BGSAVE_RETRY_DELAY}). */
+    private static final long RETRY_AFTER_SECONDS = 5;
+
+    private static final String WRITE_ERROR = "Write error while saving DB to the disk: ";
+
+    private final Engine engine;
+    private final SnapshotWriter snapshotWriter;
+    private final SnapshotLoader snapshotLoader;
+    private final ServerConfig config;
+    private final Disk disk;
+    private final Supplier<RdbInfo> rdbInfo;
+    private final Runnable checkTask = this::checkSavePoints;
+    private Consumer<String> saveListener = file -> {};
+    private Timers.@Nullable Timer checkTimer;
+    private @Nullable BackgroundSave background;
+    private boolean rejectsWrites;
+    private boolean scheduled;
+    /** True if data from a full resynchronisation still needs an implicit save. */
+    private boolean implicitSavePending;
+    /** True if the running save is only such an implicit save. */
+    private boolean implicitSaveRunning;
+
+    private long lastSaveSeconds;
+    /** Monotonic time of the last successful save, from which save points count. */
+    private long lastSaveMonotonicSeconds;
+    /** Monotonic time of the last background save attempt. */
+    private long lastTrySeconds;
+
+    private long lastDurationSeconds = -1;
+    private boolean lastFailed;
+    private long saves;
+    private long lastLoaded;
+    private long lastExpired;
+
+    /**
+     * Creates the RDB persistence of a node.
+     *
+     * @param snapshotLoader provides the loading fields of {@code INFO}
+     * @param rdbInfo supplies the current replication ID and offset
+     */
+    public RdbPersistence(
+            Engine engine,
+            SnapshotWriter snapshotWriter,
+            SnapshotLoader snapshotLoader,
+            ServerConfig config,
+            Disk disk,
+            Supplier<RdbInfo> rdbInfo) {
+        this.snapshotWriter = snapshotWriter;
+        this.snapshotLoader = snapshotLoader;
+        this.rdbInfo = rdbInfo;
+        this.engine = engine;
+        this.config = config;
+        this.disk = disk;
+        recordSaveTime();
+        engine.setCheck(CommandCheck.Stage.DISK, new SaveCheck(this));
+        snapshotWriter.onIdle(this::startIfScheduled);
+        config.onChange(ConfigKey.SAVE, this::updateWriteRejection);
+        config.onChange(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR, this::updateWriteRejection);
+    }
+
+    /** Sets the listener that receives the file name after each successful save. */
+    public void onSaved(Consumer<String> newListener) {
+        saveListener = newListener;
+    }
+
+    /** Starts checking the save points. */
+    public void start() {
+        checkTimer = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
+    }
+
+    /** Stops checking the save points and aborts a running background save. */
+    public void close() {
+        cancel();
+        if (checkTimer != null) {
+            checkTimer.cancel();
+        }
+    }
+
+    /**
+     * Opens the RDB file for loading into the empty databases. The node must not start if the file proves to be
+     * damaged.
+     *
+     * @param keepExpired true to load expired keys too, as on a replica, whose master deletes them or may have extended
+     *     their TTL
+     * @param lines receives progress messages
+     * @return null if there is no file
+     */
+    public @Nullable RdbFileLoad open(boolean keepExpired, Consumer<String> lines) {
+        TempRdbFile.deleteLeftovers(disk);
+        ByteSource saved = disk.open(file());
+        return saved == null
+                ? null
+                : new RdbFileLoad(
+                        disk.path() + "/" + file(),
+                        saved,
+                        loader(false, keepExpired),
+                        engine.memory(),
+                        this::recordLoad,
+                        new LoadingLog(lines, engine.clock()));
+    }
+
+    private void recordLoad(RdbLoader loader) {
+        lastLoaded = loader.loaded();
+        lastExpired = loader.expired().size();
+    }
+
+    private RdbLoader loader(boolean merging, boolean keepExpired) {
+        return new RdbLoader(
+                        engine.databases(),
+                        engine.libraries(),
+                        EncodingLimits.of(config),
+                        engine.clock().nowMs(),
+                        keepExpired)
+                .configure(config)
+                .replaceExisting(merging);
+    }
+
+    private boolean load(RdbLoader loader) {
+        boolean found = RdbSnapshots.load(disk, file(), loader, engine.memory());
+        if (found) {
+            recordLoad(loader);
+        }
+        return found;
+    }
+
+    /**
+     * Implements {@code DEBUG RELOAD}.
+     *
+     * @param save true to save first
+     * @param flush true to flush the data before loading
+     * @param merge true to let loaded keys replace existing ones instead of failing
+     * @return false if the file contains an existing key, which terminates redis-server
+     * @throws CommandError if saving fails, in which case nothing has changed, or if the file is damaged or missing
+     */
+    public boolean reload(boolean save, boolean flush, boolean merge) {
+        if (save && !trySave()) {
+            throw new CommandError("ERR");
+        }
+        if (flush) {
+            engine.clear();
+        }
+        RdbLoader loader = loader(merge, engine.isReplica());
+        try {
+            if (load(loader)) {
+                return true;
+            }
+        } catch (CorruptRdbException | UncheckedIOException e) {
+            engine.log().warning("Cannot reload the RDB file: " + e.getMessage());
+            if (loader.hasDuplicateKey()) {
+                return false;
+            }
+        }
+        throw new CommandError("ERR Error trying to load the RDB dump, check server logs.");
+    }
+
+    /** Saves synchronously, as {@code SAVE} does. Returns false on failure. */
+    public boolean save() {
+        saves++;
+        return trySave();
+    }
+
+    private boolean trySave() {
+        TempRdbFile saved = null;
+        try {
+            saved = TempRdbFile.writeBlocking(engine, config, disk, rdbInfo.get());
+            saved.sync();
+            saved.commit();
+        } catch (UncheckedIOException e) {
+            engine.log().warning(WRITE_ERROR + e.getMessage());
+            if (saved != null) {
+                saved.discard();
+            }
+            return false;
+        }
+        engine.stats().unsavedChanges = 0;
+        implicitSavePending = false;
+        onSaveSucceeded(file());
+        return true;
+    }
+
+    public void startBackgroundSave() {
+        scheduled = true;
+        startPendingSave();
+    }
+
+    private void startPendingSave() {
+        implicitSaveRunning = implicitSavePending && !scheduled;
+        implicitSavePending = false;
+        scheduled = false;
+        saves++;
+        lastTrySeconds = monotonicSeconds();
+        engine.log().progress("Background saving started");
+        background =
+                new BackgroundSave(engine, snapshotWriter, config, disk, rdbInfo.get(), this::onBackgroundSaveDone);
+    }
+
+    private void onBackgroundSaveDone(@Nullable Throwable failure) {
+        BackgroundSave finished = background;
+        boolean explicit = !implicitSaveRunning;
+        background = null;
+        implicitSaveRunning = false;
+        if (finished == null) {
+            return;
+        }
+        lastDurationSeconds = finished.seconds();
+        if (failure == null) {
+            engine.stats().unsavedChanges = Math.max(0, engine.stats().unsavedChanges - finished.dirtyAtStart());
+            onSaveSucceeded(finished.fileName());
+            engine.log().progress("Background saving terminated with success");
+        } else {
+            engine.log().warning(WRITE_ERROR + failure.getMessage());
+            engine.log().fault("Background saving error");
+            lastFailed |= explicit;
+            updateWriteRejection();
+            if (!explicit) {
+                engine.timers().after(RETRY_AFTER_SECONDS * 1000, this::retryImplicitSave);
+            }
+        }
+    }
+
+    private void onSaveSucceeded(String file) {
+        engine.log().progress("DB saved on disk");
+        recordSaveTime();
+        lastFailed = false;
+        updateWriteRejection();
+        saveListener.accept(file);
+    }
+
+    /** Starts a background save as soon as possible. */
+    public void schedule() {
+        scheduled = true;
+        engine.timers().after(0, this::startIfScheduled);
+    }
+
+    /** Aborts a running background save. */
+    public void cancel() {
+        BackgroundSave cancelled = background;
+        background = null;
+        implicitSavePending |= implicitSaveRunning;
+        implicitSaveRunning = false;
+        if (cancelled != null) {
+            lastDurationSeconds = cancelled.seconds();
+            cancelled.cancel();
+        }
+    }
+
+    /** Stops, deletes the file and clears the statistics, for a node reset. */
+    public void reset() {
+        close();
+        checkTimer = null;
+        scheduled = false;
+        implicitSavePending = false;
+        removeFile();
+        engine.stats().unsavedChanges = 0;
+        recordSaveTime();
+        lastDurationSeconds = -1;
+        lastFailed = false;
+        saves = 0;
+        lastLoaded = 0;
+        lastExpired = 0;
+        updateWriteRejection();
+    }
+
+    public void removeFile() {
+        disk.delete(file());
+    }
+
+    private void updateWriteRejection() {
+        boolean rejects =
+                lastFailed && config.flag(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR) && config.savePoints().length > 0;
+        if (rejects != rejectsWrites) {
+            rejectsWrites = rejects;
+            engine.conditionsChanged();
+        }
+    }
+
+    /** Returns true if {@code stop-writes-on-bgsave-error} currently rejects writes. */
+    public boolean rejectsWrites() {
+        return rejectsWrites;
+    }
+
+    @Override
+    public boolean onFlushAll() {
+        return saveIfConfigured();
+    }
+
+    /**
+     * Schedules an implicit save after a full resynchronisation if the node uses an RDB file. Redis keeps the file that
+     * it received; without this save, a restart would load the old data. An AOF is rewritten separately.
+     */
+    @Override
+    public void onFullSync() {
+        boolean usesRdb = config.savePoints().length > 0 || disk.list().contains(file());
+        if (usesRdb && !config.flag(ConfigKey.APPENDONLY)) {
+            implicitSavePending = true;
+            engine.timers().after(0, this::startIfScheduled);
+        }
+    }
+
+    private void retryImplicitSave() {
+        if (engine.isReplica()) {
+            onFullSync();
+        }
+    }
+
+    /** Aborts a running implicit save, so that an explicit one can start. */
+    void cancelImplicitSave() {
+        if (implicitSaveRunning) {
+            cancel();
+        }
+    }
+
+    /**
+     * Saves synchronously if save points are configured and no load is in progress. Used after {@code FLUSHALL} and at
+     * shutdown. Returns true if the data was saved.
+     */
+    public boolean saveIfConfigured() {
+        cancel();
+        return config.savePoints().length > 0 && !engine.isLoading() && trySave();
+    }
+
+    /** Writes the RDB fields of {@code INFO persistence}. */
+    public void writeInfo(InfoText out) {
+        BackgroundSave running = background;
+        long keys = running == null ? 0 : running.keys();
+        long processed = running == null ? 0 : running.keysProcessed();
+        snapshotLoader.writeState(out);
+        out.add("current_cow_peak", 0)
+                .add("current_cow_size", 0)
+                .add("current_cow_size_age", 0)
+                .add("current_fork_perc", keys == 0 ? 0.0 : 100.0 * processed / keys)
+                .add("current_save_keys_processed", processed)
+                .add("current_save_keys_total", keys)
+                .add("rdb_changes_since_last_save", engine.stats().unsavedChanges)
+                .add("rdb_bgsave_in_progress", isWritingRdb() ? 1 : 0)
+                .add("rdb_last_save_time", lastSaveSeconds)
+                .add("rdb_last_bgsave_status", lastFailed ? "err" : "ok")
+                .add("rdb_last_bgsave_time_sec", lastDurationSeconds)
+                .add("rdb_current_bgsave_time_sec", running == null ? -1 : running.seconds())
+                .add("rdb_saves", saves)
+                .add("rdb_last_cow_size", 0)
+                .add("rdb_last_load_keys_expired", lastExpired)
+                .add("rdb_last_load_keys_loaded", lastLoaded);
+    }
+
+    /** Writes the loading progress, which follows the AOF fields. */
+    public void writeProgress(InfoText out) {
+        snapshotLoader.writeProgress(out);
+    }
+
+    public boolean inProgress() {
+        return background != null;
+    }
+
+    /** Returns true if an RDB is being written in the background, for a save or for replicas. */
+    boolean isWritingRdb() {
+        return inProgress() || snapshotWriter.task() == SnapshotWriter.Task.FULL_SYNC;
+    }
+
+    /** Returns the snapshot task that prevents a save from starting, or null. */
+    SnapshotWriter.@Nullable Task blockingTask() {
+        return snapshotWriter.task();
+    }
+
+    /** Returns the time of the last successful save, or of the node's start, in Unix seconds. */
+    public long lastSaveSeconds() {
+        return lastSaveSeconds;
+    }
+
+    /** Returns true if the last background save failed and no save has succeeded since. */
+    public boolean lastFailed() {
+        return lastFailed;
+    }
+
+    /** Returns the number of saves started ({@code rdb_saves}). */
+    public long saves() {
+        return saves;
+    }
+
+    /** Returns the number of keys that the last load of the file added. */
+    public long lastLoaded() {
+        return lastLoaded;
+    }
+
+    private void startIfScheduled() {
+        if ((scheduled || implicitSavePending) && canStart()) {
+            startPendingSave();
+        }
+    }
+
+    private void checkSavePoints() {
+        checkTimer = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
+        try {
+            if (canStart() && (scheduled || implicitSavePending || isDue())) {
+                startPendingSave();
+            }
+        } catch (OutOfMemoryError e) {
+            engine.memory().await();
+            SafeLog.log(engine.log(), "Out of memory checking the save points; retrying", e);
+        }
+    }
+
+    private boolean canStart() {
+        return !inProgress()
+                && snapshotWriter.task() == null
+                && !engine.isLoading() // or a partial data set would replace the saved file
+                && !engine.nestedCalls().isSuspended();
+    }
+
+    private boolean isDue() {
+        long now = monotonicSeconds();
+        if (lastFailed && now - lastTrySeconds <= RETRY_AFTER_SECONDS) {
+            return false;
+        }
+        long[] points = config.savePoints();
+        for (int i = 0; i + 1 < points.length; i += 2) {
+            if (engine.stats().unsavedChanges >= points[i + 1] && now - lastSaveMonotonicSeconds > points[i]) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private String file() {
+        return config.text(ConfigKey.DBFILENAME);
+    }
+
+    private void recordSaveTime() {
+        lastSaveSeconds = engine.clock().nowMs() / 1000;
+        lastSaveMonotonicSeconds = monotonicSeconds();
+    }
+
+    private long monotonicSeconds() {
+        return engine.monotonicMs() / 1000;
+    }
+}

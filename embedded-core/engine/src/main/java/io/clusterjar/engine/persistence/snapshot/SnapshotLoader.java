@@ -1,0 +1,283 @@
+package io.clusterjar.engine.persistence.snapshot;
+
+import io.clusterjar.engine.admin.InfoText;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.DatasetLoader;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.LoadDelay;
+import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.engine.persistence.rdb.RdbLoader;
+import io.clusterjar.engine.persistence.rdb.RdbReader;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.store.FunctionLibraries;
+import io.clusterjar.engine.store.Keyspace;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces a node's data with an RDB, incrementally. Meanwhile clients get {@code LOADING} or are served from the old
+ * data. Only one load runs at a time, and a small data set loads in one step, invisibly to clients. This class also
+ * reports the progress of the start-up load. Used by the node's thread only.
+ */
+public final class SnapshotLoader {
+    /** Byte budget per step, about a millisecond of work. */
+    private static final int STEP_BYTES = 64 * 1024;
+
+    private static final long MILLIS_PER_SECOND = 1000;
+
+    /** The handling of the old data during a load. */
+    public enum Mode {
+        /** The old data is flushed first. Clients get {@code LOADING}. */
+        FLUSH_FIRST,
+        /** The old data is replaced only if the load succeeds. Clients get {@code LOADING}. */
+        SWAP,
+        /** Like {@link #SWAP}, but clients are served from the old data. */
+        SWAP_ASYNC
+    }
+
+    /** Receives the outcome of a load. */
+    @FunctionalInterface
+    public interface Callback {
+        /**
+         * Called when the load has ended. After a failure the old data remains, unless it was flushed first. For a
+         * small data set this happens within {@link #start}.
+         */
+        void onLoaded(RdbLoader loader, @Nullable String failure);
+    }
+
+    private final Engine engine;
+    private final ServerConfig config;
+    /** The start-up load, while it is in progress. */
+    private @Nullable DatasetLoader startupLoad;
+
+    private @Nullable ByteSource rdb;
+    private @Nullable RdbReader reader;
+    private @Nullable RdbLoader loader;
+    private @Nullable Callback callback;
+    private Mode mode = Mode.FLUSH_FIRST;
+    private Keyspace keyspace;
+    private FunctionLibraries libraries;
+    private Timers.@Nullable Timer nextStep;
+    /** Set once all data is read, until {@code key-load-delay} has passed. */
+    private @Nullable LoadDelay delay;
+
+    private long startMs;
+    /** True if the old data was flushed and no new data has replaced it. */
+    private boolean dataLost;
+
+    public SnapshotLoader(Engine engine, ServerConfig config) {
+        this.engine = engine;
+        this.config = config;
+        this.keyspace = engine.databases();
+        this.libraries = engine.libraries();
+    }
+
+    /** Sets the start-up load, or null when it has finished. Clients get {@code LOADING} while one is set. */
+    public void setStartupLoad(@Nullable DatasetLoader load) {
+        startupLoad = load;
+        delay = null;
+        dataLost = false;
+        startMs = engine.clock().nowMs();
+        engine.conditionsChanged();
+    }
+
+    /** Starts the delay of the current load, whose data is read completely. */
+    public LoadDelay startDelay(long entries) {
+        LoadDelay started = new LoadDelay(engine, entries);
+        delay = started;
+        return started;
+    }
+
+    /** Returns true if clients get {@code LOADING}. */
+    public boolean rejectsClients() {
+        return startupLoad != null || loader != null && mode != Mode.SWAP_ASYNC;
+    }
+
+    /** Returns true if, since the last call, the data was flushed for a load that has not completed. */
+    public boolean pollDataLoss() {
+        boolean was = dataLost;
+        dataLost = false;
+        return was;
+    }
+
+    /** Returns true if clients are served from the old data during a load. */
+    public boolean isAsyncLoading() {
+        return loader != null && mode == Mode.SWAP_ASYNC;
+    }
+
+    /**
+     * Starts a load once no script is suspended, so that no script sees both the old and the new data.
+     *
+     * @param newRdb closed when the load ends
+     * @param keepExpired true to load expired keys too, as a replica does because its master deletes them
+     * @throws IllegalStateException if a load is in progress
+     */
+    public void start(ByteSource newRdb, Mode newMode, boolean keepExpired, Callback onLoaded) {
+        if (loader != null) {
+            throw new IllegalStateException("an RDB is already being loaded");
+        }
+        rdb = newRdb;
+        engine.nestedCalls().runWhenIdle(() -> {
+            if (rdb == newRdb) { // otherwise it was cancelled meanwhile
+                startNow(newRdb, newMode, keepExpired, onLoaded);
+            }
+        });
+    }
+
+    private void startNow(ByteSource newRdb, Mode newMode, boolean keepExpired, Callback onLoaded) {
+        mode = newMode;
+        if (newMode == Mode.FLUSH_FIRST) {
+            clear();
+            dataLost = true;
+            keyspace = engine.databases();
+            libraries = engine.libraries();
+        } else {
+            keyspace = engine.databases().emptyCopy();
+            libraries = engine.libraries().emptyCopy();
+        }
+        startMs = engine.clock().nowMs();
+        EncodingLimits limits = EncodingLimits.of(config);
+        RdbLoader target = new RdbLoader(keyspace, libraries, limits, startMs, keepExpired).configure(config);
+        reader = new RdbReader(newRdb, target, limits, engine.memory());
+        loader = target;
+        callback = onLoaded;
+        load(STEP_BYTES);
+        if (loader != null) {
+            engine.conditionsChanged();
+        }
+    }
+
+    /** Completes the current load, if any, synchronously. */
+    public void finish() {
+        if (nextStep != null) {
+            nextStep.cancel();
+        }
+        load(Long.MAX_VALUE);
+    }
+
+    private void load(long bytes) {
+        RdbReader current = reader;
+        if (current == null) {
+            return;
+        }
+        String failure;
+        try {
+            if (!current.read(bytes)) {
+                nextStep = engine.timers().after(0, () -> load(STEP_BYTES));
+                return;
+            }
+            long waitMs = bytes == Long.MAX_VALUE ? 0 : delayMs();
+            if (waitMs > 0) {
+                nextStep = engine.timers().after(waitMs, () -> load(STEP_BYTES));
+                return;
+            }
+            failure = null;
+        } catch (CorruptRdbException | UncheckedIOException e) {
+            failure = String.valueOf(e.getMessage());
+        } catch (OutOfMemoryError e) { // recoverable: the loaded keys that fill the heap are released next
+            failure = "the data does not fit in the JVM heap";
+        }
+        reader = null;
+        RdbLoader ended = loader;
+        String reason = failure;
+        engine.nestedCalls().runWhenIdle(() -> end(ended, reason)); // a client may be running a script
+    }
+
+    private long delayMs() {
+        LoadDelay started = delay;
+        if (started == null) {
+            started = startDelay(loader == null ? 0 : loader.loaded());
+        }
+        return started.nextWaitMs();
+    }
+
+    private void end(@Nullable RdbLoader ended, @Nullable String failure) {
+        Callback pending = callback;
+        if (ended == null || ended != loader || pending == null) {
+            return;
+        }
+        if (failure == null && mode != Mode.FLUSH_FIRST) {
+            engine.replaceData(keyspace, libraries);
+        }
+        dataLost &= failure != null;
+        release(failure != null);
+        pending.onLoaded(ended, failure);
+    }
+
+    /** Aborts the load without notifying its listener. The old data remains, unless it was flushed first. */
+    public void cancel() {
+        if (nextStep != null) {
+            nextStep.cancel();
+        }
+        ByteSource waiting = rdb;
+        if (loader != null) {
+            release(true);
+        } else if (waiting != null) {
+            rdb = null;
+            waiting.close();
+        }
+    }
+
+    private void release(boolean failed) {
+        ByteSource read = rdb;
+        rdb = null;
+        reader = null;
+        loader = null;
+        callback = null;
+        nextStep = null;
+        delay = null;
+        if (failed && mode != Mode.FLUSH_FIRST) {
+            keyspace.clear();
+        }
+        keyspace = engine.databases();
+        libraries = engine.libraries();
+        if (failed && mode == Mode.FLUSH_FIRST) {
+            clear();
+        }
+        if (read != null) {
+            read.close();
+        }
+        engine.conditionsChanged();
+    }
+
+    private void clear() {
+        try {
+            engine.clear();
+        } catch (OutOfMemoryError e) {
+            engine.memory().await();
+            engine.clear();
+        }
+    }
+
+    /** Writes the first fields of {@code INFO persistence}. */
+    void writeState(InfoText out) {
+        out.add("loading", rejectsClients() ? 1 : 0).add("async_loading", isAsyncLoading() ? 1 : 0);
+    }
+
+    /** Writes the last fields of {@code INFO persistence}. */
+    void writeProgress(InfoText out) {
+        ByteSource from = rdb;
+        RdbReader current = reader;
+        DatasetLoader startup = startupLoad;
+        if (startup != null) {
+            writeProgress(out, startup.totalBytes(), startup.loadedBytes());
+        } else if (from != null && current != null) {
+            writeProgress(out, from.lengthBytes(), current.offset());
+        }
+    }
+
+    private void writeProgress(InfoText out, long total, long read) {
+        long loaded = delay == null ? read : delay.loadedBytes(read);
+        long elapsedMs = Math.max(1, engine.clock().nowMs() - startMs);
+        out.add("loading_start_time", startMs / MILLIS_PER_SECOND)
+                .add("loading_total_bytes", total)
+                .add("loading_rdb_used_mem", 0)
+                .add("loading_loaded_bytes", loaded)
+                .add("loading_loaded_perc", total == 0 ? 0.0 : 100.0 * loaded / total)
+                .add(
+                        "loading_eta_seconds",
+                        loaded == 0 ? 1 : elapsedMs * (total - loaded) / loaded / MILLIS_PER_SECOND);
+    }
+}

@@ -1,0 +1,210 @@
+package io.clusterjar.engine.persistence.snapshot;
+
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.persistence.rdb.IncrementalSnapshot;
+import io.clusterjar.engine.persistence.rdb.KeyspaceWriter;
+import io.clusterjar.engine.persistence.rdb.RdbInfo;
+import io.clusterjar.engine.persistence.rdb.RdbSink;
+import io.clusterjar.engine.port.time.Timers;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a point-in-time snapshot while the node keeps serving, in place of Redis' forked child process. It writes one
+ * chunk between event-loop iterations, and writes a key early if it is about to change. As in Redis, a node runs one
+ * snapshot at a time. Used by the node's thread only.
+ */
+public final class SnapshotWriter {
+    /** Byte budget per step. */
+    private static final int STEP_BYTES = 64 * 1024;
+    /** Time budget per step. A single large value may exceed it. */
+    private static final long STEP_NS = 1_000_000;
+
+    /** The purpose of a snapshot. */
+    public enum Task {
+        /** {@code BGSAVE} or a save point. */
+        SAVE,
+        /** A full resynchronisation of replicas. */
+        FULL_SYNC,
+        /** The base file of an AOF rewrite. */
+        AOF_REWRITE
+    }
+
+    /** Receives the outcome of a snapshot. */
+    @FunctionalInterface
+    public interface Callback {
+        /**
+         * Called when the snapshot is complete or has failed. For a small data set this happens within {@link #start}.
+         */
+        void onWritten(@Nullable UncheckedIOException failure);
+    }
+
+    private final Engine engine;
+    private final ServerConfig config;
+    private final List<Runnable> idleCallbacks = new ArrayList<>();
+    private @Nullable Task task;
+    private @Nullable IncrementalSnapshot snapshot;
+    private @Nullable Callback callback;
+    private Timers.@Nullable Timer nextStep;
+    /** True if a pause was requested. {@link #paused} is set once a step was skipped because of it. */
+    private boolean pauseRequested;
+
+    private boolean paused;
+
+    public SnapshotWriter(Engine engine, ServerConfig config) {
+        this.engine = engine;
+        this.config = config;
+    }
+
+    /** Returns the current task, or null if the writer is idle. */
+    public @Nullable Task task() {
+        return task;
+    }
+
+    /** Registers a callback that runs from a timer whenever the writer becomes idle. */
+    public void onIdle(Runnable action) {
+        idleCallbacks.add(action);
+    }
+
+    /**
+     * Starts an RDB of the current data and functions.
+     *
+     * @param sink receives the RDB; its failures are passed to {@code onWritten}
+     * @param onWritten called once, unless the snapshot is {@link #cancel cancelled}
+     * @throws IllegalStateException if a snapshot is in progress
+     */
+    public void start(Task newTask, RdbInfo info, RdbSink sink, Callback onWritten) {
+        start(newTask, info, false, sink, onWritten);
+    }
+
+    /** Like {@link #start(Task, RdbInfo, RdbSink, Callback)}, optionally in the format of Redis 7.0. */
+    public void start(Task newTask, RdbInfo info, boolean redis70Format, RdbSink sink, Callback onWritten) {
+        start(
+                newTask,
+                () -> new IncrementalSnapshot(
+                        engine.databases(),
+                        engine.libraries().sources(),
+                        info,
+                        config,
+                        engine.memory(),
+                        sink,
+                        redis70Format),
+                onWritten);
+    }
+
+    /** Starts a snapshot of the current keys for a writer that has already written its header. */
+    public void start(Task newTask, KeyspaceWriter writer, Callback onWritten) {
+        start(newTask, () -> new IncrementalSnapshot(engine.databases(), writer), onWritten);
+    }
+
+    private void start(Task newTask, Supplier<IncrementalSnapshot> factory, Callback onWritten) {
+        if (task != null) {
+            throw new IllegalStateException("a snapshot is already being written for " + task);
+        }
+        long startNs = engine.clock().monotonicNs();
+        task = newTask;
+        callback = onWritten;
+        try {
+            snapshot = factory.get();
+        } catch (UncheckedIOException e) {
+            end(e);
+            return;
+        }
+        write();
+        engine.stats().recordFork(engine.clock().monotonicNs() - startNs);
+    }
+
+    private void write() {
+        IncrementalSnapshot current = snapshot;
+        if (current == null) {
+            return;
+        }
+        if (pauseRequested) {
+            paused = true;
+            return;
+        }
+        long startNs = engine.clock().monotonicNs();
+        try {
+            if (!current.write(STEP_BYTES, () -> engine.clock().monotonicNs() - startNs >= STEP_NS)) {
+                nextStep = engine.timers().after(0, this::write);
+                return;
+            }
+        } catch (UncheckedIOException e) {
+            end(e);
+            return;
+        }
+        end(null);
+    }
+
+    private void end(@Nullable UncheckedIOException failure) {
+        Callback ended = callback;
+        reset();
+        if (ended != null) {
+            ended.onWritten(failure);
+        }
+    }
+
+    private void reset() {
+        task = null;
+        snapshot = null;
+        callback = null;
+        nextStep = null;
+        pauseRequested = false;
+        paused = false;
+        engine.timers().after(0, this::notifyIdle);
+    }
+
+    private void notifyIdle() {
+        for (int i = 0; i < idleCallbacks.size() && task == null; i++) {
+            idleCallbacks.get(i).run();
+        }
+    }
+
+    /**
+     * Pauses writing, except for keys that are about to change. Returns an action that resumes this snapshot if it is
+     * still in progress.
+     */
+    Runnable pause() {
+        IncrementalSnapshot current = snapshot;
+        if (current == null) {
+            return () -> {};
+        }
+        pauseRequested = true;
+        return () -> {
+            if (snapshot != current) {
+                return;
+            }
+            pauseRequested = false;
+            if (paused) {
+                paused = false;
+                nextStep = engine.timers().after(0, this::write);
+            }
+        };
+    }
+
+    /** Aborts the current snapshot, if any, without notifying its listener. */
+    public void cancel() {
+        if (nextStep != null) {
+            nextStep.cancel();
+        }
+        if (snapshot != null) {
+            snapshot.cancel();
+        }
+        if (task != null) {
+            reset();
+        }
+    }
+
+    /** Returns the number of keys in the current snapshot, or 0 if the writer is idle. */
+    public long keys() {
+        return snapshot == null ? 0 : snapshot.keys();
+    }
+
+    public long keysWritten() {
+        return snapshot == null ? 0 : snapshot.keysWritten();
+    }
+}

@@ -1,0 +1,62 @@
+package io.clusterjar.engine.port.net;
+
+/**
+ * A node's {@code tls-*} parameters. Paths refer to the real file system, and an empty string means unset.
+ *
+ * @param server the certificate for accepted connections
+ * @param client the certificate for outgoing connections; defaults to {@code server}
+ * @param outgoing true if {@code tls-cluster} or {@code tls-replication} is enabled
+ * @param caFile {@code tls-ca-cert-file}
+ * @param caDirectory {@code tls-ca-cert-dir}
+ * @param clientAuth {@code tls-auth-clients}
+ * @param protocols for example {@code TLSv1.2 TLSv1.3}
+ * @param ciphers OpenSSL cipher list for TLS 1.2
+ * @param cipherSuites cipher suites for TLS 1.3
+ * @param preferServerCiphers {@code tls-prefer-server-ciphers}
+ * @param sessions the session cache settings
+ */
+public record TlsSettings(
+        KeyFiles server,
+        KeyFiles client,
+        boolean outgoing,
+        String caFile,
+        String caDirectory,
+        ClientAuth clientAuth,
+        String protocols,
+        String ciphers,
+        String cipherSuites,
+        boolean preferServerCiphers,
+        SessionCache sessions) {
+    /** The values of {@code tls-auth-clients}. The ordinals match the configuration values. */
+    public enum ClientAuth {
+        /** No client certificate is requested. */
+        NONE,
+        /** A trusted client certificate is required. */
+        REQUIRED,
+        /** A client certificate is optional, but must be trusted if present. */
+        OPTIONAL
+    }
+
+    /**
+     * A certificate and its private key.
+     *
+     * @param certificate path of the certificate chain
+     * @param key path of the private key
+     * @param password passphrase of the key
+     */
+    public record KeyFiles(String certificate, String key, String password) {
+        /** Omits the password. */
+        @Override
+        public String toString() {
+            return certificate + " with " + key;
+        }
+    }
+
+    /**
+     * The TLS session cache settings.
+     *
+     * @param size maximum number of sessions, or 0 for no limit
+     * @param timeoutS session lifetime in seconds
+     */
+    public record SessionCache(int size, int timeoutS) {}
+}

@@ -1,0 +1,16 @@
+package io.clusterjar.engine.port.time;
+
+/**
+ * A node's clock, read on the node's thread. A test can skew the wall time or make it jump. Monotonic time never
+ * decreases.
+ */
+public interface Clock {
+    /** Returns the node's wall time in milliseconds since the epoch. */
+    long nowMs();
+
+    /** Returns the node's wall time in microseconds since the epoch. */
+    long nowUs();
+
+    /** Returns monotonic nanoseconds from an arbitrary origin, for measuring durations. */
+    long monotonicNs();
+}

@@ -1,0 +1,34 @@
+package io.clusterjar.engine.port.time;
+
+import java.time.Duration;
+
+/** Range checks for durations. Time is kept as nanoseconds in a {@code long}, which overflows after 292 years. */
+public final class TimeLimits {
+    public static final Duration MAX_TIME = Duration.ofDays(50 * 365);
+
+    /** Cached because {@code Duration.negated()} uses {@code BigDecimal} and the clock is advanced often. */
+    private static final Duration MIN_TIME = MAX_TIME.negated();
+
+    private TimeLimits() {}
+
+    /**
+     * Returns {@code value} if it is between zero and 50 years.
+     *
+     * @param name the parameter name for the error message
+     * @throws IllegalArgumentException otherwise
+     */
+    public static Duration check(String name, Duration value) {
+        if (value.isNegative()) {
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must not be negative");
+        }
+        return checkMagnitude(name, value);
+    }
+
+    /** Like {@link #check}, but also accepts negative values down to minus 50 years. */
+    public static Duration checkMagnitude(String name, Duration value) {
+        if (value.compareTo(MAX_TIME) > 0 || value.compareTo(MIN_TIME) < 0) {
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " exceeds the limit of 50 years");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,22 @@
+package io.clusterjar.engine.port.time;
+
+/** Schedules tasks on the node's thread. Tasks run in deadline order, and in scheduling order for equal deadlines. */
+public interface Timers {
+    /**
+     * Runs {@code task} once after a delay in monotonic time.
+     *
+     * @param delayMs 0 or more; 0 means the next event-loop iteration, never within this call
+     */
+    Timer after(long delayMs, Runnable task);
+
+    /** Returns the processor on which the tasks run; by default one in virtual time. */
+    default Processor processor() {
+        return new VirtualProcessor(this);
+    }
+
+    /** A handle to a scheduled task. */
+    interface Timer {
+        /** Cancels the task. Has no effect if it has already run or been cancelled. */
+        void cancel();
+    }
+}

@@ -1,0 +1,197 @@
+package io.clusterjar.engine.proxy;
+
+import io.clusterjar.engine.node.NodePorts;
+import io.clusterjar.engine.port.net.CloseCause;
+import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.ReplyScanner;
+import io.clusterjar.engine.protocol.RespProtocolException;
+import io.clusterjar.engine.util.Fifo;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pipelined server connection that several clients may share. Replies are matched to requests in FIFO order. Used
+ * only on the proxy's thread.
+ */
+public final class Upstream implements StreamHandler {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /** Receives connection events. */
+    public interface Owner {
+        /** Called when the connection is established and queued requests are sent. */
+        void onOpen(Upstream link);
+
+        void onBytes(Upstream link, int count);
+
+        /** Called when the connection closes, before its pending requests fail. */
+        void onDisconnect(Upstream link, DisconnectReason reason);
+
+        /** Inspects a reply before it is matched to a request. Returns true to consume it, as for a Pub/Sub message. */
+        default boolean intercept(Upstream link, byte[] buffer, int offset, int length) {
+            return false;
+        }
+    }
+
+    private final NodePorts ports;
+    private final Owner owner;
+    private final long timeoutMs;
+    private final ReplyScanner replies;
+    private final Fifo<UpstreamRequest> pendingRequests = new Fifo<>();
+    private final Stream stream;
+    private Timers.@Nullable Timer timeoutTimer;
+    private long pendingBytes;
+    private boolean open;
+    private boolean closed;
+
+    /**
+     * Starts to connect.
+     *
+     * @param connector opens a stream with the given handler
+     * @param timeoutMs the reply timeout, including the time to connect; 0 or less for none
+     */
+    public Upstream(NodePorts ports, Function<StreamHandler, Stream> connector, Owner owner, long timeoutMs) {
+        this.ports = ports;
+        this.owner = owner;
+        this.timeoutMs = timeoutMs;
+        this.replies = new ReplyScanner(ports.memory());
+        this.stream = connector.apply(this);
+    }
+
+    public Stream stream() {
+        return stream;
+    }
+
+    public boolean isOpen() {
+        return open && !closed;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Returns the oldest pending request, or null. */
+    public @Nullable UpstreamRequest oldestPending() {
+        return pendingRequests.peek();
+    }
+
+    public int pendingCount() {
+        return pendingRequests.size();
+    }
+
+    public long pendingBytes() {
+        return pendingBytes;
+    }
+
+    /** Sends a request, or queues it until the connection is established. */
+    public void send(UpstreamRequest pending, byte[] buffer, int offset, int length) {
+        if (timeoutMs > 0) {
+            pending.sentNs = ports.clock().monotonicNs();
+            if (timeoutTimer == null) {
+                timeoutTimer = ports.timers().after(timeoutMs, this::checkTimeout);
+            }
+        }
+        pending.requestBytes = length;
+        pendingBytes += length;
+        pendingRequests.add(pending);
+        stream.write(buffer, offset, length);
+    }
+
+    private void checkTimeout() {
+        timeoutTimer = null;
+        UpstreamRequest first = pendingRequests.peek();
+        if (closed || first == null) {
+            return;
+        }
+        long remainingNs =
+                first.sentNs + timeoutMs * NANOS_PER_MILLI - ports.clock().monotonicNs();
+        if (remainingNs > 0) {
+            timeoutTimer =
+                    ports.timers().after((remainingNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI, this::checkTimeout);
+        } else {
+            fail(DisconnectReason.TIMED_OUT);
+        }
+    }
+
+    /** Closes the connection immediately and fails the pending requests. */
+    public void fail(DisconnectReason reason) {
+        if (!closed) {
+            stream.closeNow();
+            onDisconnected(reason);
+        }
+    }
+
+    /**
+     * Resets the connection when the deployment is reset, and fails the pending requests. Data in flight is discarded,
+     * even if black-holed, so that it cannot arrive after the reset.
+     */
+    public void abort() {
+        if (!closed) {
+            stream.reset();
+            onDisconnected(DisconnectReason.RESET);
+        }
+    }
+
+    /** Closes the connection cleanly, without callbacks. */
+    public void close() {
+        if (!closed) {
+            closed = true;
+            stopTimer();
+            stream.close();
+        }
+    }
+
+    private void onDisconnected(DisconnectReason reason) {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        stopTimer();
+        owner.onDisconnect(this, reason);
+        for (UpstreamRequest pending = pendingRequests.poll(); pending != null; pending = pendingRequests.poll()) {
+            pending.onDisconnect(reason);
+        }
+    }
+
+    private void stopTimer() {
+        if (timeoutTimer != null) {
+            timeoutTimer.cancel();
+            timeoutTimer = null;
+        }
+    }
+
+    @Override
+    public void onOpen(Stream opened) {
+        open = true;
+        owner.onOpen(this);
+    }
+
+    @Override
+    public void onData(Stream from, byte[] bytes, int offset, int length) {
+        owner.onBytes(this, length);
+        try {
+            replies.feed(bytes, offset, length);
+            while (!closed && replies.next()) {
+                if (owner.intercept(this, replies.buffer(), replies.offset(), replies.length())) {
+                    continue;
+                }
+                UpstreamRequest first = pendingRequests.peek();
+                if (first == null) {
+                    throw new RespProtocolException("reply without a pending request");
+                }
+                pendingRequests.remove();
+                pendingBytes -= first.requestBytes;
+                first.onReply(replies.buffer(), replies.offset(), replies.length());
+            }
+            replies.retainUnread();
+        } catch (RespProtocolException e) {
+            fail(DisconnectReason.PROTOCOL_ERROR);
+        }
+    }
+
+    @Override
+    public void onClose(Stream closed, CloseCause cause) {
+        onDisconnected(DisconnectReason.of(cause));
+    }
+}

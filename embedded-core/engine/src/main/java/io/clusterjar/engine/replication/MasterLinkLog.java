@@ -1,0 +1,86 @@
+package io.clusterjar.engine.replication;
+
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.CloseCause;
+import org.jspecify.annotations.Nullable;
+
+/** A replica's log messages about its master link, in Redis' wording. */
+final class MasterLinkLog {
+    private final Engine engine;
+    /** The last authentication failure since the link was in sync. */
+    private @Nullable String authFailure;
+
+    MasterLinkLog(Engine engine) {
+        this.engine = engine;
+    }
+
+    /** Returns the failure reason for a link that closed in {@code state}, or empty if it was in sync. */
+    static String closed(MasterLink.State state, CloseCause cause) {
+        String reason =
+                switch (cause) {
+                    case END_OF_STREAM -> "connection lost";
+                    case RESET -> "Connection reset by peer";
+                    case REFUSED -> "Connection refused";
+                    case TIMED_OUT -> "Connection timed out";
+                };
+        return switch (state) {
+            case CONNECTING -> "Error condition on socket for SYNC: " + reason;
+            case HANDSHAKE -> "Failed to read response from the server: " + reason;
+            case TRANSFER -> "I/O error trying to sync with MASTER: " + reason;
+            case CONNECTED, CLOSED -> "";
+        };
+    }
+
+    /** Returns the failure reason for a link that exceeded {@code repl-timeout} in {@code state}. */
+    static String timedOut(MasterLink.State state) {
+        return switch (state) {
+            case CONNECTING, HANDSHAKE -> "Timeout connecting to the MASTER...";
+            case TRANSFER ->
+                "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' "
+                        + "parameter in redis.conf to a larger value.";
+            case CONNECTED, CLOSED -> "MASTER timeout: no data nor PING received...";
+        };
+    }
+
+    void connecting(Address master, boolean wasInSync) {
+        engine.log().progress((wasInSync ? "Reconnecting" : "Connecting") + " to MASTER " + master);
+        engine.log().progress("MASTER <-> REPLICA sync started");
+    }
+
+    void continued(@Nullable String changedId) {
+        authFailure = null;
+        engine.log().progress("Successful partial resynchronization with master.");
+        if (changedId != null) {
+            engine.log().progress("Master replication ID changed to " + changedId);
+        }
+        engine.log().progress("MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.");
+    }
+
+    void loading(boolean flushes) {
+        if (flushes) {
+            engine.log().progress("MASTER <-> REPLICA sync: Flushing old data");
+        }
+        engine.log().progress("MASTER <-> REPLICA sync: Loading DB in memory");
+    }
+
+    void loaded() {
+        authFailure = null;
+        engine.log().progress("MASTER <-> REPLICA sync: Finished with success");
+    }
+
+    /** Logs the end of a link. The replica retries every second, so an authentication failure warns only once. */
+    void lost(String reason, boolean wasConnected) {
+        boolean denied =
+                reason.startsWith(MasterLink.AUTH_FAILED) || reason.contains("NOAUTH") || reason.contains("NOPERM");
+        if (denied && !reason.equals(authFailure)) {
+            authFailure = reason;
+            engine.log().warning(reason);
+        } else if (!reason.isEmpty()) {
+            engine.log().fault(reason);
+        }
+        if (wasConnected) {
+            engine.log().progress("Connection with master lost.");
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.clusterjar.engine.replication;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Counts, per replica address, consecutive disconnections after receiving an RDB. Redis 7.0 behaves this way: it
+ * rejects the 7.2 format and reports that only in its own log. After two failures the replica gets the 7.0 format, and
+ * then the formats alternate.
+ */
+final class RdbVersionFallback {
+    private static final int MAX_REPLICAS = 1000;
+
+    private final Map<String, Integer> failures = new LinkedHashMap<>();
+
+    /** Records a disconnection. {@code loaded} is true if the replica acknowledged after receiving the RDB. */
+    void onDisconnected(String replica, boolean loaded) {
+        if (loaded) {
+            failures.remove(replica);
+            return;
+        }
+        failures.merge(replica, 1, Integer::sum);
+        if (failures.size() > MAX_REPLICAS) {
+            failures.remove(failures.keySet().iterator().next());
+        }
+    }
+
+    /** Returns true if the next RDB for this replica should have the Redis 7.0 format. */
+    boolean needsRedis70Format(String replica) {
+        int count = failures.getOrDefault(replica, 0);
+        return count > 0 && count % 2 == 0;
+    }
+}

@@ -1,0 +1,307 @@
+package io.clusterjar.engine.replication;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.Stream;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** A master's state for one replica: its capabilities, synchronisation state and acknowledged offsets. */
+final class ReplicaLink {
+    enum State {
+        /** {@code REPLCONF} has been received, but not {@code PSYNC}. */
+        ANNOUNCED("wait_bgsave"),
+        /** Waiting for a snapshot to start. */
+        WAIT_BGSAVE_START("wait_bgsave"),
+        /** The snapshot is being written, and the stream is buffered. */
+        WAIT_BGSAVE_END("wait_bgsave"),
+        /** The RDB is being sent or is not yet acknowledged, and the stream is buffered. */
+        TRANSFER("send_bulk"),
+        ONLINE("online");
+
+        private final String label;
+
+        State(String label) {
+            this.label = label;
+        }
+
+        /** Returns the name used in {@code INFO}. */
+        String label() {
+            return label;
+        }
+    }
+
+    private static final long MILLIS_PER_SECOND = 1000;
+
+    private final Connection connection;
+    private final Stream stream;
+    private State state = State.ANNOUNCED;
+    private int port;
+    private String ip = "";
+    private boolean supportsEof;
+    private boolean supportsPsync2;
+    private boolean rdbOnly;
+    private boolean functionsOnly;
+    private boolean usesPsync;
+    private @Nullable RdbSender transfer;
+    private long ackOffset;
+    private long fsyncedOffset;
+    private long ackTimeMs;
+    private long waitingSinceMs;
+    private boolean transferStarted;
+    private boolean ackedAfterTransfer;
+    private long streamedBytes;
+    private long lastQueuedBytes;
+    // replaced rather than reset, to release a large buffer
+    private ByteArrayOutputStream buffered = new ByteArrayOutputStream();
+
+    ReplicaLink(Connection connection) {
+        this.connection = connection;
+        Stream clientStream = connection.stream();
+        if (clientStream == null) {
+            throw new CommandError("ERR replication requires a client connection");
+        }
+        this.stream = clientStream;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    Stream stream() {
+        return stream;
+    }
+
+    State state() {
+        return state;
+    }
+
+    boolean isOnline() {
+        return state == State.ONLINE;
+    }
+
+    int port() {
+        return port;
+    }
+
+    void port(int port) {
+        this.port = port;
+    }
+
+    /** Returns the announced IP address, or else the connection's remote address. */
+    String ip() {
+        return ip.isEmpty() ? stream().remote().host() : ip;
+    }
+
+    void ip(String ip) {
+        this.ip = ip;
+    }
+
+    boolean supportsEof() {
+        return supportsEof;
+    }
+
+    void addCapability(String capability) {
+        if (capability.equals("eof")) {
+            supportsEof = true;
+        } else if (capability.equals("psync2")) {
+            supportsPsync2 = true;
+        }
+    }
+
+    boolean supportsPsync2() {
+        return supportsPsync2;
+    }
+
+    boolean rdbOnly() {
+        return rdbOnly;
+    }
+
+    void rdbOnly(boolean rdbOnly) {
+        this.rdbOnly = rdbOnly;
+    }
+
+    /** Returns true if the replica sent {@code REPLCONF rdb-filter-only}. */
+    boolean functionsOnly() {
+        return functionsOnly;
+    }
+
+    void functionsOnly(boolean functionsOnly) {
+        this.functionsOnly = functionsOnly;
+    }
+
+    boolean usesPsync() {
+        return usesPsync;
+    }
+
+    void usesPsync(boolean usesPsync) {
+        this.usesPsync = usesPsync;
+    }
+
+    long ackOffset() {
+        return ackOffset;
+    }
+
+    /** Returns the offset that the replica has reported as fsynced to its AOF. */
+    long fsyncedOffset() {
+        return fsyncedOffset;
+    }
+
+    void onFsyncAck(long offset) {
+        fsyncedOffset = Math.max(fsyncedOffset, offset);
+    }
+
+    long ackTimeMs() {
+        return ackTimeMs;
+    }
+
+    /** Returns the time since the last acknowledgement as Redis computes it: a difference of whole seconds. */
+    long lagSeconds(long nowMs) {
+        return nowMs / MILLIS_PER_SECOND - ackTimeMs / MILLIS_PER_SECOND;
+    }
+
+    long waitingSinceMs() {
+        return waitingSinceMs;
+    }
+
+    /** Returns true if an RDB transfer has started. */
+    boolean transferStarted() {
+        return transferStarted;
+    }
+
+    /** Returns true if the replica has acknowledged since the RDB transfer started. */
+    boolean ackedAfterTransfer() {
+        return ackedAfterTransfer;
+    }
+
+    /** Returns the replica's listening address, or null if it announced an invalid port. */
+    @Nullable
+    Address listeningAddress() {
+        return port < 0 || port > Address.MAX_PORT ? null : new Address(ip(), port);
+    }
+
+    /** Returns the replica's host as {@code client} sees it. */
+    String ipFor(Connection client) {
+        Address listening = listeningAddress();
+        return listening == null ? ip() : client.translate(listening).host();
+    }
+
+    /** Returns the replica's port as {@code client} sees it. */
+    int portFor(Connection client) {
+        Address listening = listeningAddress();
+        return listening == null ? port : client.translate(listening).port();
+    }
+
+    /** Returns the announced address as {@code ip:port}. */
+    String address() {
+        return ip() + ":" + port;
+    }
+
+    void onAck(long offset, long nowMs) {
+        ackedAfterTransfer = true;
+        ackOffset = Math.max(ackOffset, offset);
+        ackTimeMs = nowMs;
+    }
+
+    void markWaiting(long nowMs) {
+        state = State.WAIT_BGSAVE_START;
+        waitingSinceMs = nowMs;
+    }
+
+    /** Starts buffering the stream that follows the snapshot. */
+    void startBuffering() {
+        state = State.WAIT_BGSAVE_END;
+        buffered = new ByteArrayOutputStream();
+    }
+
+    /** Copies the buffered stream of a replica whose snapshot this one shares. */
+    void copyBufferFrom(ReplicaLink other) {
+        if (!rdbOnly) {
+            buffered.writeBytes(other.buffered.toByteArray());
+        }
+    }
+
+    void startTransfer(RdbSender newTransfer, long nowMs) {
+        state = State.TRANSFER;
+        transfer = newTransfer;
+        transferStarted = true;
+        ackedAfterTransfer = false;
+        ackTimeMs = nowMs;
+    }
+
+    /** Returns the RDB transfer in progress, or null. */
+    @Nullable
+    RdbSender transfer() {
+        return transfer;
+    }
+
+    void endTransfer() {
+        RdbSender finished = transfer;
+        transfer = null;
+        if (finished != null) {
+            finished.close();
+        }
+    }
+
+    /** Returns to the initial state after a failed snapshot, so that the replica can retry. */
+    void resetSync() {
+        state = State.ANNOUNCED;
+    }
+
+    /** Counts progress of the RDB transfer as activity, to prevent a timeout. */
+    void checkProgress(long nowMs) {
+        RdbSender sending = transfer;
+        long queued = stream().queuedBytes() - (sending == null ? 0 : sending.sentBytes());
+        if (queued != lastQueuedBytes || connection.lastActiveMs() > ackTimeMs) {
+            lastQueuedBytes = queued;
+            ackTimeMs = nowMs;
+        }
+    }
+
+    /** Sends the buffered stream and switches to sending it directly. */
+    void putOnline(long nowMs) {
+        state = State.ONLINE;
+        ackTimeMs = nowMs;
+        if (buffered.size() > 0) {
+            byte[] bytes = buffered.toByteArray();
+            buffered = new ByteArrayOutputStream();
+            streamedBytes += bytes.length;
+            stream().writeOwned(bytes, bytes.length);
+        }
+    }
+
+    private void send(byte[] bytes, int offset, int length) {
+        streamedBytes += length;
+        stream().write(bytes, offset, length);
+    }
+
+    /** Sends stream bytes to an online replica, or buffers them during a full resync. */
+    void feed(byte[] bytes, int offset, int length) {
+        if (state == State.ONLINE) {
+            send(bytes, offset, length);
+        } else if ((state == State.TRANSFER || state == State.WAIT_BGSAVE_END) && !rdbOnly) {
+            buffered.write(bytes, offset, length);
+        }
+    }
+
+    /** Returns the unsent stream bytes, for the output buffer limit. The RDB does not count. */
+    long pendingBytes() {
+        long unsent = Math.min(streamedBytes, stream().queuedBytes());
+        // size() takes a lock, which is avoided when online
+        return state == State.ONLINE ? unsent : unsent + buffered.size();
+    }
+
+    /** Closes the connection of an online replica after its pending output is sent. */
+    void closeGracefully() {
+        if (state == State.ONLINE) {
+            stream().close();
+        }
+    }
+
+    void sendLine(String line) {
+        byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
+        stream().write(bytes, 0, bytes.length);
+    }
+}

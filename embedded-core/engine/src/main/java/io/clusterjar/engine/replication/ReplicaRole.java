@@ -1,0 +1,423 @@
+package io.clusterjar.engine.replication;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.persistence.rdb.RdbSpool;
+import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.util.NodeLog;
+import io.clusterjar.engine.util.SafeLog;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replica role of a node: it maintains the master link, loads RDBs and applies the replication stream.
+ *
+ * <p>A link that was in sync is reopened immediately after a failure; any other on the next one-second cron tick.
+ */
+final class ReplicaRole implements MasterLink.Owner {
+    private final Replication replication;
+    private final Net net;
+    private final MasterLinkLog linkLog;
+    private @Nullable Address master;
+    private @Nullable MasterLink link;
+    private @Nullable Connection masterClient;
+    private final RespWriter raw = new RespWriter();
+    private int streamDb;
+    private int relayedBytes;
+    private long relayedTotal;
+    private boolean canPartialResync;
+    private long lostAtMs;
+    private long fullSyncs;
+
+    ReplicaRole(Replication replication, Net net) {
+        this.replication = replication;
+        this.net = net;
+        linkLog = new MasterLinkLog(replication.engine());
+    }
+
+    boolean isReplica() {
+        return master != null;
+    }
+
+    @Nullable
+    Address master() {
+        return master;
+    }
+
+    boolean isLinkUp() {
+        return link != null && link.state() == MasterLink.State.CONNECTED;
+    }
+
+    /** Returns the link state as {@code ROLE} reports it. */
+    String stateLabel() {
+        return link == null ? "connect" : link.state().label();
+    }
+
+    /** Returns the database that the stream's next command applies to. */
+    int streamDb() {
+        return masterClient == null ? streamDb : masterClient.session().database();
+    }
+
+    /** Sets the selected database for the stream after a partial resync. */
+    void streamDb(int database) {
+        streamDb = database;
+    }
+
+    /** Returns true if the data matches the replication ID and offset, so that a partial resync can be requested. */
+    boolean canPartialResync() {
+        return canPartialResync;
+    }
+
+    /** Returns the number of stream bytes received but not yet applied. */
+    int unappliedBytes() {
+        return raw.length() - relayedBytes;
+    }
+
+    @Nullable
+    MasterLink link() {
+        return link;
+    }
+
+    long fullSyncs() {
+        return fullSyncs;
+    }
+
+    long lostAtMs() {
+        return lostAtMs;
+    }
+
+    long lastInteractionMs() {
+        MasterLink current = link;
+        return current != null && current.state() == MasterLink.State.CONNECTED ? current.lastIoMs() : lostAtMs;
+    }
+
+    // ---- role changes
+
+    /** Starts replicating from {@code newMaster}. The data is kept until the first synchronisation. */
+    void replicateFrom(Address newMaster) {
+        boolean wasMaster = master == null;
+        if (isLinkUp()) {
+            lostAtMs = replication.nowMs();
+        }
+        closeLink();
+        master = newMaster;
+        replication.config().setReplicaOf(newMaster.host() + " " + newMaster.port());
+        if (wasMaster) {
+            canPartialResync = true; // a demoted master attempts a partial resync with its own ID
+            if (replication.replState().backlog() == null) {
+                replication.replState().openBacklog(replication.config().number(ConfigKey.REPL_BACKLOG_SIZE), false);
+            }
+        }
+        connectIfNeeded();
+    }
+
+    /** Connects to the master, if there is one and replication has started. */
+    void connectIfNeeded() {
+        if (link == null && replication.isStarted()) {
+            connect(false);
+        }
+    }
+
+    void unsetMaster() {
+        closeLink();
+        master = null;
+        replication.config().setReplicaOf("");
+        lostAtMs = 0;
+    }
+
+    void close() {
+        MasterLink current = link;
+        link = null;
+        if (current != null) {
+            current.close();
+        }
+        resetStream();
+    }
+
+    private void closeLink() {
+        linkLog.lost("", isLinkUp());
+        MasterLink current = link;
+        link = null;
+        if (current != null) {
+            if (current.isLoading()) {
+                replication.loader().cancel();
+            }
+            current.close();
+        }
+        resetStream();
+    }
+
+    private void connect(boolean wasInSync) {
+        Address to = master;
+        if (to != null) {
+            linkLog.connecting(to, wasInSync);
+            link = new MasterLink(this, net, to);
+        }
+    }
+
+    /** Discards incomplete commands, which the master will send again. */
+    private void resetStream() {
+        raw.truncate(0);
+        relayedBytes = 0;
+        relayedTotal = 0;
+        Connection client = masterClient;
+        if (client != null) {
+            masterClient = null;
+            streamDb = client.session().database();
+            client.kill();
+        }
+    }
+
+    // ---- cron
+
+    void cron(long nowMs) {
+        if (master == null) {
+            return;
+        }
+        MasterLink current = link;
+        if (current == null) {
+            connect(false);
+            return;
+        }
+        if (current.isLoading()) {
+            current.sendKeepalive();
+        } else if (nowMs - current.lastIoMs() > replication.config().number(ConfigKey.REPL_TIMEOUT) * 1000
+                && !hasPendingCommands()) {
+            current.drop(MasterLinkLog.timedOut(current.state()));
+        } else if (current.state() == MasterLink.State.CONNECTED) {
+            sendAck();
+        }
+    }
+
+    /** Sends {@code REPLCONF ACK} to the master. */
+    void sendAck() {
+        MasterLink current = link;
+        if (current != null && current.state() == MasterLink.State.CONNECTED && current.supportsAcks()) {
+            relayApplied();
+            String applied = Long.toString(replication.offset());
+            long fsynced = replication.fsyncedOffset();
+            if (fsynced < 0) {
+                current.send("REPLCONF", "ACK", applied);
+            } else {
+                current.send("REPLCONF", "ACK", applied, "FACK", Long.toString(fsynced));
+            }
+        }
+    }
+
+    // ---- link callbacks
+
+    @Override
+    public ServerConfig config() {
+        return replication.config();
+    }
+
+    @Override
+    public boolean isFailoverInProgress() {
+        return replication.failover().state() == CoordinatedFailover.State.IN_PROGRESS;
+    }
+
+    @Override
+    public String replicationId() {
+        return canPartialResync ? replication.replState().id() : "?";
+    }
+
+    @Override
+    public long nextOffset() {
+        return canPartialResync ? replication.offset() + 1 : -1;
+    }
+
+    @Override
+    public void onContinue(@Nullable String newId) {
+        replication.failover().onSuccess();
+        ReplicationState replState = replication.replState();
+        String changedId = replState.id().equalsIgnoreCase(newId) ? null : newId;
+        linkLog.continued(changedId);
+        if (changedId != null) {
+            replState.switchId(changedId);
+            replication.replicas().disconnectAll();
+        }
+        if (replState.backlog() == null) {
+            replState.openBacklog(replication.config().number(ConfigKey.REPL_BACKLOG_SIZE), false);
+        }
+        canPartialResync = true;
+    }
+
+    @Override
+    public void onFullResync() {
+        replication.failover().onSuccess();
+        resetStream();
+    }
+
+    @Override
+    public RdbSpool newSpool() {
+        return replication.snapshots().newSpool();
+    }
+
+    @Override
+    public void onSnapshot(ByteSource rdb, @Nullable String id, long offset, MasterLink.LoadCallback whenLoaded) {
+        SnapshotLoader.Mode mode = SnapshotLoading.loadMode(replication, id);
+        if (mode == SnapshotLoader.Mode.FLUSH_FIRST) {
+            canPartialResync = false; // until now the old data was intact and allowed a partial resync
+            replication.replicas().disconnectAll();
+            replication.replState().closeBacklog(); // sub-replicas need a full resync too, even if loading fails
+        }
+        linkLog.loading(mode == SnapshotLoader.Mode.FLUSH_FIRST);
+        replication.loader().start(rdb, mode, true, (loaded, failure) -> {
+            if (failure != null) {
+                log().warning("Failed trying to load the MASTER synchronization DB: " + failure);
+                whenLoaded.onLoaded(false);
+                return;
+            }
+            replication.replicas().disconnectAll();
+            replication
+                    .replState()
+                    .setFromMaster(id, offset, replication.config().number(ConfigKey.REPL_BACKLOG_SIZE));
+            replication.engine().dataReceived();
+            streamDb = SnapshotLoading.streamDatabase(replication, loaded);
+            fullSyncs++;
+            canPartialResync = id != null;
+            linkLog.loaded();
+            whenLoaded.onLoaded(true);
+        });
+    }
+
+    @Override
+    public void finishLoading() {
+        replication.loader().finish();
+    }
+
+    @Override
+    public void onConnected() {
+        if (link != null) {
+            masterClient(link); // the master counts as a client even before it sends a command
+        }
+    }
+
+    private Connection masterClient(MasterLink source) {
+        Connection current = masterClient;
+        if (current == null) {
+            current = replication.engine().openMaster(source.stream());
+            current.session().setDatabase(streamDb);
+            current.onClosed(this::onMasterClientClosed);
+            current.onResumed(() -> {
+                relayAndTrim();
+                source.closeIfLost();
+            });
+            masterClient = current;
+        }
+        return current;
+    }
+
+    private void onMasterClientClosed() {
+        MasterLink current = link;
+        Connection ended = masterClient;
+        masterClient = null;
+        if (ended != null) {
+            streamDb = ended.session().database();
+            canPartialResync &= !ended.needsFullResync(); // receiving the same bytes again would not help
+        }
+        if (current != null) {
+            current.drop("");
+        }
+    }
+
+    @Override
+    public void onCommands(byte[] bytes, int offset, int length) {
+        MasterLink source = link;
+        if (source == null) {
+            return;
+        }
+        replication.engine().stats().netReplInputBytes += length;
+        Connection client;
+        try {
+            client = masterClient(source);
+            raw.raw(bytes, offset, length);
+        } catch (OutOfMemoryError e) {
+            onOutOfMemory(e);
+            return;
+        }
+        client.feed(bytes, offset, length);
+        if (link == source) { // otherwise a command has closed the link
+            relayAndTrim();
+        }
+    }
+
+    @Override
+    public boolean hasPendingCommands() {
+        return unappliedBytes() > 0 && replication.engine().nestedCalls().isSuspended();
+    }
+
+    private void relayAndTrim() {
+        try {
+            relayApplied();
+            raw.drop(relayedBytes);
+            relayedBytes = 0;
+        } catch (OutOfMemoryError e) {
+            onOutOfMemory(e);
+        }
+    }
+
+    /**
+     * Forces a full resync of this node and its replicas, because part of the stream was lost or only partly relayed.
+     */
+    private void onOutOfMemory(OutOfMemoryError error) {
+        awaitMemory();
+        canPartialResync = false;
+        replication.forceFullResync();
+        MasterLink current = link;
+        if (current != null) {
+            current.drop("out of memory applying the replication stream of master " + master);
+        }
+        SafeLog.log(log(), "Out of memory applying the replication stream; starting a full resync", error);
+    }
+
+    /** Appends the applied bytes to this node's own stream. A transaction counts only when it is complete. */
+    private void relayApplied() {
+        Connection client = masterClient;
+        if (client == null) {
+            return;
+        }
+        int applied = (int) (client.appliedBytes() - relayedTotal);
+        replication.engine().relay(raw.buffer(), relayedBytes, applied);
+        relayedBytes += applied;
+        relayedTotal += applied;
+    }
+
+    @Override
+    public void onLost(String reason) {
+        boolean wasInSync = canPartialResync && link != null && link.wasConnected();
+        boolean psyncSent = link != null && link.psyncSent();
+        linkLog.lost(reason, link != null && link.wasConnected());
+        link = null;
+        resetStream();
+        if (isFailoverInProgress()) {
+            if (psyncSent) {
+                replication.failover().abort("Failover target rejected psync request");
+            } else { // retry until the target is back or the failover is aborted
+                replication.engine().timers().after(CoordinatedFailover.PERIOD_MS, this::connectIfNeeded);
+            }
+        } else if (wasInSync) {
+            lostAtMs = replication.nowMs();
+            connect(true);
+        }
+    }
+
+    @Override
+    public void awaitMemory() {
+        replication.engine().memory().await();
+    }
+
+    @Override
+    public NodeLog log() {
+        return replication.engine().log();
+    }
+
+    @Override
+    public long nowMs() {
+        return replication.nowMs();
+    }
+}

@@ -1,0 +1,504 @@
+package io.clusterjar.engine.replication;
+
+import io.clusterjar.engine.admin.InfoText;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Pauses;
+import io.clusterjar.engine.core.PropagationSink;
+import io.clusterjar.engine.core.Replicator;
+import io.clusterjar.engine.persistence.rdb.RdbInfo;
+import io.clusterjar.engine.persistence.rdb.RdbLoader;
+import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
+import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.port.time.Clock;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.util.RedisVersion;
+import io.clusterjar.engine.util.SafeLog;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replication subsystem of a node: its replication ID and offset, its replicas, and its master link.
+ *
+ * <p>Writes are appended to the stream immediately and sent to the replicas at the end of the event-loop iteration,
+ * before the replies to clients. Confined to the node's thread.
+ */
+public final class Replication implements Replicator, PropagationSink {
+    private static final long CRON_PERIOD_MS = 1000;
+    private static final byte[] PING = bytes("ping");
+
+    private final Engine engine;
+    private final SnapshotLoader loading;
+    private final ServerConfig config;
+    private final Clock clock;
+    private final Timers timers;
+    private final ReplicationState replState;
+    private final SyncSnapshots snapshots;
+    private final Replicas replicas;
+    private final ReplicaRole replicaRole;
+    private final AckWaiters waiters;
+    private final CoordinatedFailover failover = new CoordinatedFailover(this);
+    private final RespWriter pending = new RespWriter();
+    private final Runnable cronTick = this::cron;
+    private Timers.@Nullable Timer cron;
+    private LongSupplier fsyncedOffsetSource = () -> -1;
+    private boolean started;
+    private boolean acksRequested;
+    private long cronTicks;
+
+    private long noReplicasSinceMs;
+
+    /**
+     * Creates a master without replicas. {@code snapshotWriter} writes the RDBs for replicas, large ones are staged on
+     * {@code disk}, and {@code loading} loads those received from a master.
+     */
+    public Replication(
+            Engine engine,
+            SnapshotWriter snapshotWriter,
+            SnapshotLoader loading,
+            ServerConfig config,
+            Net net,
+            Disk disk) {
+        RandomSource random = engine.random();
+        this.engine = engine;
+        this.config = config;
+        this.loading = loading;
+        this.clock = engine.clock();
+        this.timers = engine.timers();
+        this.replState = new ReplicationState(random.fork("replication-id"), pending);
+        this.snapshots = new SyncSnapshots(this, disk);
+        this.replicas = new Replicas(this, snapshotWriter, timers, random.fork("replication-mark"));
+        this.replicaRole = new ReplicaRole(this, net);
+        this.waiters = new AckWaiters(this);
+        this.noReplicasSinceMs = clock.nowMs();
+        config.onChange(
+                ConfigKey.REPL_BACKLOG_SIZE, () -> replState.resizeBacklog(config.number(ConfigKey.REPL_BACKLOG_SIZE)));
+    }
+
+    /** Starts the cron and connects to the master, if there is one. */
+    public void start() {
+        stop();
+        snapshots.deleteTempFiles();
+        cronTicks = 0;
+        scheduleCron();
+        started = true;
+        replicaRole.connectIfNeeded();
+    }
+
+    boolean isStarted() {
+        return started;
+    }
+
+    private void scheduleCron() {
+        cron = timers.after(CRON_PERIOD_MS, cronTick);
+    }
+
+    private void stop() {
+        started = false;
+        if (cron != null) {
+            cron.cancel();
+        }
+    }
+
+    /** Sends this iteration's writes and closes the replica links, just before shutdown. */
+    public void flushAndCloseReplicas() {
+        flush();
+        replicas.closeGracefully();
+    }
+
+    /** Stops replication. The runtime closes the replicas' connections. */
+    public void close() {
+        stop();
+        replicaRole.close();
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    ServerConfig config() {
+        return config;
+    }
+
+    ReplicationState replState() {
+        return replState;
+    }
+
+    Replicas replicas() {
+        return replicas;
+    }
+
+    SyncSnapshots snapshots() {
+        return snapshots;
+    }
+
+    SnapshotLoader loader() {
+        return loading;
+    }
+
+    ReplicaRole replicaRole() {
+        return replicaRole;
+    }
+
+    AckWaiters waiters() {
+        return waiters;
+    }
+
+    CoordinatedFailover failover() {
+        return failover;
+    }
+
+    /** Returns true if all replicas, including those still synchronising, have acknowledged the current offset. */
+    public boolean isAcknowledged() {
+        return replicas.countAcked(offset()) == replicas.count();
+    }
+
+    /** Sets the source of the offset fsynced to the local AOF, which is -1 if the AOF is off. */
+    public void setFsyncedOffsetSource(LongSupplier source) {
+        fsyncedOffsetSource = source;
+    }
+
+    long fsyncedOffset() {
+        return fsyncedOffsetSource.getAsLong();
+    }
+
+    /** Re-evaluates {@code WAITAOF} after the local fsynced offset has changed. */
+    public void onAofFsynced() {
+        waiters.unblockReady();
+    }
+
+    long nowMs() {
+        return clock.nowMs();
+    }
+
+    /** Returns the stream's selected database, which a snapshot taken now must record. */
+    int streamDb() {
+        return isReplica() ? replicaRole.streamDb() : Math.max(0, replState.streamDb());
+    }
+
+    // ---- engine callbacks
+
+    @Override
+    public boolean isReplica() {
+        return replicaRole.isReplica();
+    }
+
+    @Override
+    public boolean isMasterLinkUp() {
+        return replicaRole.isLinkUp();
+    }
+
+    @Override
+    public boolean isLoading() {
+        return loading.rejectsClients();
+    }
+
+    @Override
+    public boolean isAsyncLoading() {
+        return loading.isAsyncLoading();
+    }
+
+    @Override
+    public long backlogBytes() {
+        Backlog backlog = replState.backlog();
+        return backlog == null ? 0 : backlog.historyBytes();
+    }
+
+    @Override
+    public long largestPendingBytes() {
+        return replicas.largestPendingBytes();
+    }
+
+    @Override
+    public int goodReplicas() {
+        boolean enabled = config.number(ConfigKey.MIN_REPLICAS_MAX_LAG) > 0;
+        return enabled ? replicas.countGood() : Integer.MAX_VALUE; // a maximum lag of 0 disables the check
+    }
+
+    /** Returns true on a replica, which relays its master's stream and does not propagate local writes. */
+    @Override
+    public boolean isIdle() {
+        return isReplica();
+    }
+
+    @Override
+    public void feed(int database, Args args) {
+        if (replState.backlog() == null && config.flag(ConfigKey.APPENDONLY)) {
+            replState.advanceOffset(1); // there is no stream, but WAITAOF needs the offset to advance
+        } else {
+            replState.append(database, args);
+        }
+    }
+
+    @Override
+    public void relay(byte[] bytes, int offset, int length) {
+        replState.append(bytes, offset, length);
+    }
+
+    @Override
+    public long offset() {
+        return replState.offset();
+    }
+
+    /** Returns the offset, or 0 on a replica that has no data from its master, for example while loading. */
+    public long dataOffset() {
+        return isReplica() && !replicaRole.canPartialResync() ? 0 : offset();
+    }
+
+    @Override
+    public void endIteration() {
+        if (acksRequested && !isStreamPaused()) {
+            acksRequested = false;
+            sendGetAck();
+        }
+        if (!config.isInjected(InjectedBug.FEEDS_REPLICAS_LATE)) {
+            flush();
+        }
+    }
+
+    // ---- role changes
+
+    /** Returns true if {@code FAILOVER} has demoted this node and the target has not taken over yet. */
+    public boolean isDemotedForFailover() {
+        return failover.state() == CoordinatedFailover.State.IN_PROGRESS;
+    }
+
+    /** Returns the address of the master, or null. */
+    public @Nullable Address master() {
+        return replicaRole.master();
+    }
+
+    /**
+     * Starts replicating from {@code master}. The data is kept until the first synchronisation. This node's replicas
+     * stay connected, because a partial resync would keep them valid too.
+     */
+    public void replicateFrom(Address master) {
+        flush();
+        replicaRole.replicateFrom(master);
+        engine.conditionsChanged();
+        engine.pauses().end(Pauses.Purpose.MIGRATE); // the keys now belong to the master
+        engine.blockedClients().onRoleChanged();
+    }
+
+    /** Promotes a replica. The replication ID changes, so its own replicas are disconnected to resync partially. */
+    public void becomeMaster() {
+        if (!isReplica()) {
+            return;
+        }
+        replicaRole.unsetMaster();
+        if (loading.pollDataLoss()) {
+            engine.dataReplaced(); // the AOF still has the discarded data, which was useful only to a replica
+        }
+        engine.conditionsChanged();
+        replState.shiftId();
+        engine.log()
+                .notice("Setting secondary replication ID to " + replState.secondaryId() + ", valid up to offset: "
+                        + replState.secondaryOffset() + ". New replication ID is " + replState.id());
+        replicas.disconnectAll();
+        noReplicasSinceMs = clock.nowMs();
+    }
+
+    /** Resets to a master with no replicas, no backlog and a new replication ID. */
+    public void reset() {
+        stop();
+        failover.abort("The node was reset");
+        replicaRole.unsetMaster();
+        engine.conditionsChanged();
+        replicas.disconnectAll();
+        flush();
+        replState.regenerateId();
+        replState.closeBacklog();
+        noReplicasSinceMs = clock.nowMs();
+    }
+
+    /**
+     * Advances the offset by one {@code PING}, as in a cluster that has run for a while. Replicas at offset 0 count as
+     * loading and would be hidden from clients until the first real ping.
+     */
+    public void simulatePing() {
+        RespWriter ping = new RespWriter();
+        ping.array(1);
+        ping.bulk(PING);
+        replState.advanceOffset(ping.length());
+    }
+
+    /** Starts the stream with a {@code PING} if it is still empty. */
+    public void ensureNonZeroOffset() {
+        if (offset() == 0 && replState.backlog() == null) {
+            simulatePing();
+        } else if (offset() == 0) { // a replica is already attached
+            replState.append(-1, Args.of(PING));
+        }
+    }
+
+    /**
+     * Returns the wall-clock time of the last data from the master or, if the link is down, of its loss. Returns 0 if
+     * the link has never been up.
+     */
+    public long lastMasterInteractionMs() {
+        return replicaRole.lastInteractionMs();
+    }
+
+    /** Returns the metadata for a persisted file, including the replication ID if it allows a partial resync. */
+    public RdbInfo rdbInfo() {
+        boolean known = isReplica() ? replicaRole.canPartialResync() : replState.backlog() != null;
+        return known
+                ? new RdbInfo(RedisVersion.TEXT, nowMs(), 0, streamDb(), replState.id(), offset(), false)
+                : RdbInfo.of(RedisVersion.TEXT, nowMs(), 0);
+    }
+
+    /**
+     * Restores the replication ID and offset of loaded data, if known, to allow partial resyncs after a restart.
+     *
+     * @param expired the keys that were skipped as expired while loading; a master propagates their deletion
+     */
+    public void restore(@Nullable RdbInfo info, List<RdbLoader.ExpiredKey> expired, boolean asReplica) {
+        String id = info == null ? null : info.replicationId();
+        if (info == null || id == null) {
+            return;
+        }
+        long backlogBytes = config.number(ConfigKey.REPL_BACKLOG_SIZE);
+        if (asReplica) {
+            replState.setFromMaster(id, info.replicationOffsetBytes(), backlogBytes);
+            replicaRole.streamDb(info.replicationDb());
+            return;
+        }
+        replState.restoreAsSecondary(id, info.replicationOffsetBytes(), backlogBytes);
+        expired.forEach(key -> replState.append(key.database(), Args.of(bytes("DEL"), key.key())));
+        noReplicasSinceMs = nowMs();
+    }
+
+    public String replicationId() {
+        return replState.id();
+    }
+
+    /** Returns the number of stream bytes not yet passed to the online replicas. */
+    public int unflushedBytes() {
+        return replicas.countOnline() == 0 ? 0 : pending.length();
+    }
+
+    /** Returns the number of full resyncs that this node has completed as a replica. */
+    public long fullSyncs() {
+        return replicaRole.fullSyncs();
+    }
+
+    public void writeInfo(InfoText out) {
+        ReplicationInfo.write(this, out);
+    }
+
+    @Override
+    public void forceFullResync() {
+        flush();
+        replState.regenerateId();
+        replicas.disconnectAll();
+    }
+
+    /** Implements {@code DEBUG CHANGE-REPL-ID}, which prevents partial resyncs. */
+    public void changeId() {
+        replState.regenerateId();
+    }
+
+    // ---- stream
+
+    /** Passes this iteration's stream bytes to the replicas. */
+    void flush() {
+        if (pending.length() > 0) {
+            try {
+                engine.stats().netReplOutputBytes += (long) pending.length() * replicas.countOnline();
+                replicas.feed(pending.buffer(), 0, pending.length());
+            } catch (OutOfMemoryError e) {
+                engine.memory().await();
+                replicas.disconnectAll(); // what each received is unknown; they reconnect and resync from the backlog
+                SafeLog.log(
+                        engine.log(), "Out of memory sending the replication stream; disconnecting the replicas", e);
+            }
+            pending.truncate(0);
+        }
+    }
+
+    /** Schedules {@code REPLCONF GETACK} for the end of the iteration, or of the current pause. */
+    void scheduleGetAck() {
+        acksRequested = true;
+    }
+
+    /** Returns true during a pause in which the offset must not advance, so that replicas can catch up. */
+    private boolean isStreamPaused() {
+        Pauses pauses = engine.pauses();
+        return pauses.isActive(Pauses.Purpose.FAILOVER)
+                || pauses.isActive(Pauses.Purpose.SHUTDOWN)
+                || pauses.isActive(Pauses.Purpose.CLIENT_COMMAND);
+    }
+
+    /** Appends {@code REPLCONF GETACK} to the stream. */
+    public void sendGetAck() {
+        if (!isReplica() && replicas.countOnline() > 0) {
+            replState.append(-1, Args.of(bytes("REPLCONF"), bytes("GETACK"), bytes("*")));
+        }
+    }
+
+    static byte[] bytes(String text) {
+        return text.getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
+    }
+
+    // ---- cron
+
+    private void cron() {
+        scheduleCron();
+        if (engine.isCronPaused()) {
+            return;
+        }
+        try {
+            runCron();
+        } catch (OutOfMemoryError e) {
+            engine.memory().await();
+            forceFullResync(); // a partial command may have been appended to the stream
+            SafeLog.log(engine.log(), "Out of memory checking the replication links; retrying in 1s", e);
+        }
+    }
+
+    private void runCron() {
+        long nowMs = clock.nowMs();
+        cronTicks++;
+        flush();
+        replicaRole.cron(nowMs);
+        pingReplicas();
+        replicas.cron(nowMs);
+        failover.check();
+        dropUnusedBacklog(nowMs);
+    }
+
+    /** Pings at fixed cron ticks counted from the start, regardless of when the replicas connected. */
+    private void pingReplicas() {
+        if (cronTicks % config.number(ConfigKey.REPL_PING_REPLICA_PERIOD) == 0
+                && !isReplica()
+                && replicas.count() > 0
+                // A failover waits for the replicas to reach a fixed offset.
+                && !engine.pauses().isActive(Pauses.Purpose.FAILOVER)) {
+            replState.append(-1, Args.of(PING));
+        }
+    }
+
+    private void dropUnusedBacklog(long nowMs) {
+        if (replicas.count() > 0 || isReplica()) {
+            noReplicasSinceMs = nowMs;
+            return;
+        }
+        long ttlMs = config.number(ConfigKey.REPL_BACKLOG_TTL) * 1000;
+        if (replState.backlog() != null && ttlMs > 0 && nowMs - noReplicasSinceMs > ttlMs) {
+            engine.log()
+                    .progress(
+                            "Replication backlog freed after " + ttlMs / 1000 + " seconds without connected replicas.");
+            replState.regenerateId();
+            replState.closeBacklog();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.clusterjar.engine.replication;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.persistence.rdb.RdbLoader;
+import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
+import org.jspecify.annotations.Nullable;
+
+/** Decisions on how a replica loads the RDB of a full resync. */
+final class SnapshotLoading {
+    private SnapshotLoading() {}
+
+    /** Applies {@code repl-diskless-load}. Clients read the old data meanwhile if the replication ID is the same. */
+    static SnapshotLoader.Mode loadMode(Replication replication, @Nullable String id) {
+        if (!replication.config().text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb")) {
+            return SnapshotLoader.Mode.FLUSH_FIRST;
+        }
+        return replication.replState().id().equalsIgnoreCase(id)
+                ? SnapshotLoader.Mode.SWAP_ASYNC
+                : SnapshotLoader.Mode.SWAP;
+    }
+
+    /** Returns the database that is selected when the replication stream continues after the snapshot. */
+    static int streamDatabase(Replication replication, RdbLoader loaded) {
+        try {
+            int index = Integer.parseInt(loaded.auxiliary().getOrDefault("repl-stream-db", "0"));
+            return index > 0 && index < replication.engine().databases().count() ? index : 0;
+        } catch (NumberFormatException e) {
+            return 0; // the stream then starts with a SELECT
+        }
+    }
+}

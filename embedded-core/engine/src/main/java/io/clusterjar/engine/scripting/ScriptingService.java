@@ -1,0 +1,202 @@
+package io.clusterjar.engine.scripting;
+
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.lua.library.MathLibrary;
+import io.clusterjar.lua.value.LuaError;
+import io.clusterjar.lua.value.LuaString;
+import io.clusterjar.lua.value.LuaTable;
+import org.jspecify.annotations.Nullable;
+
+/** The scripting support of one node: the script cache, functions, the debugger and a lazily created Lua state. */
+public final class ScriptingService {
+    private static final LuaString CHUNK = LuaString.of("@user_script");
+
+    private static final LuaString KEYS = LuaString.of("KEYS");
+    private static final LuaString ARGV = LuaString.of("ARGV");
+    private static final int FIRST_KEY = 3;
+
+    private final Engine engine;
+    private final ScriptCache cache = new ScriptCache();
+    private final ScriptRunner runner;
+    private final MathLibrary math = new MathLibrary();
+    private final FunctionRegistry functions;
+    private final ScriptDebugger debugger;
+    private @Nullable LuaSandbox sandbox;
+
+    /** Registers the scripting commands. Create one instance per engine. */
+    public ScriptingService(Engine engine) {
+        this.engine = engine;
+        runner = new ScriptRunner(engine);
+        debugger = new ScriptDebugger(engine, runner, math);
+        engine.addCommands(new ScriptCommands(this));
+        functions = new FunctionRegistry(engine, math, runner::current, runner);
+        engine.addCommands(new FunctionCommands(functions, runner));
+    }
+
+    ScriptRunner runner() {
+        return runner;
+    }
+
+    ScriptDebugger debugger() {
+        return debugger;
+    }
+
+    ScriptCache cache() {
+        return cache;
+    }
+
+    private LuaSandbox sandbox() {
+        LuaSandbox current = sandbox;
+        if (current == null) {
+            current = new LuaSandbox(engine, math, runner::current, false);
+            current.lua.setSupervisor(runner);
+            sandbox = current;
+        }
+        return current;
+    }
+
+    /** Clears the script cache and discards the Lua state. */
+    void flush() {
+        cache.clear();
+        sandbox = null;
+        updateStats();
+    }
+
+    /** Returns true if a paused script is deferring other clients and is not yet busy. */
+    public boolean isDeferringClients() {
+        return runner.isDeferringClients();
+    }
+
+    /** Continues such a script for up to two seconds, for a caller that cannot be blocked. */
+    public void drain() {
+        runner.drain();
+    }
+
+    /** Finishes a paused script before shutdown. Gives up after a few seconds. */
+    public void finish() {
+        runner.finish();
+    }
+
+    /** Aborts running scripts and deletes all scripts and functions. */
+    public void reset() {
+        debugger.reset();
+        runner.abort();
+        flush();
+        functions.flush();
+    }
+
+    private void updateStats() {
+        engine.stats().cachedScripts = cache.size();
+        engine.stats().scriptBytes = cache.sizeBytes();
+    }
+
+    /** Returns the effective command flags for the script whose source or SHA-1 is argument 1. */
+    int flags(Args args, boolean bySha, int commandFlags) {
+        if (args.count() < 2) {
+            return commandFlags; // The arity check rejects it.
+        }
+        CompiledScript script = bySha ? cache.findBySha(args, 1) : cache.findRecent(args, 1);
+        if (script != null) {
+            return ScriptFlag.toCommandFlags(script.flags(), commandFlags);
+        } else if (bySha) {
+            return commandFlags;
+        }
+        try {
+            int flags =
+                    Shebang.parse(args.buffer(), args.offset(1), args.length(1)).flags();
+            return ScriptFlag.toCommandFlags(flags, commandFlags);
+        } catch (CommandError e) {
+            return commandFlags; // The error is reported when the command runs.
+        }
+    }
+
+    CallOutcome eval(EngineCall call, boolean bySha, boolean readOnly) {
+        call.feedMonitors();
+        if (bySha && call.args().length(1) != ScriptCache.HEX_DIGITS) {
+            throw noScript();
+        }
+        if (debugger.isEnabledFor(call.connection())) {
+            if (bySha) {
+                throw new CommandError("ERR Please use EVAL instead of EVALSHA for debugging");
+            }
+            return debugger.startSession(call, readOnly);
+        }
+        keyCount(call.args()); // An invalid key count is reported before the script is looked up.
+        CompiledScript script = bySha ? cache.findBySha(call.args(), 1) : cache.findRecent(call.args(), 1);
+        if (script == null) {
+            if (bySha) {
+                throw noScript();
+            }
+            script = load(call.args(), 1);
+        }
+        LuaSandbox vm = sandbox();
+        setKeysAndArgv(vm, call.args());
+        return runner.run(call, vm, script, true, readOnly);
+    }
+
+    private static CommandError noScript() {
+        return new CommandError("NOSCRIPT No matching script. Please use EVAL.");
+    }
+
+    /** Sets the {@code KEYS} and {@code ARGV} globals. */
+    static void setKeysAndArgv(LuaSandbox sandbox, Args args) {
+        int keys = keyCount(args);
+        LuaTable globals = sandbox.lua.globals();
+        globals.set(KEYS, toTable(args, FIRST_KEY, keys));
+        globals.set(ARGV, toTable(args, FIRST_KEY + keys, args.count() - FIRST_KEY - keys));
+    }
+
+    /** Parses and validates {@code numkeys}. */
+    static int keyCount(Args args) {
+        long count = NumericArgs.parseLong(args, 2);
+        if (count > args.count() - FIRST_KEY) {
+            throw new CommandError("ERR Number of keys can't be greater than number of args");
+        } else if (count < 0) {
+            throw new CommandError("ERR Number of keys can't be negative");
+        }
+        return (int) count;
+    }
+
+    static LuaTable toTable(Args args, int from, int count) {
+        LuaTable table = new LuaTable(count, 0);
+        for (int i = 0; i < count; i++) {
+            table.set(i + 1, LuaString.copyOf(args.buffer(), args.offset(from + i), args.length(from + i)));
+        }
+        return table;
+    }
+
+    /** Compiles and caches the script in an argument, unless it is already cached. */
+    CompiledScript load(Args args, int argIndex) {
+        byte[] source = args.copy(argIndex);
+        CompiledScript script = cache.findBySha(Sha1.hex(source, 0, source.length));
+        if (script == null) {
+            script = compile(engine, sandbox(), source);
+            cache.add(script);
+            updateStats();
+        }
+        cache.markUsed(script);
+        return script;
+    }
+
+    static CompiledScript compile(Engine engine, LuaSandbox sandbox, byte[] source) {
+        Shebang shebang = Shebang.parse(source, 0, source.length);
+        try {
+            return new CompiledScript(
+                    Sha1.hex(source, 0, source.length),
+                    source,
+                    shebang.flags(),
+                    sandbox.lua.load(CHUNK, LuaString.of(shebang.strip(source))));
+        } catch (LuaError error) {
+            throw new CommandError("ERR Error compiling script (new function): " + error.getMessage());
+        } catch (RuntimeException unexpected) {
+            String name = Sha1.hex(source, 0, source.length);
+            throw new CommandError("ERR Error compiling script (new function): "
+                    + LuaSandbox.logInternalError(engine, name, unexpected));
+        }
+    }
+}

@@ -1,0 +1,258 @@
+package io.clusterjar.engine.store;
+
+import io.clusterjar.engine.port.time.RandomSource;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A hash. A small one is a {@link Listpack} of fields and values in insertion order, and a large one is a table. As in
+ * Redis, a table never becomes a listpack again.
+ *
+ * <p>Commands check the encoding limits and call {@link #toTable()}.
+ */
+public final class HashValue extends Value {
+    private static final int OBJECT_BYTES = 24;
+
+    private @Nullable Listpack pack;
+    private @Nullable HashFieldTable table;
+
+    public HashValue() {
+        this(new Listpack());
+    }
+
+    /** Wraps a listpack of alternating fields and values without copying it. */
+    public HashValue(Listpack pack) {
+        this.pack = pack;
+    }
+
+    @Override
+    public ValueType type() {
+        return ValueType.HASH;
+    }
+
+    @Override
+    public String encoding() {
+        return pack != null ? "listpack" : "hashtable";
+    }
+
+    /** Returns the listpack for reading, or null if the hash is a table. */
+    public @Nullable Listpack listpack() {
+        return pack;
+    }
+
+    public int size() {
+        return pack != null ? pack.count() / 2 : tableOrFail().size();
+    }
+
+    /** Returns true if adding this many bytes would exceed the maximum size of a listpack. */
+    public boolean wouldOverflow(int moreBytes) {
+        return pack != null && !pack.canAdd(moreBytes);
+    }
+
+    public boolean contains(byte[] buffer, int offset, int length) {
+        return pack != null
+                ? fieldAt(pack, buffer, offset, length) != Listpack.NONE
+                : tableOrFail().find(buffer, offset, length) != BucketTable.NONE;
+    }
+
+    /**
+     * Returns the position of a field's value in {@link #listpack()}, or {@link Listpack#NONE}. Listpack encoding only.
+     */
+    public int valueAt(byte[] buffer, int offset, int length) {
+        Listpack list = pack;
+        if (list == null) {
+            throw new IllegalStateException("not a listpack");
+        }
+        int field = fieldAt(list, buffer, offset, length);
+        return field == Listpack.NONE ? Listpack.NONE : list.next(field);
+    }
+
+    /** Returns a view of a field's value, or null. Table encoding only. */
+    public @Nullable Slice slice(byte[] buffer, int offset, int length) {
+        return tableOrFail().get(buffer, offset, length);
+    }
+
+    /** Returns the value of a field, or null. */
+    public byte @Nullable [] get(byte[] buffer, int offset, int length) {
+        if (pack != null) {
+            int at = valueAt(buffer, offset, length);
+            return at == Listpack.NONE ? null : pack.get(at);
+        }
+        Slice value = slice(buffer, offset, length);
+        return value == null ? null : value.toBytes();
+    }
+
+    /** Returns the value of a field, or null. */
+    public byte @Nullable [] get(byte[] field) {
+        return get(field, 0, field.length);
+    }
+
+    /** Sets a field to a copy of the value. Returns true if the field is new. */
+    public boolean set(byte[] fields, int offset, int length, byte[] values, int valueOffset, int valueLength) {
+        makeWritable();
+        Listpack list = pack;
+        if (list == null) {
+            return tableOrFail().set(fields, offset, length, values, valueOffset, valueLength);
+        }
+        int field = fieldAt(list, fields, offset, length);
+        if (field == Listpack.NONE) {
+            list.append(fields, offset, length);
+            list.append(values, valueOffset, valueLength);
+            return true;
+        }
+        list.replace(list.next(field), values, valueOffset, valueLength);
+        return false;
+    }
+
+    /** Sets the value of a field. Returns true if the field is new. */
+    public boolean set(byte[] field, byte[] value) {
+        return set(field, 0, field.length, value, 0, value.length);
+    }
+
+    /** Removes a field. Returns true if it existed. */
+    public boolean remove(byte[] buffer, int offset, int length) {
+        makeWritable();
+        Listpack list = pack;
+        if (list == null) {
+            return tableOrFail().removeField(buffer, offset, length);
+        }
+        int field = fieldAt(list, buffer, offset, length);
+        if (field == Listpack.NONE) {
+            return false;
+        }
+        list.delete(field, 2);
+        return true;
+    }
+
+    private static int fieldAt(Listpack list, byte[] buffer, int offset, int length) {
+        return list.find(list.first(), buffer, offset, length, 1);
+    }
+
+    /** Visits every field, and returns false if the visitor stopped early. The visitor must not modify the hash. */
+    public boolean forEachWhile(BiPredicate<byte[], byte[]> visitor) {
+        Listpack list = pack;
+        if (list == null) {
+            return forEachSliceWhile((field, value) -> visitor.test(field.toBytes(), value.toBytes()));
+        }
+        int field = list.first();
+        while (field != Listpack.NONE) {
+            int value = list.next(field);
+            if (!visitor.test(list.get(field), list.get(value))) {
+                return false;
+            }
+            field = list.next(value);
+        }
+        return true;
+    }
+
+    /** Like {@link #forEachWhile}, but does not copy the fields and values of a table, which may be long. */
+    public boolean forEachSliceWhile(BiPredicate<Slice, Slice> visitor) {
+        if (pack != null) {
+            return forEachWhile((field, value) -> visitor.test(new Slice(field), new Slice(value)));
+        }
+        HashFieldTable fields = tableOrFail();
+        return fields.forEachWhile(at -> visitor.test(fields.name(at), fields.value(at)));
+    }
+
+    /** A field name with a view of its value. */
+    public record Field(byte[] name, Slice value) {}
+
+    /** Returns a roughly uniform random field. The hash must not be empty. */
+    public Field random(RandomSource random) {
+        Listpack list = pack;
+        if (list != null) {
+            int field = list.seek(2L * random.nextInt(size()));
+            return new Field(list.get(field), new Slice(list.get(list.next(field))));
+        }
+        HashFieldTable fields = tableOrFail();
+        int at = fields.random(random);
+        if (at == BucketTable.NONE) {
+            throw new IllegalStateException("an empty hash has no field");
+        }
+        return new Field(fields.key(at), fields.value(at));
+    }
+
+    /**
+     * Visits one page of about {@code count} fields. A listpack is always one page.
+     *
+     * @return the cursor of the next page, or 0 after the last page
+     * @see TableScan
+     */
+    public long scan(long cursor, long count, BiConsumer<Slice, Slice> visitor) {
+        HashFieldTable fields = table;
+        if (fields != null) {
+            return TableScan.page(fields, cursor, count, at -> visitor.accept(fields.name(at), fields.value(at)));
+        }
+        forEachSliceWhile((field, value) -> {
+            visitor.accept(field, value);
+            return true;
+        });
+        return 0;
+    }
+
+    /** Returns a histogram of fields per bucket, or null for a listpack. */
+    public int @Nullable [] chainLengths() {
+        return table == null ? null : table.chainLengths();
+    }
+
+    /** Converts the hash to a table, unless it is one. */
+    public void toTable() {
+        if (pack == null) {
+            return;
+        }
+        makeWritable();
+        table = toFields();
+        pack = null;
+    }
+
+    private HashFieldTable toFields() {
+        HashFieldTable fields = new HashFieldTable();
+        fields.expand(size());
+        forEachSliceWhile((field, value) -> {
+            fields.add(field.buffer(), field.offset(), field.length(), value.buffer(), value.offset(), value.length());
+            return true;
+        });
+        return fields;
+    }
+
+    @Override
+    long redisBytes() {
+        return pack != null
+                ? RedisSizes.packed(pack.lengthBytes())
+                : tableOrFail().redisBytes();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return OBJECT_BYTES + (pack != null ? pack.memoryBytes() : tableOrFail().capacityBytes());
+    }
+
+    @Override
+    void copyFromPage() {
+        pack = pack == null ? null : pack.copy();
+    }
+
+    @Override
+    @Nullable
+    Slice packed() {
+        return pack == null ? null : new Slice(pack.array(), pack.offset(), pack.lengthBytes());
+    }
+
+    @Override
+    public HashValue copy() {
+        HashValue copy = new HashValue(pack == null ? new Listpack() : pack.copy());
+        if (pack == null) {
+            copy.table = toFields();
+            copy.pack = null;
+        }
+        return copy;
+    }
+
+    private HashFieldTable tableOrFail() {
+        if (table == null) {
+            throw new IllegalStateException("not a table");
+        }
+        return table;
+    }
+}

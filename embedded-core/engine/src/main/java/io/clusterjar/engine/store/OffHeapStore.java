@@ -1,0 +1,29 @@
+package io.clusterjar.engine.store;
+
+/**
+ * Port for storing values outside the heap. Each stored value is identified by a handle, which its key's entry holds.
+ * Used by the node's thread only.
+ */
+public interface OffHeapStore {
+    long NONE = 0;
+
+    /** Stores a copy of a value and returns its handle, or {@link #NONE} if the store is full. */
+    long put(Value value);
+
+    /** Stores a copy of a string and returns its handle, or {@link #NONE} if the store is full. */
+    long put(byte[] buffer, int offset, int length);
+
+    /** Returns an independent copy of a stored value. */
+    Value get(long handle);
+
+    /** Removes a value if it exists. */
+    void remove(long handle);
+
+    /** Removes all values. Their handles are not reused. */
+    void clear();
+
+    long size();
+
+    /** Returns true if the stored value equals {@code value}. For assertions. */
+    boolean matches(long handle, Value value);
+}

@@ -1,0 +1,63 @@
+package io.clusterjar.engine.store;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of a key. It is either an independent object or a view of bytes in its entry's page. Modified in place by
+ * the node's thread only.
+ */
+public abstract sealed class Value permits StringValue, ListValue, SetValue, HashValue, SortedSetValue, StreamValue {
+    /** The entry that this value is a view of, or null for an independent object. */
+    private @Nullable KeyEntry owner;
+
+    public abstract ValueType type();
+
+    /** Returns the encoding as {@code OBJECT ENCODING} reports it. */
+    public abstract String encoding();
+
+    /**
+     * Returns the heap use in constant time, accurate to a few percent. It is less accurate for lists and streams whose
+     * elements vary greatly in length.
+     */
+    public abstract long memoryBytes();
+
+    /** Returns the memory that Redis would allocate for this value. Takes constant time. */
+    abstract long redisBytes();
+
+    final void owner(@Nullable KeyEntry entry) {
+        owner = entry;
+    }
+
+    final @Nullable KeyEntry owner() {
+        return owner;
+    }
+
+    /** Returns true for a view of page bytes, which the next write to the database may overwrite. */
+    boolean isInPage() {
+        return owner != null;
+    }
+
+    /**
+     * Must be called before any modification. A view copies its bytes out of the page and becomes the entry's object.
+     */
+    public void makeWritable() {
+        KeyEntry entry = owner;
+        if (entry != null) {
+            owner = null;
+            copyFromPage();
+            entry.store(this);
+        }
+    }
+
+    /** Copies the bytes out of the page. */
+    void copyFromPage() {}
+
+    /** Returns the encoded bytes if the value can be stored inline, otherwise null. */
+    @Nullable
+    Slice packed() {
+        return null;
+    }
+
+    /** Returns an independent copy in the same encoding. */
+    public abstract Value copy();
+}

@@ -1,0 +1,22 @@
+package io.clusterjar.engine.store;
+
+/** The Redis data types. */
+public enum ValueType {
+    STRING("string"),
+    LIST("list"),
+    SET("set"),
+    ZSET("zset"),
+    HASH("hash"),
+    STREAM("stream");
+
+    private final String label;
+
+    ValueType(String label) {
+        this.label = label;
+    }
+
+    /** Returns the name that {@code TYPE} replies with. */
+    public String label() {
+        return label;
+    }
+}

@@ -1,0 +1,88 @@
+package io.clusterjar.engine.config;
+
+import io.clusterjar.testing.GeneratedPage;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Generates {@code docs/reference/configuration-parameters.md} from {@link ConfigKey}. */
+class ParametersPageTest {
+    private static final String INTRODUCTION = """
+            # Configuration parameters
+
+            A node knows every parameter of Redis 7.2, with the same ranges and error replies. Set a parameter with
+            `config(name, value)` on a [builder](builder-options.md), with the `config` attribute of an
+            [annotation](annotations.md), or with `CONFIG SET`. Aliases such as `slave-read-only` also work.
+
+            An embedded node treats each parameter in one of three ways:
+
+            - [Supported](#supported): the parameter has the same effect as in Redis.
+            - [Ignored](#ignored): the value is validated and `CONFIG GET` returns it, but it has no effect.
+            - [Rejected](#rejected): any value other than the default is an error.
+
+            The tables show the defaults of Redis. Embedded nodes [change a few](differences-from-redis.md#defaults), and
+            the builder sets the ports and `cluster-enabled`. The [standalone server](../guides/standalone-server.md) also
+            supports process-level parameters such as `dir`, `logfile`, `daemonize` and `unixsocket`.
+
+            This page is generated from the parameter table.
+
+            ## Supported
+
+            | Name | Type | Default | `CONFIG SET` |
+            |---|---|---|---|
+            """;
+    private static final String REASON_HEADER = "| Name | Default | Reason |\n|---|---|---|\n";
+
+    @Test
+    void shouldListEveryParameter() throws IOException {
+        StringBuilder supported = new StringBuilder(INTRODUCTION);
+        StringBuilder ignored = new StringBuilder("\n## Ignored\n\n" + REASON_HEADER);
+        StringBuilder rejected = new StringBuilder("\n## Rejected\n\n" + REASON_HEADER);
+        List<ConfigKey> keys = Arrays.stream(ConfigKey.values())
+                .sorted(Comparator.comparing(ConfigKey::configName))
+                .toList();
+        for (ConfigKey key : keys) {
+            String name = "`" + key.configName() + "`";
+            String preset = key.defaultValue().isEmpty() ? "empty" : "`" + key.defaultValue() + "`";
+            String rejectionReason = UnsupportedParameters.rejectionReason(key);
+            String ignoreReason = UnsupportedParameters.ignoreReason(key);
+            if (rejectionReason != null) {
+                rejected.append(row(name, preset, reason(key, rejectionReason)));
+            } else if (ignoreReason != null) {
+                ignored.append(row(name, preset, reason(key, ignoreReason)));
+            } else {
+                supported.append(row(name, type(key.kind()), preset, key.immutable() ? "no" : "yes"));
+            }
+        }
+        GeneratedPage.check("reference/configuration-parameters.md", supported.toString() + ignored + rejected);
+    }
+
+    /** Two parameters are rejected with an error text of Redis, which does not explain the actual reason. */
+    private static String reason(ConfigKey key, String message) {
+        return switch (key) {
+            case ACTIVEDEFRAG -> "Active defragmentation requires jemalloc";
+            case LOCALE_COLLATE -> "Collation locales are not supported";
+            default -> Character.toUpperCase(message.charAt(0)) + message.substring(1);
+        };
+    }
+
+    private static String type(ConfigKind kind) {
+        return switch (kind) {
+            case BOOL -> "yes/no";
+            case INTEGER, OCTAL -> "integer";
+            case MEMORY -> "bytes";
+            case MEMORY_OR_PERCENT -> "bytes or percentage";
+            case ENUM -> "enum";
+            case SHUTDOWN, EVENTS -> "flags";
+            case SAVE, OUTPUT_LIMITS, OOM_SCORES, PERCENTILES, ADDRESSES, MASTER -> "list";
+            case FILE_NAME -> "file name";
+            case TEXT, HOST_NAME, NODE_NAME, PROC_TITLE -> "string";
+        };
+    }
+
+    private static String row(String... cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
+    }
+}

@@ -1,0 +1,96 @@
+package io.clusterjar.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.testing.PublicTypes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Checks that dependent modules use only the public API and have no mutable static state. It reads their sources,
+ * because their classes are built later.
+ */
+class DependentModulesTest {
+    private static final String ROOT = "io.clusterjar";
+
+    /** The packages that users and extensions may use. */
+    private static final Set<String> API_PACKAGES = Stream.concat(
+                    PublicTypes.PACKAGES.stream(), Stream.of(ROOT + ".integration"))
+            .map(name -> name.substring(ROOT.length()))
+            .collect(Collectors.toSet());
+
+    private static final Pattern PACKAGE = Pattern.compile("io\\.clusterjar((?:\\.[a-z][a-z0-9]*)*)");
+    private static final Pattern VARIABLE =
+            Pattern.compile("^ *(?:(?:public|protected|private|volatile) )*static (?!.*\\bfinal\\b)[^(=;]+[=;]");
+    private static final Pattern MUTABLE =
+            Pattern.compile("\\bstatic\\b[^(=]*= *new \\w*(?:Map|List|Set|Queue|Deque|Atomic\\w+|ThreadLocal)\\b");
+
+    private record Line(Path file, String text) {
+        @Override
+        public String toString() {
+            return file.getFileName() + ": " + text.strip();
+        }
+    }
+
+    private static List<Line> lines(String module) throws IOException {
+        Path sources = Path.of("").toAbsolutePath().resolveSibling(module).resolve("src/main/java");
+        List<Line> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(sources)) {
+            for (Path file : files.filter(
+                            found -> found.toString().endsWith(".java") && !found.endsWith("module-info.java"))
+                    .sorted()
+                    .toList()) {
+                Files.readAllLines(file).forEach(line -> lines.add(new Line(file, line)));
+            }
+        }
+        return lines;
+    }
+
+    /** Returns the packages that the module declares. */
+    private static Set<String> declaredPackages(List<Line> lines) {
+        Set<String> packages = new TreeSet<>();
+        for (Line line : lines) {
+            if (line.text().startsWith("package ")) {
+                packages.add(line.text().replaceAll("package io\\.clusterjar|;", ""));
+            }
+        }
+        return packages;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"embedded-junit5", "embedded-spring", "samples"})
+    void shouldUseOnlyThePublicApi(String module) throws IOException {
+        List<Line> lines = lines(module);
+        Set<String> own = declaredPackages(lines);
+        assertThat(own).isNotEmpty().doesNotContainAnyElementsOf(API_PACKAGES);
+
+        assertThat(lines.stream().filter(line -> usesInternalPackage(line, own)))
+                .isEmpty();
+    }
+
+    private static boolean usesInternalPackage(Line line, Set<String> own) {
+        return PACKAGE.matcher(line.text())
+                .results()
+                .map(name -> name.group(1))
+                .anyMatch(name -> !API_PACKAGES.contains(name) && !own.contains(name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"embedded-junit5", "embedded-spring", "samples"})
+    void shouldHaveNoMutableStaticState(String module) throws IOException {
+        assertThat(lines(module).stream()
+                        .filter(line -> VARIABLE.matcher(line.text()).find()
+                                || MUTABLE.matcher(line.text()).find()))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,143 @@
+package io.clusterjar.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+
+/** Checks the BOM and docs/reference/supported-versions.md against the POMs of the published artifacts. */
+class PublishedArtifactsTest {
+    private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+
+    /** A minimal POM reader. */
+    private record Pom(Element project) {
+        static Pom of(String module) {
+            try {
+                return new Pom(DocumentBuilderFactory.newInstance()
+                        .newDocumentBuilder()
+                        .parse(ROOT.resolve(module).resolve("pom.xml").toFile())
+                        .getDocumentElement());
+            } catch (Exception e) {
+                throw new AssertionError(module, e);
+            }
+        }
+
+        private static List<Element> children(Element parent, String name) {
+            List<Element> found = new ArrayList<>();
+            for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
+                if (node instanceof Element element && element.getTagName().equals(name)) {
+                    found.add(element);
+                }
+            }
+            return found;
+        }
+
+        private static String text(Element parent, String name) {
+            return children(parent, name).stream()
+                    .map(Element::getTextContent)
+                    .findFirst()
+                    .orElse("");
+        }
+
+        String text(String name) {
+            return text(project, name);
+        }
+
+        String property(String name) {
+            return text(children(project, "properties").get(0), name);
+        }
+
+        private static List<Element> dependencies(Element parent) {
+            return children(parent, "dependencies").stream()
+                    .flatMap(all -> children(all, "dependency").stream())
+                    .toList();
+        }
+
+        /** Returns the dependencies that users inherit. */
+        List<String> inheritedDependencies() {
+            return dependencies(project).stream()
+                    .filter(it -> List.of("", "compile", "runtime").contains(text(it, "scope"))
+                            && !text(it, "optional").equals("true"))
+                    .map(it -> text(it, "artifactId"))
+                    .toList();
+        }
+
+        List<String> managed() {
+            return dependencies(children(project, "dependencyManagement").get(0)).stream()
+                    .map(it -> text(it, "artifactId") + ":" + text(it, "version"))
+                    .toList();
+        }
+
+        List<String> modules() {
+            return children(children(project, "modules").get(0), "module").stream()
+                    .map(Element::getTextContent)
+                    .toList();
+        }
+    }
+
+    private static Map<String, Pom> published() {
+        Map<String, Pom> poms = new TreeMap<>();
+        for (String module : Pom.of("").modules()) {
+            Pom pom = Pom.of(module);
+            if (!pom.text("packaging").equals("pom")
+                    && !pom.property("maven.deploy.skip").equals("true")) {
+                poms.put(pom.text("artifactId"), pom);
+            }
+        }
+        return poms;
+    }
+
+    private static String page() throws IOException {
+        return Files.readString(ROOT.resolve("docs/reference/supported-versions.md"));
+    }
+
+    @Test
+    void shouldNameAllArtifactsInTheBillOfMaterials() {
+        Pom bom = Pom.of("embedded-core/bom");
+
+        assertThat(bom.text("version")).isEqualTo(Pom.of("").text("version"));
+        assertThat(bom.managed())
+                .containsExactlyInAnyOrderElementsOf(published().keySet().stream()
+                        .map(artifact -> artifact + ":${project.version}")
+                        .toList());
+    }
+
+    @Test
+    void shouldDocumentTheDependenciesOfEachArtifact() throws IOException {
+        String page = page();
+
+        published().forEach((artifact, pom) -> assertThat(page)
+                .contains("| `" + artifact + "` | `" + pom.property("module.name") + "` | `"
+                        + String.join("`, `", pom.inheritedDependencies()) + "` |"));
+    }
+
+    @Test
+    void shouldDocumentTheTestedVersions() throws IOException {
+        Pom parent = Pom.of("");
+        Pom junit5 = Pom.of("embedded-junit5");
+        Pom spring = Pom.of("embedded-spring");
+
+        assertThat(page())
+                .contains(
+                        "| JUnit " + parent.property("junit.version") + " | Jedis " + parent.property("jedis.version")
+                                + ", Lettuce " + parent.property("lettuce.version") + ", Redisson "
+                                + parent.property("redisson.version") + " |",
+                        "Jedis " + junit5.property("jedis.older.version") + ", Lettuce "
+                                + junit5.property("lettuce.older.version") + " |",
+                        "| Spring Boot " + parent.property("spring-boot.version") + ", JUnit "
+                                + spring.property("junit.version") + " | Lettuce "
+                                + spring.property("boot.lettuce.version") + ", Jedis "
+                                + parent.property("jedis.version") + " |",
+                        "| Spring Boot " + spring.property("spring-boot.older.version") + ", JUnit "
+                                + spring.property("junit.version") + " |");
+    }
+}

@@ -1,0 +1,103 @@
+package io.clusterjar.engine.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.testing.BesideRedis;
+import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.RealServer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Sends random requests to an embedded node and to redis-server over TCP. Compares replies, notifications and data, and
+ * checks that an embedded replica has the same data.
+ *
+ * <p>{@code -Dclusterjar.test.fuzz=1000000} sets the number of requests per group (by default the run is time-limited),
+ * {@code -Dclusterjar.test.fuzz.seed} the first seed, and {@code -Dclusterjar.test.fuzz.groups} the groups.
+ */
+@BesideRedis(
+        value = DifferentialRunner.OPTIONS,
+        servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.REDIS_8_0, RealServer.VALKEY_8_1})
+@Timeout(value = 1, unit = TimeUnit.DAYS)
+@Tag("once")
+class DifferentialFuzzTest {
+    private static final long REQUESTS = Long.getLong("clusterjar.test.fuzz", 0);
+    private static final long DEFAULT_REQUESTS = 40_000;
+    /** Lower, because a request of another client costs as much as 50 pipelined requests. */
+    private static final long DEFAULT_MULTI_CLIENT_REQUESTS = 5_000;
+
+    /** The time limit if no request count is set. A busy machine compares fewer requests. */
+    private static final long DEFAULT_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The time limit for servers other than Redis 7.2. */
+    private static final long OTHER_SERVERS_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(300);
+
+    private static final long SEED = Long.getLong("clusterjar.test.fuzz.seed", 20_260_101);
+    private static final String GROUPS = System.getProperty("clusterjar.test.fuzz.groups", "");
+    private static final int MAX_DIFFERENCES = Integer.getInteger("clusterjar.test.fuzz.differences", 3);
+
+    private final RealRedis redis;
+    private final EmbeddedRedis embedded;
+
+    DifferentialFuzzTest(RealRedis redis) {
+        this.redis = redis;
+        embedded = EmbeddedRedis.builder()
+                .replicas(1)
+                .seed(1)
+                .config("notify-keyspace-events", "AE")
+                .start();
+    }
+
+    @AfterEach
+    void stop() {
+        embedded.close();
+    }
+
+    static Stream<String> groups() {
+        return RequestGroups.names()
+                .filter(name -> GROUPS.isEmpty() || List.of(GROUPS.split(",")).contains(name));
+    }
+
+    @ParameterizedTest
+    @MethodSource("groups")
+    void shouldReplyAsRedisWhenRequestsAreRandom(String name) {
+        try (DifferentialRunner runner = new DifferentialRunner(
+                redis, embedded.node(0).port(), embedded.node(1).port())) {
+            fuzz(runner, RequestGroups.of(name));
+        }
+    }
+
+    private static long requests(RequestGroup group) {
+        return REQUESTS > 0 ? REQUESTS : group.hasSeveralClients() ? DEFAULT_MULTI_CLIENT_REQUESTS : DEFAULT_REQUESTS;
+    }
+
+    private static long nanos(RealServer server) {
+        return REQUESTS > 0
+                ? Long.MAX_VALUE / 2
+                : server == RealServer.REDIS_7_2 ? DEFAULT_LIMIT_NS : OTHER_SERVERS_LIMIT_NS;
+    }
+
+    private static void fuzz(DifferentialRunner runner, RequestGroup group) {
+        List<String> missing = group.commands().stream()
+                .filter(command -> runner.hasCommand(command, true) && !runner.hasCommand(command, false))
+                .toList();
+        assertThat(missing).as("commands that a real server knows").isEmpty();
+        group.keepOnly(command -> runner.hasCommand(command, true));
+        long before = runner.requestCount();
+        long startNs = System.nanoTime();
+        List<String> differences =
+                new Fuzzer(runner, group, SEED, MAX_DIFFERENCES).run(requests(group), startNs + nanos(runner.server()));
+        long count = runner.requestCount() - before;
+        System.out.printf(
+                "%s: %d requests, %d a second%n",
+                group.name(), count, count * 1_000_000_000L / Math.max(1, System.nanoTime() - startNs));
+        assertThat(String.join("\n\n", differences)).as("differences").isEmpty();
+    }
+}

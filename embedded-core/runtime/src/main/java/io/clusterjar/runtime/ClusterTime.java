@@ -1,0 +1,261 @@
+package io.clusterjar.runtime;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.time.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * The base time of a runtime. It can follow real time, run faster, be frozen, or be advanced from event to event. Each
+ * node's clock adds its own skew and drift. Thread-safe, but a node's callbacks must not advance it.
+ *
+ * <p>Monotonic time never jumps. Wall time follows steps of the system clock until a test first changes the clock.
+ */
+public final class ClusterTime {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    /**
+     * A larger difference counts as a step of the system clock. Smaller ones are ignored, so that time does not jitter.
+     */
+    private static final long STEP_THRESHOLD_NS = 1_000_000_000;
+    /** Minimum interval between checks of the system clock. */
+    private static final long SYNC_INTERVAL_NS = 1_000_000_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final NodeRuntime runtime;
+    /** The system's wall clock in milliseconds. Tests replace it. */
+    volatile LongSupplier systemClock = System::currentTimeMillis;
+    /** Base time of the next check of the system clock. */
+    volatile long nextSyncNs;
+
+    private volatile long epochNs;
+    private volatile Anchor anchor;
+    private volatile double speed;
+    private volatile boolean frozen;
+    /** Number of clock advances in progress. */
+    private int activeAdvances;
+
+    /** Base time equals {@code baseNs} at real time {@code realNs}, and grows by {@code speed} from there. */
+    private record Anchor(long baseNs, long realNs, double speed) {
+        long at(long realNowNs) {
+            return speed == 0 ? baseNs : baseNs + (long) ((realNowNs - realNs) * speed);
+        }
+    }
+
+    ClusterTime(NodeRuntime runtime, WallAnchor wall, double speed) {
+        this.runtime = runtime;
+        this.epochNs = wall.epochNs();
+        this.nextSyncNs = speed == 1 ? SYNC_INTERVAL_NS : NEVER;
+        this.speed = speed;
+        this.anchor = new Anchor(0, wall.realNs(), speed);
+    }
+
+    /** Returns the base time since the runtime started. */
+    public long nowNs() {
+        Anchor current = anchor;
+        return current.speed == 0 ? current.baseNs : current.at(System.nanoTime());
+    }
+
+    /** Returns the base wall time in epoch milliseconds, without any node's skew or drift. */
+    public long nowMs() {
+        long nowNs = nowNs();
+        syncIfDue(nowNs);
+        return (epochNs + nowNs) / NANOS_PER_MILLI;
+    }
+
+    /**
+     * Periodically detects steps of the system clock, such as by NTP or a suspend. Only active threads call it, so that
+     * no thread wakes for this check.
+     */
+    void syncIfDue(long nowNs) {
+        if (nowNs >= nextSyncNs) {
+            syncWithSystemClock();
+        }
+    }
+
+    /** Allocates nothing, because loops call it even when the heap is full. */
+    private synchronized void syncWithSystemClock() {
+        long beforeNs = nowNs();
+        long wallNs = (systemClock.getAsLong() + 1) * NANOS_PER_MILLI; // round up, so as never to lag behind
+        long afterNs = nowNs();
+        if (nextSyncNs == NEVER || !runsAtRealSpeed() || afterNs - beforeNs > NANOS_PER_MILLI) {
+            return; // detached, or preempted between the reads; the next call retries
+        }
+        nextSyncNs = afterNs + SYNC_INTERVAL_NS;
+        if (Math.abs(wallNs - afterNs - epochNs) > STEP_THRESHOLD_NS) {
+            epochNs = wallNs - afterNs;
+        }
+    }
+
+    /** Stops following the system's wall clock permanently. */
+    private synchronized void detachFromSystemClock() {
+        nextSyncNs = NEVER;
+    }
+
+    /** Returns the speed that applies when the clock is not frozen, or 0 in virtual time. */
+    public double unfrozenSpeed() {
+        return speed;
+    }
+
+    /** Returns the speed relative to real time, or 0 if frozen. */
+    public double speed() {
+        return frozen ? 0 : speed;
+    }
+
+    /**
+     * Sets the speed relative to real time. A frozen clock stays frozen.
+     *
+     * @param factor greater than 0 and at most 1,000,000
+     */
+    public void setSpeed(double factor) {
+        if (!(factor > 0 && factor <= 1_000_000)) {
+            throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most 1000000");
+        }
+        runtime.requireRealTime("speed");
+        if (factor != 1) {
+            requireNoExternalPeers("sped up");
+            detachFromSystemClock();
+        }
+        runtime.atSafepoint(() -> {
+            speed = factor;
+            reanchor();
+        });
+    }
+
+    /** Stops the clock until {@link #unfreeze}. It can still be advanced. Idempotent. */
+    public void freeze() {
+        runtime.requireRealTime("freeze");
+        requireNoExternalPeers("frozen");
+        detachFromSystemClock();
+        setFrozen(true);
+    }
+
+    /** Resumes at the previous speed. */
+    public void unfreeze() {
+        runtime.requireRealTime("unfreeze");
+        setFrozen(false);
+    }
+
+    private void setFrozen(boolean on) {
+        runtime.atSafepoint(() -> {
+            frozen = on;
+            reanchor();
+        });
+    }
+
+    /** Sets a new anchor at the current time. Called at a safepoint. */
+    private void reanchor() {
+        double next = frozen || activeAdvances > 0 ? 0 : limitedSpeed();
+        if (next != 0 || anchor.speed != 0) { // a clock that stays stopped needs no new anchor
+            anchor = new Anchor(nowNs(), System.nanoTime(), next);
+        }
+    }
+
+    private double limitedSpeed() {
+        return speed > 1 && runtime.liveHosts().stream().anyMatch(NodeHost::limitsClockSpeed) ? 1 : speed;
+    }
+
+    /** Applies a node's change of {@link io.clusterjar.engine.port.time.Processor#limitClockSpeed}. */
+    void speedLimitChanged() {
+        if (speed > 1) {
+            runtime.atSafepoint(this::reanchor);
+        }
+    }
+
+    public boolean isFrozen() {
+        return frozen || speed == 0;
+    }
+
+    /**
+     * Advances by {@code duration} as fast as possible, running all due events in order. Real clients are served in
+     * between.
+     */
+    public void advance(Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must not be negative");
+        }
+        prepareAdvance();
+        runtime.advance(duration.toNanos(), () -> false);
+    }
+
+    /**
+     * Advances until {@code condition} holds. It is evaluated at a safepoint after each event.
+     *
+     * @return true if the condition held within {@code max}
+     */
+    public boolean advanceUntil(BooleanSupplier condition, Duration max) {
+        if (max.isNegative()) {
+            throw new IllegalArgumentException("max=" + Durations.format(max) + " must not be negative");
+        }
+        prepareAdvance();
+        return runtime.advance(max.toNanos(), condition);
+    }
+
+    /** Checks that the clock may be advanced, and detaches it from the machine's wall clock. */
+    void prepareAdvance() {
+        requireNoExternalPeers("advanced");
+        detachFromSystemClock();
+    }
+
+    boolean runsAtRealSpeed() {
+        return anchor.speed == 1;
+    }
+
+    /** Runs all work that is due now, without advancing. */
+    public void settle() {
+        runtime.advance(0, () -> false);
+    }
+
+    /**
+     * Rejects a clock change while external nodes are connected. They run in real time, so each side would time out the
+     * other.
+     */
+    private void requireNoExternalPeers(String operation) {
+        if (!runtime.hasOpenBus()) {
+            return;
+        }
+        List<Address> peers = new ArrayList<>();
+        runtime.atSafepoint(() -> peers.addAll(runtime.externalPeers()));
+        if (!peers.isEmpty()) {
+            throw new IllegalStateException(
+                    "The clock cannot be " + operation + " while an external node (connected from "
+                            + peers.get(0) + ") is in the cluster, because that node runs in real time."
+                            + " Reduce nodeTimeout for faster failovers");
+        }
+    }
+
+    /** Returns the wall time at base time 0, in epoch nanoseconds. It changes when the system clock steps. */
+    public long epochNs() {
+        return epochNs;
+    }
+
+    /** Returns the real milliseconds until base time {@code atNs}, rounded up, or {@link Long#MAX_VALUE} for never. */
+    long realMsUntil(long atNs) {
+        Anchor current = anchor;
+        if (current.speed == 0 || atNs == TimerHeap.NONE) {
+            return Long.MAX_VALUE;
+        }
+        long remainingNs = atNs - nowNs();
+        return remainingNs <= 0 ? 0 : (long) Math.ceil(remainingNs / current.speed / NANOS_PER_MILLI);
+    }
+
+    /** Stops the clock until {@link #endAdvance}, so that only {@link #jumpTo} moves it. Called at a safepoint. */
+    void beginAdvance() {
+        activeAdvances++;
+        reanchor();
+    }
+
+    void jumpTo(long toNs) {
+        Anchor before = anchor;
+        anchor = new Anchor(Math.max(toNs, before.baseNs), before.realNs, 0);
+    }
+
+    /** Called at a safepoint. */
+    void endAdvance() {
+        activeAdvances--;
+        reanchor();
+    }
+}

@@ -1,0 +1,484 @@
+package io.clusterjar.runtime;
+
+import io.clusterjar.engine.util.Fifo;
+import io.clusterjar.runtime.tcp.Poller;
+import io.clusterjar.runtime.virtualnet.NetworkLoop;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event loop with its nodes, timers, task queues and sockets. It owns no thread. {@link RealTimeRuntime} runs it on
+ * a dedicated thread and {@link VirtualTimeRuntime} on the caller's. A clock advance runs all loops on one thread.
+ */
+final class EventLoop implements NetworkLoop {
+    /** Limits an iteration's waiting for memory to one second in total. The allocation then fails. */
+    private static final int MAX_BACKOFFS_PER_ITERATION = 100;
+
+    private static final int INBOX_CHUNK = 256;
+    private static final long TRACE_PRIME = 0x9E3779B97F4A7C15L;
+    /** Nodes often send at the same instant. The limit lets their messages be consumed before more timers fire. */
+    private static final int MAX_TIMERS_PER_ITERATION = 8;
+
+    private static final int MIN_TRACED_IN_STRIPES = 256;
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle NOW_NS = VarHandles.find(MethodHandles.lookup(), "nowNs", long.class);
+
+    final int index;
+    final @Nullable Poller poller;
+    final LoopLease lease = new LoopLease();
+    final List<NodeHost> hosts = new ArrayList<>();
+    final PendingSlices slices = new PendingSlices();
+
+    private final ClusterTime time;
+    private final FailureHandler failureHandler;
+    private final MpscUnboundedVarHandleArrayQueue<Runnable> inbox =
+            new MpscUnboundedVarHandleArrayQueue<>(INBOX_CHUNK);
+    private final Fifo<Runnable> ready = new Fifo<>();
+    private final TimerHeap timers = new TimerHeap();
+    private final BufferPool buffers = new BufferPool();
+    private ArrayList<NodeHost> dirty = new ArrayList<>();
+    private ArrayList<NodeHost> ending = new ArrayList<>();
+    /** Failed nodes awaiting termination. The list is intrusive, so that it works when the heap is full. */
+    private @Nullable NodeHost firstFailed;
+
+    /** Null in virtual time, where behaviour must not depend on the heap. */
+    private final @Nullable MemoryReserve reserve;
+
+    private boolean lowOnMemory;
+    private int backoffs;
+    private volatile boolean sleeping;
+    private volatile long nowNs;
+    private volatile long iterations;
+    private final boolean traced;
+    private long traceHash;
+    private boolean inIteration;
+    private long deadlineBeforeCallNs;
+
+    /** Receives the failures of tasks that belong to no node. */
+    interface FailureHandler {
+        void onTaskFailed(EventLoop loop, Throwable failure);
+    }
+
+    EventLoop(int index, ClusterTime time, @Nullable Poller poller, FailureHandler failureHandler) {
+        this.failureHandler = failureHandler;
+        this.index = index;
+        this.time = time;
+        this.poller = poller;
+        this.traced = poller == null;
+        this.reserve = poller == null ? null : new MemoryReserve();
+        this.nowNs = time.nowNs();
+    }
+
+    @Override
+    public long nowNs() {
+        return nowNs;
+    }
+
+    void updateTime() {
+        long read = time.nowNs();
+        time.syncIfDue(read);
+        if (read > nowNs) {
+            NOW_NS.setRelease(this, read); // other threads may see the new value late
+        }
+    }
+
+    /** Returns a hash of all events on this loop. Maintained only in virtual time. */
+    long traceHash() {
+        return traceHash;
+    }
+
+    /** Adds an event of the given node to the trace hash. */
+    void trace(int ordinal) {
+        if (traced) {
+            traceHash = mix(traceHash, nowNs ^ (long) ordinal << 48);
+        }
+    }
+
+    @Override
+    public void trace(byte[] bytes, int lengthBytes) {
+        if (!traced) {
+            return;
+        }
+        long hash = traceHash ^ lengthBytes;
+        int at = 0;
+        if (lengthBytes >= MIN_TRACED_IN_STRIPES) {
+            // Four independent hashes pipeline better. Most traced data is the gossip of large clusters.
+            long a = hash;
+            long b = ~hash;
+            long c = hash >>> 1;
+            long d = hash << 1;
+            for (; at + 4 * Long.BYTES <= lengthBytes; at += 4 * Long.BYTES) {
+                a = mix(a, (long) LONGS.get(bytes, at));
+                b = mix(b, (long) LONGS.get(bytes, at + Long.BYTES));
+                c = mix(c, (long) LONGS.get(bytes, at + 2 * Long.BYTES));
+                d = mix(d, (long) LONGS.get(bytes, at + 3 * Long.BYTES));
+            }
+            hash = mix(mix(mix(a, b), c), d);
+        }
+        for (; at + Long.BYTES <= lengthBytes; at += Long.BYTES) {
+            hash = mix(hash, (long) LONGS.get(bytes, at));
+        }
+        for (; at < lengthBytes; at++) {
+            hash = mix(hash, bytes[at]);
+        }
+        traceHash = hash;
+    }
+
+    private static long mix(long hash, long value) {
+        return (Long.rotateLeft(hash, 23) ^ value) * TRACE_PRIME;
+    }
+
+    /** Returns the number of iterations that did work. Thread-safe. */
+    long iterations() {
+        return iterations;
+    }
+
+    boolean isInIteration() {
+        return inIteration;
+    }
+
+    /** Submits a task from any thread. */
+    void post(Runnable task) {
+        inbox.offer(task);
+        if (sleeping && poller != null) {
+            poller.wakeup();
+        }
+    }
+
+    /** Submits a task that must not be lost, retrying until there is memory for it. */
+    void postWithRetry(Runnable task) {
+        while (true) {
+            try {
+                post(task);
+                return;
+            } catch (OutOfMemoryError e) {
+                MemoryReserve.backOff();
+            }
+        }
+    }
+
+    void wakeup() {
+        if (poller != null) {
+            poller.wakeup();
+        }
+    }
+
+    @Override
+    public void submit(NetworkLoop receiver, Runnable task) {
+        try {
+            enqueue((EventLoop) receiver, task);
+        } catch (OutOfMemoryError e) { // safe to retry: a queue grows before it changes
+            awaitMemory();
+            enqueue((EventLoop) receiver, task);
+        }
+    }
+
+    private void enqueue(EventLoop receiver, Runnable task) {
+        if (receiver == this) {
+            ready.add(task);
+        } else {
+            receiver.post(task);
+        }
+    }
+
+    @Override
+    public ScheduledTask schedule(long atNs, Runnable task) {
+        try {
+            return timers.add(new ScheduledTask(timers, null, 0, atNs, task));
+        } catch (OutOfMemoryError e) {
+            awaitMemory();
+            return timers.add(new ScheduledTask(timers, null, 0, atNs, task));
+        }
+    }
+
+    ScheduledTask schedule(NodeHost host, long localNs, long atNs, Runnable task) {
+        return timers.add(new ScheduledTask(timers, host, localNs, atNs, task));
+    }
+
+    @Override
+    public void awaitMemory() {
+        if (poller != null) {
+            poller.memory().await();
+        }
+    }
+
+    @Override
+    public byte[] buffer(int minimumBytes) {
+        try {
+            return buffers.acquire(minimumBytes);
+        } catch (OutOfMemoryError e) {
+            awaitMemory();
+            return buffers.acquire(minimumBytes);
+        }
+    }
+
+    @Override
+    public void recycle(byte[] buffer) {
+        buffers.release(buffer);
+    }
+
+    /** Adds a node. Preallocates list capacity, so that ending an iteration allocates nothing. */
+    void addHost(NodeHost host) {
+        hosts.add(host);
+        dirty.ensureCapacity(hosts.size() * 2);
+        ending.ensureCapacity(hosts.size() * 2);
+    }
+
+    void markDirty(NodeHost host) {
+        dirty.add(host);
+    }
+
+    long nextDeadlineNs() {
+        return timers.nextNs();
+    }
+
+    boolean hasWork() {
+        return !inbox.isEmpty() || !ready.isEmpty() || !dirty.isEmpty() || firstFailed != null || !slices.isEmpty();
+    }
+
+    /** Runs one iteration without polling the sockets, and returns the amount of work done. */
+    int runIteration() {
+        lowOnMemory = false;
+        backoffs = 0;
+        updateTime();
+        return runTasks();
+    }
+
+    /** Polls the sockets, then runs one iteration. */
+    int pollAndRunIteration() {
+        slices.makeDue(nowNs);
+        int sockets = pollSockets();
+        return sockets + runIteration();
+    }
+
+    int pollSockets() {
+        if (poller == null) {
+            return 0;
+        }
+        inIteration = true;
+        try {
+            if (!hasMemory() || !poller.selectNow()) {
+                return 0;
+            }
+            updateTime(); // after the poll, so that the time is not earlier than the client's send time
+            return poller.handleReady();
+        } catch (Throwable e) {
+            failureHandler.onTaskFailed(this, e);
+            return 1;
+        } finally {
+            inIteration = false;
+        }
+    }
+
+    private int runTasks() {
+        inIteration = true;
+        int work = 0;
+        try {
+            Runnable task;
+            for (int limit = inbox.size(); limit > 0 && hasMemory() && (task = inbox.poll()) != null; limit--) {
+                run(task);
+                work++;
+            }
+            work += runTimers();
+            for (int limit = ready.size(); limit > 0 && hasMemory(); limit--) {
+                run(ready.remove());
+                work++;
+            }
+            work += endIterations();
+            if (firstFailed != null) {
+                terminateFailed();
+                work++;
+            }
+        } finally {
+            inIteration = false;
+        }
+        if (work > 0) {
+            countIteration();
+        }
+        return work;
+    }
+
+    private int runTimers() {
+        int ran = 0;
+        long sequenceLimit = timers.sequence();
+        ScheduledTask timer;
+        while (ran < MAX_TIMERS_PER_ITERATION
+                && timers.nextNs() <= nowNs
+                && hasMemory()
+                && (timer = timers.pollDue(nowNs, sequenceLimit)) != null) {
+            try {
+                timer.run();
+            } catch (Throwable e) {
+                failureHandler.onTaskFailed(this, e);
+            }
+            ran++;
+        }
+        return ran;
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable e) {
+            failureHandler.onTaskFailed(this, e);
+        }
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
+    private void countIteration() {
+        iterations++;
+    }
+
+    private int endIterations() {
+        int ended = 0;
+        while (!dirty.isEmpty() && hasMemory()) {
+            ArrayList<NodeHost> batch = dirty;
+            dirty = ending;
+            ending = batch;
+            for (int i = 0; i < batch.size(); i++) {
+                batch.get(i).endIteration();
+            }
+            ended += batch.size();
+            batch.clear();
+        }
+        return ended;
+    }
+
+    // ---- failed nodes
+
+    /** Fails all nodes of this loop after an error that belongs to none of them. Allocates nothing. */
+    void failAll(Throwable cause) {
+        for (int i = 0; i < hosts.size(); i++) {
+            hosts.get(i).markFailed(cause);
+        }
+    }
+
+    /** Schedules a failed node for termination at the end of the iteration. Allocates nothing. */
+    void scheduleTermination(NodeHost host) {
+        host.nextFailed = firstFailed;
+        firstFailed = host;
+    }
+
+    private void terminateFailed() {
+        boolean outOfMemory = false;
+        while (firstFailed != null && !outOfMemory) {
+            NodeHost host = firstFailed;
+            firstFailed = host.nextFailed;
+            try {
+                host.terminateFailed();
+            } catch (OutOfMemoryError e) {
+                scheduleTermination(host); // retry in the next iteration
+                outOfMemory = true;
+                lowOnMemory = true;
+            }
+        }
+    }
+
+    /** Returns true if this iteration lacked memory. The caller should back off before the next one. */
+    boolean isLowOnMemory() {
+        return lowOnMemory;
+    }
+
+    /**
+     * Blocks the loop briefly before an essential allocation, such as a timer, is retried. Rethrows {@code error} once
+     * the retries are exhausted.
+     */
+    void awaitMemory(OutOfMemoryError error) {
+        if (reserve == null || backoffs == MAX_BACKOFFS_PER_ITERATION) {
+            throw error;
+        }
+        backoffs++;
+        MemoryReserve.backOff();
+    }
+
+    /** Returns true if there is enough memory to start a task. Otherwise pending work stays queued. */
+    private boolean hasMemory() {
+        if (reserve == null || reserve.isAvailable()) {
+            return true;
+        }
+        lowOnMemory = true;
+        return false;
+    }
+
+    /** Blocks in the selector until there is work, then handles the ready sockets. */
+    int sleep() {
+        Poller sockets = Objects.requireNonNull(poller);
+        sleeping = true;
+        try {
+            if (hasWork()) {
+                return 0;
+            }
+            long timeoutMs = time.realMsUntil(timers.nextNs());
+            if (timeoutMs == 0) {
+                return 0;
+            }
+            lease.release();
+            try {
+                sockets.await(timeoutMs == Long.MAX_VALUE ? 0 : timeoutMs);
+            } finally {
+                lease.acquire();
+            }
+        } finally {
+            sleeping = false;
+        }
+        updateTime();
+        inIteration = true;
+        try {
+            return hasMemory() ? sockets.handleReady() : sockets.skipReady();
+        } catch (Throwable e) {
+            failureHandler.onTaskFailed(this, e);
+            return 1;
+        } finally {
+            inIteration = false;
+        }
+    }
+
+    /** Called when an in-process caller has taken the lease of this sleeping loop. */
+    void beginInProcessCall() {
+        updateTime();
+        deadlineBeforeCallNs = timers.nextNs();
+    }
+
+    /** Returns the lease, and wakes the loop if the caller added work or an earlier timer. */
+    void endInProcessCall() {
+        boolean wake = hasWork() || timers.nextNs() < deadlineBeforeCallNs;
+        lease.exit();
+        if (wake) {
+            wakeup();
+        }
+    }
+
+    void cancelTimers(NodeHost host) {
+        timers.removeIf(timer -> timer.host == host);
+    }
+
+    /** Recomputes a node's timer deadlines after its clock rate has changed. */
+    void rebase(NodeHost host) {
+        for (ScheduledTask timer : timers.snapshot()) {
+            if (timer.host == host) {
+                timer.atNs = host.clock().baseNs(timer.localNs);
+            }
+        }
+        timers.reorder();
+    }
+
+    /**
+     * Passes posted tasks that never ran to {@code abandoned}, and clears all queues. Called when the runtime closes.
+     */
+    void drain(Consumer<Runnable> abandoned) {
+        Runnable task;
+        while ((task = inbox.poll()) != null) {
+            abandoned.accept(task);
+        }
+        ready.clear();
+        dirty.clear();
+        timers.removeIf(timer -> true);
+    }
+}

@@ -1,0 +1,303 @@
+package io.clusterjar.runtime;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.AddressMapper;
+import io.clusterjar.engine.port.net.Listener;
+import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.port.net.TlsSettings;
+import io.clusterjar.engine.port.net.Transport;
+import io.clusterjar.runtime.os.Closeables;
+import io.clusterjar.runtime.os.SocketListener;
+import io.clusterjar.runtime.os.SocketStream;
+import io.clusterjar.runtime.os.UnixListener;
+import io.clusterjar.runtime.tls.TlsContexts;
+import io.clusterjar.runtime.tls.TlsLayer;
+import io.clusterjar.runtime.virtualnet.ListenerRegistry;
+import io.clusterjar.runtime.virtualnet.VirtualStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A node's network port. Uses virtual streams for peers in the same runtime and real sockets for all others. */
+final class HostNet implements Net {
+    private static final String DEFAULT_HOST = "127.0.0.1";
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+    private static final int LAST_EPHEMERAL_PORT = 60_999;
+
+    private final NodeRuntime runtime;
+    private final NodeHost host;
+    private final EventLoop loop;
+    private final List<OpenListener> listeners = new ArrayList<>();
+    private final List<Binding> unixListeners = new ArrayList<>();
+    /** Ports to reserve for a restart, even if the node closes their listeners before it stops. */
+    private final Set<Address> portsToReserve = new LinkedHashSet<>();
+
+    private int ephemeralPort = FIRST_EPHEMERAL_PORT;
+    /** Null until TLS is configured, so that the TLS classes are loaded only on demand. */
+    private @Nullable TlsLayer tls;
+
+    HostNet(NodeRuntime runtime, NodeHost host, EventLoop loop) {
+        this.runtime = runtime;
+        this.host = host;
+        this.loop = loop;
+    }
+
+    @Override
+    public Stream connect(Listener to, StreamHandler handler) {
+        requireAlive();
+        host.markDirty();
+        if (to.transport() == Transport.LOCAL_TCP) {
+            String self = host.endpoint();
+            return SocketStream.connect(host, runtime.network(), self, nextLocal(), to.address(), to.plane(), handler);
+        }
+        ListenerRegistry.Entry entry = runtime.registry().find(to.address());
+        Address local = nextLocal();
+        if (entry == null && to.transport() != Transport.VIRTUAL && loop.poller != null) {
+            Function<StreamHandler, Stream> opening = inner -> SocketStream.connect(
+                    host, runtime.network(), ExternalEndpoint.ENDPOINT, local, to.address(), to.plane(), inner);
+            return to.transport() == Transport.TLS
+                    ? tls().connect(to.address(), handler, opening)
+                    : opening.apply(handler);
+        }
+        ListenerRegistry.Entry target =
+                entry == null ? ListenerRegistry.closedEntry(to.address(), new ExternalEndpoint(loop)) : entry;
+        return VirtualStream.connect(runtime.network(), host, local, target, to.address(), to.plane(), handler);
+    }
+
+    /** Returns the next source address, which is never a wildcard. */
+    private Address nextLocal() {
+        String name = listeners.isEmpty()
+                ? DEFAULT_HOST
+                : listeners.get(0).address().connectable().host();
+        int port = ephemeralPort;
+        ephemeralPort = port == LAST_EPHEMERAL_PORT ? FIRST_EPHEMERAL_PORT : port + 1;
+        return new Address(name, port);
+    }
+
+    @Override
+    public Binding listen(Listener requested, StreamAcceptor acceptor) {
+        requireAlive();
+        boolean virtualOnly = requested.transport() == Transport.VIRTUAL
+                || requested.plane() == StreamPlane.BUS && !runtime.hasOpenBus();
+        OpenListener listener =
+                !virtualOnly && loop.poller != null ? openReal(requested, acceptor) : openVirtual(requested, acceptor);
+        listeners.add(listener);
+        for (ViewPorts view : runtime.views().values()) {
+            openFor(view, listener);
+        }
+        return listener;
+    }
+
+    @Override
+    public Binding listenOnUnixSocket(String path, int permissions, StreamAcceptor acceptor) {
+        requireAlive();
+        Binding listener = new UnixListener(
+                runtime.network(), host, ViewPorts.DEFAULT_ENDPOINT, Path.of(path), permissions, acceptor);
+        unixListeners.add(listener);
+        return listener;
+    }
+
+    @Override
+    public void registerSourceAddress(String sourceHost) {
+        runtime.registerSourceAddress(sourceHost, host.endpoint());
+    }
+
+    /** Does nothing in virtual time, where no traffic is encrypted. */
+    @Override
+    public void configureTls(TlsSettings settings) {
+        if (loop.poller != null) {
+            // A starting node may share cached contexts. A reconfiguration must read the files again.
+            TlsContexts contexts = tls == null ? runtime.tlsContexts(settings) : new TlsContexts(settings);
+            tls = new TlsLayer(contexts, (work, onDone) -> host.runInBackground(0, work, onDone));
+        }
+    }
+
+    private TlsLayer tls() {
+        TlsLayer layer = tls;
+        if (layer == null) {
+            throw new IllegalStateException("endpoint=" + host.endpoint() + " has no TLS configuration");
+        }
+        return layer;
+    }
+
+    private OpenListener openVirtual(Listener requested, StreamAcceptor acceptor) {
+        Address at = requested.address();
+        Address address = at.port() == 0 ? at.withPort(runtime.ports().allocateVirtual(at.host())) : at;
+        return new OpenListener(address, requested.plane(), register(address, acceptor), acceptor);
+    }
+
+    private OpenListener openReal(Listener requested, StreamAcceptor plainAcceptor) {
+        StreamAcceptor secured =
+                requested.transport() == Transport.TLS ? stream -> tls().accept(stream, plainAcceptor) : plainAcceptor;
+        boolean bus = requested.plane() == StreamPlane.BUS;
+        StreamAcceptor acceptor = !bus
+                ? secured
+                : stream -> {
+                    runtime.onExternalPeer(stream.remote());
+                    return secured.onAccept(stream);
+                };
+        ServerSocketChannel bound = runtime.ports().bind(requested.address(), !bus && runtime.hasOpenBus());
+        Address address = requested.address().withPort(bound.socket().getLocalPort());
+        ListenerRegistry.Entry registered;
+        try {
+            registered = register(address, plainAcceptor);
+        } catch (UncheckedIOException e) {
+            Closeables.close(bound);
+            throw e;
+        }
+        OpenListener listener = new OpenListener(address, requested.plane(), registered, acceptor);
+        listener.sockets.add(new SocketListener(
+                runtime.network(),
+                host,
+                address,
+                bound,
+                bus ? ExternalEndpoint.ENDPOINT : ViewPorts.DEFAULT_ENDPOINT,
+                AddressMapper.IDENTITY,
+                requested.plane(),
+                acceptor));
+        return listener;
+    }
+
+    private ListenerRegistry.Entry register(Address address, StreamAcceptor acceptor) {
+        ListenerRegistry.Entry listener = runtime.registry().open(address, host, acceptor);
+        if (listener == null) {
+            throw new UncheckedIOException(new IOException("cannot listen on " + address + ": Address already in use"));
+        }
+        return listener;
+    }
+
+    /** Opens a port for the view on each client listener. Called at a safepoint. */
+    void openFor(ViewPorts view) {
+        for (OpenListener listener : listeners) {
+            openFor(view, listener);
+        }
+    }
+
+    private void openFor(ViewPorts view, OpenListener listener) {
+        if (listener.plane != StreamPlane.CLIENT || listener.sockets.isEmpty()) {
+            return; // without sockets, a view uses the nodes' own addresses
+        }
+        Address known = view.translate(listener.address);
+        int port = known.equals(listener.address) ? 0 : known.port();
+        ServerSocketChannel bound = runtime.ports().bind(listener.address.withPort(port), false);
+        Address ownAddress = listener.address.withPort(bound.socket().getLocalPort());
+        listener.sockets.add(new SocketListener(
+                runtime.network(), host, ownAddress, bound, view.endpoint(), view, listener.plane, listener.acceptor));
+        view.addMapping(listener.address, ownAddress);
+        runtime.registry().alias(ownAddress, listener.registered);
+    }
+
+    void closeFor(ViewPorts view) {
+        for (OpenListener listener : listeners) {
+            for (SocketListener socket : new ArrayList<>(listener.sockets)) {
+                if (socket.clientEndpoint().equals(view.endpoint())) {
+                    listener.sockets.remove(socket);
+                    runtime.registry().removeAlias(socket.address());
+                    socket.close();
+                }
+            }
+        }
+        releasePorts();
+    }
+
+    /** Updates the sockets after the node was paused or resumed. */
+    void refreshSockets() {
+        for (OpenListener listener : listeners) {
+            listener.sockets.forEach(SocketListener::refresh);
+        }
+        host.refreshStreams();
+    }
+
+    /** Makes the node's ports drop connection attempts after a power loss. */
+    void onPowerLoss() {
+        Map<Address, List<SocketChannel>> backlogs = new LinkedHashMap<>();
+        for (OpenListener listener : new ArrayList<>(listeners)) {
+            for (SocketListener socket : listener.sockets) {
+                backlogs.put(socket.address(), socket.onPowerLoss());
+            }
+            listener.sockets.clear();
+            listener.closeSockets();
+        }
+        releasePorts();
+        backlogs.forEach((port, waiting) -> runtime.ports().reserved().reserveSilent(port, host.endpoint(), waiting));
+    }
+
+    /** Marks the open ports to be reserved after the node stops. Called at a safepoint. */
+    void reservePorts() {
+        for (OpenListener listener : listeners) {
+            listener.sockets.forEach(socket -> portsToReserve.add(socket.address()));
+        }
+    }
+
+    /** Closes all listeners and reserves their ports after the node has died. */
+    void close() {
+        reservePorts();
+        new ArrayList<>(listeners).forEach(OpenListener::closeSockets);
+        unixListeners.forEach(Binding::close);
+        releasePorts();
+        portsToReserve.forEach(port -> runtime.ports().reserved().reserveIfRefusing(port, host.endpoint()));
+    }
+
+    private void releasePorts() {
+        if (loop.poller != null) {
+            loop.poller.releasePorts();
+        }
+    }
+
+    private void requireAlive() {
+        if (!host.isAlive()) {
+            throw new IllegalStateException("endpoint=" + host.endpoint() + " is not running");
+        }
+    }
+
+    private final class OpenListener implements Binding {
+        private final Address address;
+        private final ListenerRegistry.Entry registered;
+        private final StreamAcceptor acceptor;
+        private final StreamPlane plane;
+        private final List<SocketListener> sockets = new ArrayList<>();
+
+        OpenListener(Address address, StreamPlane plane, ListenerRegistry.Entry registered, StreamAcceptor acceptor) {
+            this.address = address;
+            this.plane = plane;
+            this.registered = registered;
+            this.acceptor = acceptor;
+        }
+
+        @Override
+        public Address address() {
+            return address;
+        }
+
+        @Override
+        public void close() {
+            closeSockets();
+            releasePorts();
+        }
+
+        private void closeSockets() {
+            registered.close();
+            sockets.forEach(SocketListener::close);
+            sockets.clear();
+            listeners.remove(this);
+        }
+
+        @Override
+        public String toString() {
+            return address.toString();
+        }
+    }
+}

@@ -1,0 +1,355 @@
+package io.clusterjar.runtime;
+
+import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.TlsSettings;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.SeededRandom;
+import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.engine.util.CleanupSteps;
+import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.runtime.os.PortAllocator;
+import io.clusterjar.runtime.tls.TlsContexts;
+import io.clusterjar.runtime.virtualnet.ListenerRegistry;
+import io.clusterjar.runtime.virtualnet.VirtualNetwork;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hosts nodes and owns their time and network. {@link RealTimeRuntime} runs them on threads with real sockets, and
+ * {@link VirtualTimeRuntime} runs the same code on the caller's thread in virtual time.
+ */
+public abstract class NodeRuntime implements AutoCloseable {
+    /** Cluster time between evaluations of a polled condition during a fast-forward: half of the nodes' cron period. */
+    static final Duration POLL_STEP = Duration.ofMillis(50);
+
+    private static final Logger LOG = LazyLogger.of(NodeRuntime.class);
+
+    private final long seed;
+    private final ClusterTime time;
+    private final SeededRandom random;
+    private final VirtualNetwork network;
+    private final ListenerRegistry registry = new ListenerRegistry();
+    private final PortAllocator ports = new PortAllocator(registry);
+    private final Map<String, NodeHost> hosts = new LinkedHashMap<>();
+    /** Dead hosts that still have sockets. */
+    private final List<NodeHost> lingeringHosts = new ArrayList<>();
+
+    /** The most recently loaded contexts. Nodes usually share their TLS settings. */
+    private volatile @Nullable TlsContexts tlsContexts;
+
+    /** True if external nodes may join over the cluster bus. */
+    private volatile boolean busOpen;
+
+    private volatile boolean warnedOfPeers;
+
+    private int hostCount;
+    private Runnable onClose = () -> {};
+    private final Map<String, Integer> incarnations = new LinkedHashMap<>();
+    private final Map<String, ViewPorts> views = new LinkedHashMap<>();
+    /** Maps the source address of a server process to its node's endpoint. Changed at safepoints. */
+    private final Map<String, String> sourceEndpoints = new LinkedHashMap<>();
+
+    /** Creates a runtime. If {@code secret} is null, secrets are also derived from the seed. */
+    NodeRuntime(long seed, WallAnchor wall, double speed, @Nullable RandomSource secret) {
+        this.seed = seed;
+        this.random = new SeededRandom(seed, secret);
+        this.time = new ClusterTime(this, wall, speed);
+        this.network = new VirtualNetwork(random.fork("faults"), this::loopTimeNs, this::atSafepoint);
+    }
+
+    public final long seed() {
+        return seed;
+    }
+
+    public final ClusterTime time() {
+        return time;
+    }
+
+    public final VirtualNetwork network() {
+        return network;
+    }
+
+    /**
+     * Lets external nodes connect to the cluster bus of nodes hosted from now on. Otherwise the bus binds no real port.
+     */
+    public final void openBus() {
+        busOpen = true;
+    }
+
+    final boolean hasOpenBus() {
+        return busOpen && followsRealTime();
+    }
+
+    /** Attributes connections from the local address {@code host} to {@code endpoint}. Called at a safepoint. */
+    final void registerSourceAddress(String host, String endpoint) {
+        sourceEndpoints.put(host, endpoint);
+    }
+
+    /** Returns the endpoint registered for a source address, or null. */
+    final @Nullable String endpointOfSource(String host) {
+        return sourceEndpoints.get(host);
+    }
+
+    /** Returns the name of the deployment for log lines. */
+    String name() {
+        return "simulation";
+    }
+
+    /** Called on a loop when an external node connects to the cluster bus. */
+    final void onExternalPeer(Address from) {
+        if (!time.runsAtRealSpeed() && !warnedOfPeers) {
+            warnedOfPeers = true;
+            LOG.log(
+                    Level.WARNING,
+                    name() + ": an external node connected from " + from + " while the cluster clock differs from"
+                            + " real time. The nodes may mark each other as FAIL");
+        }
+    }
+
+    /** Returns the addresses of external nodes connected to the cluster bus. Called at a safepoint. */
+    final List<Address> externalPeers() {
+        List<Address> peers = new ArrayList<>();
+        for (NodeHost host : hosts.values()) {
+            host.addExternalPeers(peers);
+        }
+        return peers;
+    }
+
+    /**
+     * Creates a host on the loop with the fewest nodes.
+     *
+     * @throws IllegalArgumentException if a live node has this name
+     */
+    public final NodeHost createHost(String endpoint) {
+        NodeHost[] created = new NodeHost[1];
+        atSafepoint(() -> {
+            if (hosts.containsKey(endpoint)) {
+                throw new IllegalArgumentException("endpoint=" + endpoint + " is already in use");
+            }
+            network.powerOn(endpoint);
+            EventLoop leastLoaded = loops().get(0);
+            for (EventLoop loop : loops()) {
+                if (loop.hosts.size() < leastLoaded.hosts.size()) {
+                    leastLoaded = loop;
+                }
+            }
+            // Each incarnation gets its own random stream. A restarted node must not repeat the IDs of the previous
+            // one.
+            int incarnation = incarnations.merge(endpoint, 1, Integer::sum);
+            NodeHost host = new NodeHost(
+                    this, endpoint, ++hostCount, leastLoaded, random.fork("node " + endpoint + " life " + incarnation));
+            leastLoaded.addHost(host);
+            hosts.put(endpoint, host);
+            created[0] = host;
+        });
+        return created[0];
+    }
+
+    /** Returns the named client view, creating it and its ports if necessary. Its endpoint is {@code client:name}. */
+    public final ViewPorts view(String name) {
+        ViewPorts[] found = new ViewPorts[1];
+        atSafepoint(() -> {
+            ViewPorts view = views.get(name);
+            found[0] = view != null ? view : open(new ViewPorts(this, name));
+        });
+        return found[0];
+    }
+
+    private ViewPorts open(ViewPorts view) {
+        views.put(view.name(), view);
+        try {
+            for (NodeHost host : hosts.values()) {
+                host.hostNet().openFor(view);
+            }
+            return view;
+        } catch (RuntimeException | Error e) {
+            view.close(); // a view is useless unless it reaches every node
+            throw e;
+        }
+    }
+
+    TlsContexts tlsContexts(TlsSettings settings) {
+        TlsContexts last = tlsContexts;
+        if (last == null || !last.isCurrentFor(settings)) {
+            last = new TlsContexts(settings);
+            tlsContexts = last;
+        }
+        return last;
+    }
+
+    /** Returns the live hosts in creation order. */
+    public final List<NodeHost> hosts() {
+        List<NodeHost> all = new ArrayList<>();
+        atSafepoint(() -> all.addAll(hosts.values()));
+        return all;
+    }
+
+    /**
+     * Runs {@code action} while all loops are stopped, waits for it and rethrows its failure. Faults, clock changes,
+     * queries and lifecycle operations all use this. On a loop's thread, the action runs on that thread.
+     *
+     * <p>The safepoint is the runtime's global lock. Callers must not hold a lock that a safepoint action may need.
+     *
+     * @throws RuntimeClosedException if the runtime is closed before or during the call
+     */
+    public abstract void atSafepoint(Runnable action);
+
+    /**
+     * Runs {@code action} on the node's loop, even if the node is paused, and returns its result or rethrows its
+     * failure. Must not be called from node callbacks, which could deadlock.
+     */
+    public abstract <T extends @Nullable Object> T call(NodeHost host, Callable<T> action);
+
+    /** Runs a read-only query while all loops are stopped. May be cheaper than {@link #atSafepoint}. */
+    public abstract <T extends @Nullable Object> T inspect(Supplier<T> action);
+
+    /** Like {@link #inspect}, but reads the final state if the runtime is closed. */
+    public final <T extends @Nullable Object> T query(Supplier<T> action) {
+        if (!isClosed()) {
+            try {
+                return inspect(action);
+            } catch (RuntimeClosedException e) {
+                if (!isClosed()) {
+                    throw e;
+                }
+            }
+        }
+        return action.get();
+    }
+
+    /** Runs {@code action} at a safepoint. Returns false instead if the runtime is closed. */
+    public final boolean ifOpen(Runnable action) {
+        if (isClosed()) {
+            return false;
+        }
+        try {
+            atSafepoint(action);
+            return true;
+        } catch (RuntimeClosedException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns true if the caller may block while the nodes run. It may not at a safepoint, on a loop or in virtual
+     * time.
+     */
+    public abstract boolean canBlock();
+
+    /**
+     * Waits until {@code condition} holds. It is evaluated with all loops stopped, after each iteration that did work.
+     *
+     * @param timeout real time, or cluster time in a virtual-time runtime
+     * @param fastForward the cluster time that may be skipped while waiting, or zero to leave the clock alone
+     * @return true if the condition held
+     */
+    public abstract boolean await(BooleanSupplier condition, Duration timeout, Duration fastForward);
+
+    /**
+     * Like {@link #await}, but in real time the loops keep running during the evaluation. The condition may therefore
+     * use clients and block, but does not see a consistent state. After the fast-forward, the wait continues in real
+     * time until the timeout.
+     */
+    public abstract boolean poll(BooleanSupplier condition, Duration timeout, Duration fastForward);
+
+    /** Sets an action that runs once on closing, at a safepoint and before the nodes are killed. */
+    public final void onClose(Runnable action) {
+        atSafepoint(() -> onClose = action);
+    }
+
+    /**
+     * Kills all nodes. All sockets, selectors and threads are released on return, also for concurrent callers.
+     * Idempotent.
+     *
+     * @throws IllegalStateException if called on one of the runtime's threads or at a safepoint
+     */
+    @Override
+    public abstract void close();
+
+    public abstract boolean isClosed();
+
+    /** Runs {@code task} on the first loop after {@code delay} of base time. Called at a safepoint. */
+    public final void after(Duration delay, Runnable task) {
+        loops().get(0).schedule(time.nowNs() + TimeLimits.check("delay", delay).toNanos(), task);
+    }
+
+    /** Runs a slow task that accesses no node state, without blocking any node. */
+    abstract void runInBackground(Runnable task);
+
+    /** Waits for all background tasks, so that a clock advance does not outrun them. Returns true if there were any. */
+    abstract boolean awaitBackgroundTasks();
+
+    abstract List<EventLoop> loops();
+
+    /** Returns a memory budget for one node or disk, to be used by one thread at a time. */
+    public abstract Memory memory();
+
+    /** Returns true if the clock runs by itself, and false in virtual time. */
+    public abstract boolean followsRealTime();
+
+    /** Throws in virtual time. */
+    abstract void requireRealTime(String operation);
+
+    /** Advances by {@code durationNs} or until the condition holds. */
+    abstract boolean advance(long durationNs, BooleanSupplier condition);
+
+    /** Releases the ports reserved for a dead node that will not restart. */
+    public final void releasePorts(String endpoint) {
+        ports.reserved().release(endpoint);
+    }
+
+    final ListenerRegistry registry() {
+        return registry;
+    }
+
+    final PortAllocator ports() {
+        return ports;
+    }
+
+    final Map<String, ViewPorts> views() {
+        return views;
+    }
+
+    final List<NodeHost> liveHosts() {
+        return new ArrayList<>(hosts.values());
+    }
+
+    /** Called at a safepoint or on the host's loop. Synchronised because nodes on other loops may fail concurrently. */
+    final void removeHost(NodeHost host) {
+        synchronized (hosts) {
+            if (hosts.remove(host.endpoint(), host)) {
+                host.loop().hosts.remove(host);
+                lingeringHosts.removeIf(dead -> !dead.hasLingeringSockets());
+                if (host.hasLingeringSockets()) {
+                    lingeringHosts.add(host);
+                }
+            }
+        }
+    }
+
+    final void killAll() {
+        CleanupSteps steps = new CleanupSteps();
+        steps.run(onClose);
+        new ArrayList<>(hosts.values()).forEach(host -> steps.run(host::shutdown));
+        lingeringHosts.forEach(host -> steps.run(host::releaseSockets));
+        lingeringHosts.clear();
+        steps.rethrow();
+    }
+
+    private long loopTimeNs() {
+        return time.nowNs();
+    }
+
+    /** Called during a clock advance after each iteration that did work. */
+    void onIteration() {}
+}

@@ -1,0 +1,50 @@
+package io.clusterjar.runtime;
+
+import io.clusterjar.engine.port.disk.BlobStoreProvider;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.OffHeapConfig;
+import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.runtime.os.FileDisk;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/**
+ * Creates one directory per node, with an off-heap value store in it.
+ *
+ * @param path the parent of the nodes' directories
+ * @param entries expected number of values per node
+ * @param averageBytes expected average value size
+ * @param heapBytes heap budget for values, or {@link #AUTO_HEAP_BYTES}
+ * @param tailBytes AOF growth that triggers a checkpoint
+ */
+public record OffHeapDiskFactory(Path path, long entries, int averageBytes, long heapBytes, long tailBytes)
+        implements DiskFactory {
+    /** Selects an eighth of the heap, up to 64 MB. */
+    public static final long AUTO_HEAP_BYTES = 0;
+
+    private static final int HEAP_DIVISOR = 8;
+    private static final long MAX_AUTO_BYTES = 64L * 1024 * 1024;
+    private static final String VALUES = "values";
+
+    @Override
+    public Disk disk(String node, Memory memory) {
+        BlobStoreProvider provider = ServiceLoader.load(
+                        BlobStoreProvider.class, OffHeapDiskFactory.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "ChronicleStorage needs io.clusterjar:clusterjar-chronicle on the class path"));
+        Path directory = path.resolve(node);
+        long bytes = heapBytes == AUTO_HEAP_BYTES
+                ? Math.min(MAX_AUTO_BYTES, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR)
+                : heapBytes;
+        OffHeapConfig annex = new OffHeapConfig(
+                provider.opener(directory.resolve(VALUES).toString(), entries, averageBytes), bytes, tailBytes);
+        return new FileDisk(directory, annex);
+    }
+
+    @Override
+    public Optional<Path> directory() {
+        return Optional.of(path);
+    }
+}

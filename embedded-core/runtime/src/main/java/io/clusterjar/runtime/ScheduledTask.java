@@ -1,0 +1,46 @@
+package io.clusterjar.runtime;
+
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.runtime.virtualnet.NetworkLoop;
+import org.jspecify.annotations.Nullable;
+
+/** A task with a deadline in a {@link TimerHeap}. */
+final class ScheduledTask implements NetworkLoop.Deadline, Timers.Timer {
+    static final int NOT_QUEUED = -1;
+
+    final TimerHeap heap;
+    final Runnable task;
+    /** The owning node, or null for a timer of the network or runtime. */
+    final @Nullable NodeHost host;
+    /** The deadline in the host's own monotonic time. */
+    final long localNs;
+
+    long atNs;
+    long sequence;
+    int index = NOT_QUEUED;
+
+    ScheduledTask(TimerHeap heap, @Nullable NodeHost host, long localNs, long atNs, Runnable task) {
+        this.heap = heap;
+        this.host = host;
+        this.localNs = localNs;
+        this.atNs = atNs;
+        this.task = task;
+    }
+
+    @Override
+    public void cancel() {
+        heap.remove(this);
+    }
+
+    void run() {
+        if (host == null) {
+            task.run();
+        } else {
+            host.deliver(task);
+        }
+    }
+
+    boolean isBefore(ScheduledTask other) {
+        return atNs < other.atNs || atNs == other.atNs && sequence < other.sequence;
+    }
+}

@@ -1,0 +1,288 @@
+package io.clusterjar.runtime.disk;
+
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.OffHeapConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A disk decorator that injects faults, and closes a node's open files when its process ends. Without faults it costs
+ * one field read. Used by one thread at a time, or at a safepoint.
+ */
+public final class FaultyDisk implements Disk {
+    private final Disk disk;
+    /** The files that the running process has open. */
+    private final Set<AutoCloseable> openFiles = new LinkedHashSet<>();
+
+    private boolean failsFsync;
+    private boolean full;
+    private long syncMs;
+    private Owner owner = new Owner() {};
+
+    /** The node process that uses the disk and experiences its latency. */
+    public interface Owner {
+        /** Blocks the node for {@code durationMs}. */
+        default void block(long durationMs) {}
+
+        /**
+         * Runs slow work off the node's thread.
+         *
+         * @param atLeastMs the minimum duration on the node's clock
+         * @param work the work, or null to wait only
+         * @param onDone receives null or the failure of {@code work}, on the node's thread
+         */
+        default void runInBackground(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> onDone) {
+            if (work != null) {
+                work.run();
+            }
+            onDone.accept(null);
+        }
+    }
+
+    public FaultyDisk(Disk disk) {
+        this.disk = disk;
+    }
+
+    /** Attaches a node process. */
+    public void attach(Owner newOwner) {
+        owner = newOwner;
+    }
+
+    /** Detaches the process after any kind of exit and closes its open files, as the kernel would. */
+    public void detach() {
+        for (AutoCloseable file : new ArrayList<>(openFiles)) {
+            try {
+                file.close();
+            } catch (Exception e) {
+                throw e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
+            }
+        }
+        openFiles.clear();
+        OffHeapConfig offHeapConfig = disk.offHeapConfig();
+        if (offHeapConfig != null) {
+            offHeapConfig.opener().close(); // Windows cannot delete the value store's files while they are mapped
+        }
+        owner = new Owner() {};
+    }
+
+    /** Makes every fsync fail, including that of a file replacement. */
+    public void setFailsFsync(boolean fails) {
+        failsFsync = fails;
+    }
+
+    /** Makes every write fail with {@code ENOSPC}. */
+    public void setFull(boolean isFull) {
+        full = isFull;
+    }
+
+    /** Sets the latency of an fsync, or 0 for none. */
+    public void setSyncMs(long durationMs) {
+        syncMs = durationMs;
+    }
+
+    private void checkSpace(String name) {
+        if (full) {
+            throw failure("write " + name, "No space left on device");
+        }
+    }
+
+    private void beforeSync(String name) {
+        if (failsFsync) {
+            throw failure("fsync " + name, "Input/output error");
+        }
+        if (syncMs > 0) {
+            owner.block(syncMs);
+        }
+    }
+
+    private static InjectedDiskException failure(String operation, String error) {
+        return new InjectedDiskException(operation + ": " + error);
+    }
+
+    @Override
+    public @Nullable ByteSource open(String name) {
+        ByteSource file = disk.open(name);
+        return file == null ? null : new OpenSource(file);
+    }
+
+    @Override
+    public byte @Nullable [] read(String name) {
+        return disk.read(name);
+    }
+
+    @Override
+    public void replace(String name, byte[] content, boolean sync) {
+        checkSpace(name);
+        if (sync) {
+            beforeSync(name);
+        }
+        disk.replace(name, content, sync);
+    }
+
+    @Override
+    public Appender create(String name) {
+        return new OpenAppender(name, disk.create(name));
+    }
+
+    @Override
+    public Appender append(String name) {
+        return new OpenAppender(name, disk.append(name));
+    }
+
+    @Override
+    public void rename(String from, String to) {
+        disk.rename(from, to);
+    }
+
+    @Override
+    public void renameAsync(String from, String to, Consumer<@Nullable Throwable> onDone) {
+        Runnable deferred = disk.startRename(from, to);
+        if (isInMemory()) {
+            deferred.run();
+            onDone.accept(null);
+        } else {
+            owner.runInBackground(0, deferred, onDone);
+        }
+    }
+
+    @Override
+    public void delete(String name) {
+        disk.delete(name);
+    }
+
+    @Override
+    public void deleteAsync(String name) {
+        Runnable deferred = disk.startDelete(name);
+        if (isInMemory()) {
+            deferred.run();
+        } else {
+            owner.runInBackground(0, deferred, failure -> {}); // if a power loss restores the file, it is deleted again
+        }
+    }
+
+    @Override
+    public List<String> list() {
+        return disk.list();
+    }
+
+    @Override
+    public String path() {
+        return disk.path();
+    }
+
+    @Override
+    public @Nullable OffHeapConfig offHeapConfig() {
+        return disk.offHeapConfig();
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return disk.isInMemory();
+    }
+
+    @Override
+    public void losePower() {
+        disk.losePower();
+    }
+
+    @Override
+    public void close() {
+        detach();
+        disk.close();
+    }
+
+    /** A failure caused by an injected disk fault. */
+    public static final class InjectedDiskException extends UncheckedIOException {
+        private static final long serialVersionUID = 1L;
+
+        InjectedDiskException(String message) {
+            super(message, new IOException(message));
+        }
+    }
+
+    private final class OpenSource implements ByteSource {
+        private final ByteSource file;
+
+        OpenSource(ByteSource file) {
+            this.file = file;
+            openFiles.add(this);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) {
+            return file.read(into, offset, length);
+        }
+
+        @Override
+        public void skip(long bytes) {
+            file.skip(bytes);
+        }
+
+        @Override
+        public long lengthBytes() {
+            return file.lengthBytes();
+        }
+
+        @Override
+        public void close() {
+            openFiles.remove(this);
+            file.close();
+        }
+    }
+
+    private final class OpenAppender implements Appender {
+        private final String name;
+        private final Appender file;
+
+        OpenAppender(String name, Appender file) {
+            this.name = name;
+            this.file = file;
+            openFiles.add(this);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            checkSpace(name);
+            file.write(bytes, offset, length);
+        }
+
+        @Override
+        public void sync() {
+            beforeSync(name);
+            file.sync();
+        }
+
+        @Override
+        public void syncAsync(Consumer<@Nullable Throwable> onDone) {
+            InjectedDiskException failure = failsFsync ? failure("fsync " + name, "Input/output error") : null;
+            if (failure == null && isInMemory()) {
+                file.sync();
+            }
+            Runnable work = failure == null && !isInMemory() ? file::sync : null;
+            owner.runInBackground(syncMs, work, thrown -> onDone.accept(failure == null ? thrown : failure));
+        }
+
+        @Override
+        public long lengthBytes() {
+            return file.lengthBytes();
+        }
+
+        @Override
+        public void truncate(long lengthBytes) {
+            file.truncate(lengthBytes);
+        }
+
+        @Override
+        public void close() {
+            openFiles.remove(this);
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.clusterjar.runtime.disk;
+
+import io.clusterjar.engine.persistence.rdb.ChunkedBuffer;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.memory.Memory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An in-memory directory. It outlives its node, so a restarted node finds its files.
+ *
+ * <p>Only {@link #losePower} discards unsynced writes, because the writes of a killed process stay in the page cache.
+ * The disk is full when the heap is. Not thread-safe.
+ */
+public final class MemoryDisk implements Disk {
+    private final String path;
+    private final Memory memory;
+    private final Map<String, Content> files = new TreeMap<>();
+    /** The durable content of files that were replaced without fsync; null if the file did not exist. */
+    private final Map<String, @Nullable Content> durable = new TreeMap<>();
+
+    /** Creates an empty directory without a memory limit. */
+    public MemoryDisk(String path) {
+        this(path, Memory.UNLIMITED);
+    }
+
+    /** Creates an empty directory whose capacity is limited by {@code memory}. */
+    public MemoryDisk(String path, Memory memory) {
+        this.path = path;
+        this.memory = memory;
+    }
+
+    @Override
+    public @Nullable ByteSource open(String name) {
+        Content file = files.get(name);
+        return file == null ? null : file.bytes.open();
+    }
+
+    @Override
+    public void replace(String name, byte[] content, boolean sync) {
+        Content file = new Content(ChunkedBuffer.of(content, memory));
+        if (sync) {
+            file.sync();
+            durable.remove(name);
+        } else if (!durable.containsKey(name)) {
+            durable.put(name, files.get(name));
+        }
+        files.put(name, file);
+    }
+
+    @Override
+    public Appender create(String name) {
+        Content file = new Content(new ChunkedBuffer(memory));
+        durable.remove(name);
+        files.put(name, file);
+        return file;
+    }
+
+    @Override
+    public Appender append(String name) {
+        return files.computeIfAbsent(name, any -> new Content(new ChunkedBuffer(memory)));
+    }
+
+    @Override
+    public void rename(String from, String to) {
+        Content file = files.remove(from);
+        if (file == null) {
+            throw Disk.failure("renaming " + from + ": No such file or directory");
+        }
+        durable.remove(from);
+        durable.remove(to);
+        files.put(to, file);
+    }
+
+    @Override
+    public void delete(String name) {
+        durable.remove(name);
+        files.remove(name);
+    }
+
+    @Override
+    public List<String> list() {
+        return new ArrayList<>(files.keySet());
+    }
+
+    @Override
+    public String path() {
+        return path;
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return true;
+    }
+
+    @Override
+    public void losePower() {
+        durable.forEach((name, content) -> {
+            if (content == null) {
+                files.remove(name);
+            } else {
+                files.put(name, content);
+            }
+        });
+        durable.clear();
+        files.values().forEach(file -> file.truncate(file.syncedBytes));
+    }
+
+    private static final class Content implements Appender {
+        private final ChunkedBuffer bytes;
+        private long syncedBytes;
+
+        Content(ChunkedBuffer bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public void write(byte[] source, int offset, int count) {
+            bytes.write(source, offset, count);
+        }
+
+        @Override
+        public void sync() {
+            syncedBytes = bytes.lengthBytes();
+        }
+
+        @Override
+        public long lengthBytes() {
+            return bytes.lengthBytes();
+        }
+
+        @Override
+        public void truncate(long lengthBytes) {
+            bytes.truncate(lengthBytes);
+            syncedBytes = Math.min(syncedBytes, lengthBytes);
+        }
+
+        @Override
+        public void close() {
+            // no resources to release
+        }
+    }
+}

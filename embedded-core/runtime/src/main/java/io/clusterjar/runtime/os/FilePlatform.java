@@ -1,0 +1,39 @@
+package io.clusterjar.runtime.os;
+
+import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * File operations that differ between operating systems and file systems. The default methods use this machine; a test
+ * overrides them to impose the rules of another system. Thread-safe.
+ */
+interface FilePlatform {
+    FilePlatform SYSTEM = new FilePlatform() {};
+
+    /** Opens a lock file, creating it if necessary. */
+    default FileChannel openLockFile(Path file) throws IOException {
+        return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** Returns true if the directory exists and this process cannot create files in it. */
+    default boolean isReadOnly(Path directory) {
+        return Files.isDirectory(directory) && !Files.isWritable(directory);
+    }
+
+    /** Returns true if {@link java.io.FileDescriptor#sync} flushes the drive's cache. On macOS it does not. */
+    default boolean syncFlushesDrive() {
+        return !System.getProperty("os.name", "").startsWith("Mac");
+    }
+
+    /**
+     * Opens a file or directory for {@link AsynchronousFileChannel#force}. That call is synchronous and starts no
+     * thread. Unlike {@link FileChannel#force}, it does not close the channel when the calling thread is interrupted.
+     */
+    default AsynchronousFileChannel openForSync(Path path) throws IOException {
+        return AsynchronousFileChannel.open(path, StandardOpenOption.READ);
+    }
+}

@@ -1,0 +1,31 @@
+package io.clusterjar.runtime.os;
+
+import io.clusterjar.runtime.tcp.Poller;
+import io.clusterjar.runtime.virtualnet.StreamOwner;
+import org.jspecify.annotations.Nullable;
+
+/** A node as seen by its real sockets. Used on its loop or at a safepoint. */
+public interface SocketOwner extends StreamOwner {
+    Poller poller();
+
+    /** Returns the endpoint of the node that connects from this source address, or null for a client. */
+    @Nullable
+    String endpointOfSource(String host);
+
+    boolean isAlive();
+
+    /** Returns true if the node is paused or asleep. */
+    boolean isSuspended();
+
+    /** Returns true if the node is asleep, paused or not. Its latest output has then not been sent. */
+    boolean isAsleep();
+
+    /** Returns true if an event may be handled directly, without {@link #deliver}. */
+    boolean isReady();
+
+    /** Marks the node as having work at the end of this iteration. */
+    void markDirty();
+
+    /** Terminates the node at the end of the iteration, after an unexpected exception. */
+    void fail(Throwable cause);
+}

@@ -1,0 +1,34 @@
+package io.clusterjar.runtime.tcp;
+
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * File descriptors that clients cannot take. A listener releases them when the process has no other descriptors left,
+ * so that the JVM can still load classes and log, and nodes can still open files. Used by one thread at a time.
+ */
+final class DescriptorReserve {
+    private static final int SIZE = 8;
+
+    private final Deque<SocketChannel> held = new ArrayDeque<>();
+
+    DescriptorReserve() throws IOException {
+        // On JDK 17 the first close initializes a class that needs two descriptors. If that fails, no socket of this
+        // JVM can ever be closed.
+        SocketChannel.open().close();
+    }
+
+    void fill() throws IOException {
+        while (held.size() < SIZE) {
+            held.push(SocketChannel.open());
+        }
+    }
+
+    void release() throws IOException {
+        while (!held.isEmpty()) {
+            held.pop().close();
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package io.clusterjar.runtime.tls;
+
+import io.clusterjar.engine.port.net.TlsSettings;
+import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSessionContext;
+
+/**
+ * The SSL contexts loaded from a node's TLS settings. Immutable, so nodes with equal settings can share an instance.
+ */
+public final class TlsContexts {
+    private static final String PROTOCOLS = "TLSv1.2 TLSv1.3";
+    private static final List<String> KNOWN_PROTOCOLS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
+
+    private final TlsSettings settings;
+    private final List<FileTime> modificationTimes;
+    private final SSLContext serverContext;
+    private final SSLContext clientContext;
+    private final SSLParameters parameters;
+
+    /**
+     * Reads the files.
+     *
+     * @throws IllegalArgumentException if the settings or files are invalid, with Redis' message where there is one
+     */
+    public TlsContexts(TlsSettings settings) {
+        this.settings = settings;
+        check(settings);
+        try {
+            List<X509Certificate> trusted = trusted(settings.caFile(), settings.caDirectory());
+            serverContext =
+                    Credentials.read(settings.server()).withIssuers(trusted).context(trusted);
+            KeyFiles client = settings.client();
+            clientContext = client.certificate().isEmpty() || client.key().isEmpty()
+                    ? serverContext
+                    : Credentials.read(client).withIssuers(trusted).context(trusted);
+            modificationTimes = modificationTimes(settings);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        SSLSessionContext sessions = serverContext.getServerSessionContext();
+        sessions.setSessionCacheSize(settings.sessions().size());
+        sessions.setSessionTimeout(settings.sessions().timeoutS());
+        parameters = parameters(
+                settings, serverContext.getSupportedSSLParameters(), serverContext.getDefaultSSLParameters());
+    }
+
+    /** Returns true if the settings are equal and their files have not been modified since loading. */
+    public boolean isCurrentFor(TlsSettings requested) {
+        try {
+            return settings.equals(requested) && modificationTimes.equals(modificationTimes(requested));
+        } catch (IOException e) {
+            return false; // reloading reports the error
+        }
+    }
+
+    private static List<FileTime> modificationTimes(TlsSettings settings) throws IOException {
+        List<FileTime> times = new ArrayList<>();
+        List<String> files = Stream.of(
+                        settings.server().certificate(),
+                        settings.server().key(),
+                        settings.client().certificate(),
+                        settings.client().key(),
+                        settings.caFile(),
+                        settings.caDirectory())
+                .filter(file -> !file.isEmpty())
+                .toList();
+        for (String file : files) {
+            Path path = Path.of(file);
+            times.add(Files.exists(path) ? Files.getLastModifiedTime(path) : FileTime.fromMillis(0));
+        }
+        return times;
+    }
+
+    private static void check(TlsSettings settings) {
+        if (settings.server().certificate().isEmpty()) {
+            throw new IllegalArgumentException("No tls-cert-file configured!");
+        }
+        if (settings.server().key().isEmpty()) {
+            throw new IllegalArgumentException("No tls-key-file configured!");
+        }
+        boolean verifiesPeers = settings.clientAuth() != TlsSettings.ClientAuth.NONE || settings.outgoing();
+        if (verifiesPeers
+                && settings.caFile().isEmpty()
+                && settings.caDirectory().isEmpty()) {
+            throw new IllegalArgumentException("Either tls-ca-cert-file or tls-ca-cert-dir must be specified when "
+                    + "tls-cluster, tls-replication or tls-auth-clients are enabled!");
+        }
+    }
+
+    /** Reads the CA certificates of a file and a directory; an empty name is skipped. */
+    static List<X509Certificate> trusted(String caFile, String caDirectory)
+            throws IOException, GeneralSecurityException {
+        List<X509Certificate> all = new ArrayList<>();
+        if (!caFile.isEmpty()) {
+            all.addAll(Credentials.load(caFile, () -> Pem.certificates(Path.of(caFile))));
+        }
+        if (!caDirectory.isEmpty()) {
+            all.addAll(Credentials.load(caDirectory, () -> inDirectory(caDirectory)));
+        }
+        return all;
+    }
+
+    /** Reads a CA directory. A missing one counts as empty, as in OpenSSL, which reads it lazily. */
+    private static List<X509Certificate> inDirectory(String directory) throws IOException, GeneralSecurityException {
+        List<X509Certificate> all = new ArrayList<>();
+        if (!Files.isDirectory(Path.of(directory))) {
+            return all;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of(directory), Files::isRegularFile)) {
+            for (Path file : files) {
+                if (Pem.hasCertificate(file)) {
+                    all.addAll(Pem.certificates(file));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static SSLParameters parameters(TlsSettings settings, SSLParameters supported, SSLParameters defaults) {
+        defaults.setProtocols(protocols(settings.protocols().isEmpty() ? PROTOCOLS : settings.protocols()));
+        if (!settings.ciphers().isEmpty() || !settings.cipherSuites().isEmpty()) {
+            CipherSelector choice = new CipherSelector(supported.getCipherSuites());
+            CipherSelector byDefault = new CipherSelector(defaults.getCipherSuites());
+            List<String> suites = new ArrayList<>(
+                    settings.cipherSuites().isEmpty()
+                            ? byDefault.all(true)
+                            : choice.selectTls13(settings.cipherSuites()));
+            suites.addAll(settings.ciphers().isEmpty() ? byDefault.all(false) : choice.selectTls12(settings.ciphers()));
+            defaults.setCipherSuites(suites.toArray(new String[0]));
+        }
+        defaults.setUseCipherSuitesOrder(settings.preferServerCiphers());
+        return defaults;
+    }
+
+    private static String[] protocols(String requested) {
+        List<String> chosen = new ArrayList<>();
+        for (String token : requested.split(" ", -1)) {
+            KNOWN_PROTOCOLS.stream()
+                    .filter(known -> known.toLowerCase(Locale.ROOT).equals(token.toLowerCase(Locale.ROOT)))
+                    .findFirst()
+                    .ifPresentOrElse(chosen::add, () -> {
+                        throw new IllegalArgumentException("Invalid tls-protocols specified. Use a combination of "
+                                + "'TLSv1', 'TLSv1.1', 'TLSv1.2' and 'TLSv1.3'.");
+                    });
+        }
+        return chosen.toArray(new String[0]);
+    }
+
+    SSLEngine newServerEngine() {
+        SSLEngine engine = serverContext.createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setSSLParameters(parameters);
+        if (settings.clientAuth() == TlsSettings.ClientAuth.REQUIRED) {
+            engine.setNeedClientAuth(true);
+        } else if (settings.clientAuth() == TlsSettings.ClientAuth.OPTIONAL) {
+            engine.setWantClientAuth(true);
+        }
+        return engine;
+    }
+
+    SSLEngine newClientEngine(String host, int port) {
+        SSLEngine engine = clientContext.createSSLEngine(host, port);
+        engine.setUseClientMode(true);
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+}

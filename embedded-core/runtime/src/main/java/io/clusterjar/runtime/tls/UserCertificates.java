@@ -1,0 +1,67 @@
+package io.clusterjar.runtime.tls;
+
+import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The certificate files that a user has configured for the nodes, from which {@link #read()} derives what clients need.
+ *
+ * @param server {@code tls-cert-file} and its key
+ * @param client {@code tls-client-cert-file} and its key; empty names if not configured
+ * @param caFile {@code tls-ca-cert-file}, or empty
+ * @param caDirectory {@code tls-ca-cert-dir}, or empty
+ */
+public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, String caDirectory) {
+    static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
+    /**
+     * Reads the files. Clients trust the nodes' CAs, and present the certificate that the nodes use as clients, if
+     * the nodes would accept it.
+     *
+     * @throws IllegalStateException if a file cannot be read
+     */
+    public KeyRing read() {
+        try {
+            List<X509Certificate> authorities = TlsContexts.trusted(caFile, caDirectory);
+            Credentials node = Credentials.read(server).withIssuers(authorities);
+            List<X509Certificate> trusted = new ArrayList<>(authorities);
+            boolean isNodeTrusted = node.isTrustedBy(authorities);
+            if (!isNodeTrusted) { // the configured CAs only sign client certificates
+                trusted.add(node.chain().get(node.chain().size() - 1));
+            }
+            KeyFiles files = outgoing();
+            Credentials presented = Credentials.read(files).withIssuers(authorities);
+            boolean isAccepted = presented.isTrustedBy(authorities) && allowsClientAuth(presented);
+            return KeyRing.of(
+                    trusted,
+                    isAccepted ? presented : null,
+                    pathIf(isNodeTrusted && caDirectory.isEmpty(), caFile),
+                    Path.of(files.certificate()).toAbsolutePath(),
+                    pathIf(files.password().isEmpty(), files.key()));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException(
+                    "Cannot read the certificates configured by tls-cert-file and tls-ca-cert-file: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** Returns the files that a node presents when it connects to another node. */
+    KeyFiles outgoing() {
+        return client.certificate().isEmpty() || client.key().isEmpty() ? server : client;
+    }
+
+    private static boolean allowsClientAuth(Credentials credentials) throws GeneralSecurityException {
+        List<String> usages = credentials.chain().get(0).getExtendedKeyUsage();
+        return usages == null || usages.contains(CLIENT_AUTH);
+    }
+
+    private static @Nullable Path pathIf(boolean isUsable, String file) {
+        return isUsable ? Path.of(file).toAbsolutePath() : null;
+    }
+}

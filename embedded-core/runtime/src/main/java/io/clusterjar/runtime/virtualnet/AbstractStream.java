@@ -1,0 +1,70 @@
+package io.clusterjar.runtime.virtualnet;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.port.net.StreamPlane;
+
+/**
+ * The base class of virtual and socket streams. Holds the addresses, and defers flushing to the end of the iteration.
+ */
+public abstract class AbstractStream implements Stream, StreamOwner.OwnedStream {
+    private final StreamOwner owner;
+    private final StreamPlane plane;
+    private Address local;
+    private final Address remote;
+    private boolean flushPending;
+    /** Set by the connecting side before it sends the SYN. */
+    boolean administrative;
+
+    protected AbstractStream(StreamOwner owner, StreamPlane plane, Address local, Address remote) {
+        this.owner = owner;
+        this.plane = plane;
+        this.local = local;
+        this.remote = remote;
+    }
+
+    @Override
+    public final Address local() {
+        return local;
+    }
+
+    /** Sets the local address once the connection is established. */
+    protected final void setLocal(Address address) {
+        local = address;
+    }
+
+    @Override
+    public final Address remote() {
+        return remote;
+    }
+
+    @Override
+    public final StreamPlane plane() {
+        return plane;
+    }
+
+    @Override
+    public final boolean isAdministrative() {
+        return administrative;
+    }
+
+    @Override
+    public final void closeNow() {
+        if (isOpen()) {
+            abandon();
+        }
+    }
+
+    /** Schedules {@link #flush()} for the end of the iteration. */
+    protected final void scheduleFlush() {
+        if (!flushPending) {
+            owner.flushLater(this); // first, because it may run out of memory
+            flushPending = true;
+        }
+    }
+
+    /** Marks the start of {@link #flush()}, so that later writes schedule another one. */
+    protected final void clearFlushPending() {
+        flushPending = false;
+    }
+}

@@ -1,0 +1,63 @@
+package io.clusterjar.runtime.virtualnet;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A set of endpoint names, or its complement. A client view is also a member if the node that it is colocated with is.
+ */
+public final class Endpoints {
+    private final Set<String> names;
+    private final boolean complement;
+
+    private Endpoints(Collection<String> names, boolean complement) {
+        this.names = new TreeSet<>(names);
+        this.complement = complement;
+    }
+
+    public static Endpoints of(String... names) {
+        return new Endpoints(Set.of(names), false);
+    }
+
+    public static Endpoints of(Collection<String> names) {
+        return new Endpoints(names, false);
+    }
+
+    /** Returns all endpoints except these, including endpoints added later. */
+    public static Endpoints allBut(Collection<String> names) {
+        return new Endpoints(names, true);
+    }
+
+    /** Returns all endpoints, including those added later. */
+    public static Endpoints all() {
+        return new Endpoints(Set.of(), true);
+    }
+
+    /** Returns the sorted names, which are the excluded ones if {@link #isAllBut} is true. */
+    public List<String> names() {
+        return List.copyOf(names);
+    }
+
+    public boolean isAllBut() {
+        return complement;
+    }
+
+    boolean contains(String endpoint, @Nullable String colocatedWith) {
+        return complement != (names.contains(endpoint) || colocatedWith != null && names.contains(colocatedWith));
+    }
+
+    boolean includesByName(String endpoint) {
+        return !complement && names.contains(endpoint);
+    }
+
+    @Override
+    public String toString() {
+        if (!complement) {
+            return names.toString();
+        }
+        return names.isEmpty() ? "all" : "all but " + names;
+    }
+}

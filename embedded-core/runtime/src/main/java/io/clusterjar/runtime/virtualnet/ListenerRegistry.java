@@ -1,0 +1,122 @@
+package io.clusterjar.runtime.virtualnet;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.Net;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The listeners of one runtime, by address. Any thread may look one up; each opens and closes on its owner's loop. */
+public final class ListenerRegistry {
+    private static final List<String> WILDCARD_HOSTS = List.of("0.0.0.0", "::");
+
+    private final Map<Address, Entry> entries = new ConcurrentHashMap<>();
+
+    /** Registers a listener, or returns null if the address is in use. */
+    public synchronized @Nullable Entry open(Address at, StreamOwner owner, Net.StreamAcceptor acceptor) {
+        Entry entry = new Entry(canonical(at), owner, acceptor);
+        Entry previous = entries.get(entry.address);
+        if (previous != null && previous.isOpen()) {
+            return null;
+        }
+        if (previous != null) {
+            previous.successor = entry;
+        }
+        entries.put(entry.address, entry);
+        return entry;
+    }
+
+    /** Registers another address for a listener, such as the port of a client view. */
+    public void alias(Address alias, Entry entry) {
+        entries.put(canonical(alias), entry);
+    }
+
+    public void removeAlias(Address alias) {
+        entries.remove(canonical(alias));
+    }
+
+    /** Returns the open or closed listener at an address, or null if there has never been one. */
+    public @Nullable Entry find(Address at) {
+        Entry entry = entries.get(canonical(at));
+        if (entry != null && entry.isOpen()
+                || !at.host().startsWith("127.") && !at.host().equals("::1")) {
+            return entry;
+        }
+        // A wildcard listener matches loopback addresses only; other addresses may belong to other machines.
+        for (String host : WILDCARD_HOSTS) {
+            Entry wildcard = entries.get(new Address(host, at.port()));
+            if (wildcard != null && wildcard.isOpen()) {
+                return wildcard;
+            }
+        }
+        return entry;
+    }
+
+    /** Returns a closed listener for an unknown address, so that connecting is refused. */
+    public static Entry closedEntry(Address at, StreamOwner external) {
+        Entry entry = new Entry(at, external, stream -> {
+            throw new IllegalStateException("No node is listening on " + at);
+        });
+        entry.close();
+        return entry;
+    }
+
+    public boolean isInUse(Address at) {
+        Entry entry = find(at);
+        return entry != null && entry.isOpen();
+    }
+
+    private static Address canonical(Address at) {
+        return at.isWildcard() ? at : at.connectable();
+    }
+
+    /** A registered listener. It stays registered after it closes, so that connections to its address are refused. */
+    public static final class Entry {
+        private final Address address;
+        private final StreamOwner owner;
+        private Net.StreamAcceptor acceptor;
+        private volatile boolean open = true;
+        private volatile @Nullable Entry successor;
+
+        Entry(Address address, StreamOwner owner, Net.StreamAcceptor acceptor) {
+            this.address = address;
+            this.owner = owner;
+            this.acceptor = acceptor;
+        }
+
+        /** Stops accepting and drops the acceptor, so that a closed entry does not retain its node. */
+        public void close() {
+            open = false;
+            acceptor = stream -> {
+                throw new IllegalStateException("The listener on " + address + " is closed");
+            };
+        }
+
+        public boolean isOpen() {
+            return open;
+        }
+
+        /** Returns the open listener that has since taken this address, or null. */
+        @Nullable
+        Entry successor() {
+            Entry last = this;
+            for (Entry next = successor; next != null; next = next.successor) {
+                last = next;
+            }
+            return last.isOpen() ? last : null;
+        }
+
+        public StreamOwner owner() {
+            return owner;
+        }
+
+        Address address() {
+            return address;
+        }
+
+        Net.StreamAcceptor acceptor() {
+            return acceptor;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.clusterjar.runtime.virtualnet;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A data or control segment on a {@link Pipe}. It is its own task: the first run enters the pipe on the receiver's
+ * loop, and the second passes it to the receiver's handler.
+ */
+final class Segment implements Runnable {
+    enum Kind {
+        SYN,
+        OPENED,
+        REFUSED,
+        DATA,
+        FIN,
+        RST
+    }
+
+    static final byte[] EMPTY = {};
+    private static final long[] NO_DELAYS = {};
+
+    final Pipe pipe;
+    final Kind kind;
+    final byte[] bytes;
+    final int lengthBytes;
+    long dueNs;
+    long sentNs;
+
+    /** The link's conditions at send time. {@code delaysNs} holds the delay of each of their rules. */
+    private @Nullable LinkConditions sentUnder;
+
+    private long[] delaysNs = NO_DELAYS;
+    private boolean arrived;
+
+    Segment(Pipe pipe, Kind kind, byte[] bytes, int lengthBytes) {
+        this.pipe = pipe;
+        this.kind = kind;
+        this.bytes = bytes;
+        this.lengthBytes = lengthBytes;
+    }
+
+    Segment(Pipe pipe, Kind kind) {
+        this(pipe, kind, EMPTY, 0);
+    }
+
+    @Override
+    public void run() {
+        if (arrived) {
+            pipe.handle(this);
+        } else {
+            pipe.send(this);
+        }
+    }
+
+    /** Records the send time and the delays when the segment is queued. */
+    void onQueued(long nowNs, @Nullable LinkConditions conditions) {
+        sentNs = nowNs;
+        sentUnder = conditions;
+        delaysNs = conditions == null ? delaysNs : conditions.delaysNs(lengthBytes, nowNs);
+    }
+
+    /** Returns the due time, ignoring earlier segments and the delays of healed faults. */
+    long earliestDueNs(@Nullable LinkConditions current) {
+        return sentUnder == null || current == null ? sentNs : sentNs + current.delayNs(sentUnder, delaysNs);
+    }
+
+    void markArrived() {
+        arrived = true;
+    }
+
+    Segment shortenedBy(int excessBytes) {
+        Segment shorter = new Segment(pipe, kind, bytes, lengthBytes - excessBytes);
+        shorter.dueNs = dueNs;
+        shorter.sentNs = sentNs;
+        shorter.sentUnder = sentUnder;
+        shorter.delaysNs = delaysNs;
+        return shorter;
+    }
+
+    /** Returns true for a handshake segment. */
+    boolean isHandshake() {
+        return kind == Kind.SYN || kind == Kind.OPENED;
+    }
+
+    Segment copy() {
+        return new Segment(pipe, kind, Arrays.copyOf(bytes, lengthBytes), lengthBytes);
+    }
+}

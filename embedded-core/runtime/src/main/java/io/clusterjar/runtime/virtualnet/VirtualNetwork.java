@@ -1,0 +1,431 @@
+package io.clusterjar.runtime.virtualnet;
+
+import io.clusterjar.engine.port.net.LinkCut;
+import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.port.time.RandomSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The network faults of one runtime, and the resulting conditions of each link. Any thread may change faults. A change
+ * runs at a safepoint and applies to all links, including data in flight, when the call returns.
+ */
+public final class VirtualNetwork {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private final Consumer<Runnable> safepoint;
+    private final LongSupplier nowNs;
+    private final RandomSource random;
+    private final List<LinkFault> faults = new ArrayList<>();
+    private final List<MessageFilter> filters = new ArrayList<>();
+    private final List<DelegatedFault> delegated = new ArrayList<>();
+    private final List<PowerOutage> outages = new ArrayList<>();
+    private final Map<String, String> colocations = new HashMap<>();
+    /**
+     * Guarded by itself. Each watcher stores its index for O(1) removal, because a large cluster has millions of
+     * streams.
+     */
+    private final List<LinkWatcher> watchers = new ArrayList<>();
+
+    private volatile boolean healthy = true;
+    private volatile boolean closed;
+    private long faultCount;
+    private int filterCount;
+    private volatile @Nullable NetworkObserver observer;
+    private volatile TcpTimeouts timeouts = TcpTimeouts.LINUX;
+    private volatile @Nullable KeepAlive lastKeepAlive;
+
+    /**
+     * Creates a network without faults.
+     *
+     * @param safepoint runs an action at a safepoint and waits for it
+     * @param nowNs supplies the base time
+     */
+    public VirtualNetwork(RandomSource random, LongSupplier nowNs, Consumer<Runnable> safepoint) {
+        this.random = random;
+        this.nowNs = nowNs;
+        this.safepoint = safepoint;
+    }
+
+    /** Sets the observer of faults and traffic. Must be called before the first stream opens. */
+    public void setObserver(NetworkObserver newObserver) {
+        observer = newObserver;
+    }
+
+    /** Sets the timeouts of new streams. The default is {@link TcpTimeouts#LINUX}. */
+    public void setTimeouts(TcpTimeouts newTimeouts) {
+        timeouts = newTimeouts;
+    }
+
+    public TcpTimeouts timeouts() {
+        return timeouts;
+    }
+
+    /**
+     * Returns keepalive settings, or null if {@code idleMs} is 0. Reuses the last instance, because most streams have
+     * equal settings.
+     */
+    public @Nullable KeepAlive keepAlive(long idleMs, long intervalMs, int probes) {
+        if (idleMs == 0) {
+            return null;
+        }
+        KeepAlive settings = new KeepAlive(idleMs * NANOS_PER_MILLI, intervalMs * NANOS_PER_MILLI, probes);
+        KeepAlive last = lastKeepAlive;
+        if (settings.equals(last)) {
+            return last;
+        }
+        lastKeepAlive = settings;
+        return settings;
+    }
+
+    /** Creates a pipe with the link's current conditions. Called on {@code loop}. */
+    public Pipe pipe(LinkId link, NetworkLoop loop, Pipe.Sink sink) {
+        return new Pipe(link, loop, sink, timeouts, conditions(link), observer);
+    }
+
+    /** Applies a rule to the links until the fault is closed. */
+    public InjectedFault apply(Links links, LinkRule.Factory rule) {
+        return apply(links, rule, "rule on " + links);
+    }
+
+    /** Cuts the links between two groups of endpoints. */
+    public InjectedFault partition(Collection<String> a, Collection<String> b, LinkCut mode) {
+        return cut(Links.between(Endpoints.of(a), Endpoints.of(b)), mode);
+    }
+
+    /** Cuts an endpoint off from all others, except the client views colocated with it. */
+    public InjectedFault isolate(String endpoint, LinkCut mode) {
+        return cut(Links.between(Endpoints.of(endpoint), Endpoints.allBut(Set.of(endpoint))), mode);
+    }
+
+    /** Applies several changes at one safepoint. */
+    public void atomically(Runnable changes) {
+        atSafepoint(changes);
+    }
+
+    public InjectedFault cut(Links links, LinkCut mode) {
+        return apply(links, LinkRules.cut(mode), mode + " of " + links);
+    }
+
+    /** Resets the open streams on these links. New connections are not affected. */
+    public void reset(Links links) {
+        atSafepoint(() -> {
+            for (LinkWatcher watcher : watchers()) {
+                if (watcher instanceof Pipe && matches(links, watcher.link())) {
+                    ((Pipe) watcher).reset();
+                }
+            }
+        });
+    }
+
+    /** Holds, drops or duplicates matching bus packets on these links. */
+    public MessageFilter filterMessages(Links links, Predicate<BusMessage> predicate, MessageFilter.Action action) {
+        return filterMessages(links, predicate, action, action + " of bus messages on " + links);
+    }
+
+    /** Holds, drops or duplicates matching bus packets on these links. */
+    public MessageFilter filterMessages(
+            Links links, Predicate<BusMessage> predicate, MessageFilter.Action action, String description) {
+        MessageFilter filter = new MessageFilter(this, links.on(StreamPlane.BUS), predicate, action, description);
+        atSafepoint(() -> {
+            filter.activate(++filterCount);
+            filters.add(filter);
+            notifyInjected(filter, filter.links());
+            refresh();
+        });
+        return filter;
+    }
+
+    /**
+     * Registers a fault that another component applies.
+     *
+     * @param links the affected links, for reporting only
+     * @param onEnd called at a safepoint when the fault is healed, but not when the network shuts down
+     */
+    public DelegatedFault delegate(Links links, Runnable onEnd, String description) {
+        DelegatedFault fault = new DelegatedFault(this, links, onEnd, description);
+        atSafepoint(() -> {
+            delegated.add(fault);
+            notifyInjected(fault, links);
+        });
+        return fault;
+    }
+
+    /** Heals all faults except power outages. */
+    public void heal() {
+        atSafepoint(() -> {
+            List.copyOf(delegated).forEach(this::remove);
+            List<LinkFault> healedFaults = new ArrayList<>(faults);
+            healedFaults.forEach(RegisteredFault::onHealed);
+            faults.clear();
+            List<MessageFilter> healedFilters = new ArrayList<>(filters);
+            filters.clear();
+            refresh();
+            healedFilters.forEach(MessageFilter::onHealed);
+            healedFaults.forEach(this::notifyHealed);
+            healedFilters.forEach(this::notifyHealed);
+        });
+    }
+
+    /** Deactivates all faults when the runtime closes. Closing one afterwards has no effect. Called at a safepoint. */
+    public void shutdown() {
+        faults.forEach(RegisteredFault::abandon);
+        filters.forEach(MessageFilter::abandon);
+        delegated.forEach(DelegatedFault::abandon);
+        closed = true;
+        faults.clear();
+        filters.clear();
+        delegated.clear();
+        outages.clear();
+    }
+
+    /**
+     * Black-holes all traffic to an endpoint until {@link #powerOn}. Healing has no effect on it. Called at a
+     * safepoint.
+     */
+    public void powerOff(String endpoint) {
+        PowerOutage outage = new PowerOutage(endpoint);
+        outages.add(outage);
+        notifyInjected(outage, outage.links());
+        refresh();
+    }
+
+    /** Ends the endpoint's power outage, if any. Called at a safepoint. */
+    public void powerOn(String endpoint) {
+        for (PowerOutage outage : List.copyOf(outages)) {
+            if (outage.endpoint.equals(endpoint)) {
+                outages.remove(outage);
+                outage.close();
+                refresh();
+                notifyHealed(outage);
+            }
+        }
+    }
+
+    /** Returns the active link faults, filters and delegated faults, each oldest first. */
+    public List<InjectedFault> faults() {
+        List<InjectedFault> all = new ArrayList<>();
+        atSafepoint(() -> {
+            all.addAll(faults);
+            all.addAll(filters);
+            all.addAll(delegated);
+        });
+        return all;
+    }
+
+    /** Colocates an endpoint with another, so that the other's faults also apply to it. Null removes the colocation. */
+    public void colocate(String endpoint, @Nullable String with) {
+        atSafepoint(() -> {
+            if (with == null) {
+                colocations.remove(endpoint);
+            } else {
+                colocations.put(endpoint, with);
+            }
+            refresh();
+        });
+    }
+
+    /** Returns the link's current conditions, or null if it is healthy. Called on a loop. */
+    public @Nullable LinkConditions conditions(LinkId link) {
+        if (healthy || link.from().equals(link.to())) {
+            return null; // faults never apply between a node and its own machine
+        }
+        // Faults change only at safepoints, but rules are created lazily and two loops may get here at once.
+        synchronized (faults) {
+            return compute(link);
+        }
+    }
+
+    /** Returns true if the link is cut until a fault is healed. Any thread. */
+    public boolean isCutUntilHealed(LinkId link) {
+        LinkConditions[] found = new LinkConditions[1];
+        if (!healthy) {
+            atSafepoint(() -> found[0] = conditions(link));
+        }
+        return found[0] != null && found[0].isCutUntilHealed(nowNs.getAsLong());
+    }
+
+    public void watch(LinkWatcher watcher) {
+        synchronized (watchers) {
+            watcher.index = watchers.size();
+            watchers.add(watcher);
+        }
+    }
+
+    public void unwatch(LinkWatcher watcher) {
+        synchronized (watchers) {
+            if (watcher.index != LinkWatcher.NOT_REGISTERED) {
+                LinkWatcher last = watchers.remove(watchers.size() - 1);
+                if (last != watcher) {
+                    last.index = watcher.index;
+                    watchers.set(last.index, last);
+                }
+                watcher.index = LinkWatcher.NOT_REGISTERED;
+            }
+        }
+    }
+
+    private List<LinkWatcher> watchers() {
+        synchronized (watchers) {
+            return List.copyOf(watchers);
+        }
+    }
+
+    void atSafepoint(Runnable action) {
+        safepoint.accept(action);
+    }
+
+    void remove(MessageFilter filter) {
+        if (closed) {
+            return;
+        }
+        atSafepoint(() -> {
+            if (filters.remove(filter)) {
+                refresh();
+                filter.onHealed();
+                notifyHealed(filter);
+            }
+        });
+    }
+
+    void remove(DelegatedFault fault) {
+        if (closed) {
+            return;
+        }
+        atSafepoint(() -> {
+            if (delegated.remove(fault)) {
+                fault.onHealed();
+                notifyHealed(fault);
+            }
+        });
+    }
+
+    void notifyTriggered(DelegatedFault fault, LinkId link, String detail) {
+        NetworkObserver current = observer;
+        if (current != null) {
+            current.onTriggered(fault, link, detail);
+        }
+    }
+
+    /** Applies a rule to the links until the fault is closed. */
+    public InjectedFault apply(Links links, LinkRule.Factory rule, String description) {
+        LinkFault[] created = new LinkFault[1];
+        atSafepoint(() -> {
+            created[0] = new LinkFault(links, rule, description, random.fork("fault " + ++faultCount));
+            faults.add(created[0]);
+            notifyInjected(created[0], links);
+            refresh();
+        });
+        return created[0];
+    }
+
+    private void notifyInjected(InjectedFault fault, Links links) {
+        NetworkObserver current = observer;
+        if (current != null) {
+            current.onFault(fault, links);
+        }
+    }
+
+    private void notifyHealed(InjectedFault fault) {
+        NetworkObserver current = observer;
+        if (current != null) {
+            current.onFaultEnded(fault);
+        }
+    }
+
+    private void refresh() {
+        healthy = faults.isEmpty() && filters.isEmpty() && outages.isEmpty();
+        Map<LinkId, @Nullable LinkConditions> cache = new HashMap<>();
+        for (LinkWatcher watcher : watchers()) {
+            LinkId link = watcher.link();
+            if (!cache.containsKey(link)) {
+                cache.put(link, compute(link));
+            }
+            watcher.refresh(cache.get(link));
+        }
+    }
+
+    private @Nullable LinkConditions compute(LinkId link) {
+        List<LinkRule> rules = new ArrayList<>();
+        List<InjectedFault> sources = new ArrayList<>();
+        for (LinkFault fault : faults) {
+            if (matches(fault.links(), link)) {
+                rules.add(fault.ruleOf(link));
+                sources.add(fault);
+            }
+        }
+        for (PowerOutage outage : outages) {
+            if (outage.affects(link)) {
+                rules.add(outage.rule);
+                sources.add(outage);
+            }
+        }
+        List<MessageFilter> packets = new ArrayList<>();
+        for (MessageFilter filter : filters) {
+            if (matches(filter.links(), link)) {
+                packets.add(filter);
+            }
+        }
+        return rules.isEmpty() && packets.isEmpty() ? null : new LinkConditions(rules, sources, packets);
+    }
+
+    private boolean matches(Links links, LinkId link) {
+        return links.planes().contains(link.plane())
+                && (matches(links.from(), links.to(), link)
+                        || links.bothWays() && matches(links.to(), links.from(), link));
+    }
+
+    private boolean matches(Endpoints from, Endpoints to, LinkId link) {
+        String fromSide = colocations.get(link.from());
+        String toSide = colocations.get(link.to());
+        if (link.to().equals(fromSide) && !from.includesByName(link.from())
+                || link.from().equals(toSide) && !to.includesByName(link.to())) {
+            return false;
+        }
+        return from.contains(link.from(), fromSide) && to.contains(link.to(), toSide);
+    }
+
+    private final class LinkFault extends RegisteredFault {
+        private final LinkRule.Factory factory;
+        private final RandomSource faultRandom;
+        private final long startNs = nowNs.getAsLong();
+        private final Map<LinkId, LinkRule> rules = new HashMap<>();
+
+        LinkFault(Links links, LinkRule.Factory factory, String description, RandomSource faultRandom) {
+            super(links, description);
+            this.factory = factory;
+            this.faultRandom = faultRandom;
+        }
+
+        LinkRule ruleOf(LinkId link) {
+            LinkRule rule = rules.get(link);
+            if (rule == null) {
+                rule = factory.forLink(link, faultRandom.fork(link.toString()), startNs);
+                rules.put(link, rule);
+            }
+            return rule;
+        }
+
+        @Override
+        public void close() {
+            if (closed) {
+                return;
+            }
+            atSafepoint(() -> {
+                onHealed();
+                if (faults.remove(this)) {
+                    refresh();
+                    notifyHealed(this);
+                }
+            });
+        }
+    }
+}

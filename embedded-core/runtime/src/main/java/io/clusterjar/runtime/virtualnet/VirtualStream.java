@@ -1,0 +1,446 @@
+package io.clusterjar.runtime.virtualnet;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.CloseCause;
+import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.engine.util.SafeLog;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One end of an in-memory TCP connection. The data written in an iteration is sent as one segment when the iteration
+ * ends. It is copied once; the receiver then returns the buffer to its own loop's pool.
+ */
+public final class VirtualStream extends AbstractStream implements Pipe.SegmentSink {
+    private static final Logger LOG = LazyLogger.of(VirtualStream.class);
+
+    private final VirtualNetwork network;
+    private final StreamOwner owner;
+    final Pipe in;
+    private final ListenerRegistry.@Nullable Entry listener;
+
+    @Nullable
+    VirtualStream peer;
+
+    private @Nullable StreamHandler handler;
+    /** Written on the owner's loop and also read by the peer. */
+    volatile TcpState state;
+
+    private final SendBuffer sendBuffer = new SendBuffer();
+    /** Bytes that have reached this end's kernel but not its handler. */
+    private long unreadBytes;
+
+    private final VirtualLiveness liveness = new VirtualLiveness(this);
+    private NetworkLoop.@Nullable Deadline connectDeadline;
+
+    private VirtualStream(
+            VirtualNetwork network,
+            StreamOwner owner,
+            StreamOwner other,
+            StreamPlane plane,
+            Address local,
+            Address remote,
+            ListenerRegistry.@Nullable Entry listener,
+            TcpState state) {
+        super(owner, plane, local, remote);
+        this.network = network;
+        this.owner = owner;
+        this.listener = listener;
+        this.state = state;
+        LinkId link = new LinkId(other.endpoint(), owner.endpoint(), plane);
+        this.in = network.pipe(link, owner.eventLoop(), this);
+    }
+
+    /**
+     * Connects {@code owner} to a listener in the same runtime. Called on the owner's loop.
+     *
+     * @param local the source address that the peer sees
+     */
+    public static Stream connect(
+            VirtualNetwork network,
+            StreamOwner owner,
+            Address local,
+            ListenerRegistry.Entry listener,
+            Address to,
+            StreamPlane plane,
+            StreamHandler handler) {
+        VirtualStream client =
+                new VirtualStream(network, owner, listener.owner(), plane, local, to, null, TcpState.CONNECTING);
+        client.handler = handler;
+        network.watch(client.in);
+        owner.addStream(client);
+        NetworkLoop loop = owner.eventLoop();
+        client.connectDeadline = loop.schedule(
+                loop.nowNs() + client.in.times().connectTimeoutNs(), () -> owner.deliver(client::connectTimedOut));
+        client.sendSyn(listener);
+        return client;
+    }
+
+    private void sendSyn(ListenerRegistry.Entry to) {
+        StreamOwner caller = owner;
+        Address target = remote();
+        Address from = local();
+        VirtualStream server =
+                new VirtualStream(network, to.owner(), caller, plane(), target, from, to, TcpState.EXPECTED);
+        peer = server;
+        server.peer = this;
+        server.administrative = handler != null && handler.connectsAsAdministrator();
+        network.watch(server.in);
+        send(new Segment(server.in, Segment.Kind.SYN));
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+        if (!isOpen() || length == 0) {
+            return;
+        }
+        sendBuffer.append(owner.eventLoop(), bytes, offset, length);
+        scheduleFlush();
+    }
+
+    @Override
+    public void flush() {
+        clearFlushPending();
+        if (state == TcpState.CONNECTING || peer == null) {
+            return;
+        }
+        boolean sends = state == TcpState.ENDING || !sendBuffer.isEmpty();
+        if (!sendBuffer.isEmpty()) {
+            send(sendBuffer.takeSegment(peer.in));
+        }
+        if (state == TcpState.ENDING) {
+            Segment end = new Segment(peer.in, Segment.Kind.FIN); // first, because it may run out of memory
+            transition(TcpState.Event.END_SENT);
+            send(end);
+        }
+        if (sends && in.isFaulty() && in.isBlackholed()) {
+            liveness.onUnacknowledged(
+                    owner.eventLoop().nowNs()); // the data may arrive, but its acknowledgement will not
+        }
+    }
+
+    @Override
+    public long queuedBytes() {
+        return sendBuffer.queuedBytes();
+    }
+
+    @Override
+    public void close() {
+        if (!isOpen()) {
+            return;
+        }
+        if (state == TcpState.CONNECTING) {
+            reset();
+            return;
+        }
+        end(TcpState.Event.CLOSE);
+        scheduleFlush();
+    }
+
+    @Override
+    public void reset() {
+        if (!isOpen()) {
+            return;
+        }
+        end(TcpState.Event.OVER);
+        sendBuffer.discard();
+        if (peer != null) {
+            Pipe out = peer.in;
+            owner.eventLoop().submit(out.loop(), out::onSenderReset);
+            send(new Segment(out, Segment.Kind.RST));
+        }
+    }
+
+    /** Closes the stream as the kernel does when its process is killed or calls {@code close(2)}. */
+    @Override
+    public void abandon() {
+        if (state == TcpState.ENDING) {
+            flush();
+        } else if (state == TcpState.CONNECTING || unreadBytes > 0) {
+            reset();
+        } else if (isOpen()) {
+            sendBuffer.discard();
+            discardQueued();
+            end(TcpState.Event.CLOSE);
+            flush();
+        }
+    }
+
+    private void discardQueued() {
+        long queued = queuedBytes();
+        if (queued > 0 && peer != null) {
+            Pipe out = peer.in;
+            owner.eventLoop().submit(out.loop(), () -> out.discardLast(queued));
+        }
+    }
+
+    @Override
+    public void onPowerLoss() {
+        sendBuffer.discard();
+        if (peer != null) {
+            peer.in.senderLostPower();
+            if (state == TcpState.CONNECTING && peer.state == TcpState.EXPECTED) {
+                peer.transition(TcpState.Event.OVER); // the answer to a SYN in flight would be lost
+            }
+        }
+        if (state.isTerminated()) {
+            transition(TcpState.Event.POWER_LOST);
+        } else {
+            end(TcpState.Event.POWER_LOST);
+        }
+    }
+
+    @Override
+    public void keepAlive(long idleMs, long intervalMs, int probes) {
+        liveness.setKeepAlive(network.keepAlive(idleMs, intervalMs, probes));
+    }
+
+    @Override
+    public String peerEndpoint() {
+        return in.link().from();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return state.isWritable();
+    }
+
+    /** Receives a segment at kernel level, even while the owner is paused. */
+    @Override
+    public void arrive(Segment segment) {
+        if (segment.kind == Segment.Kind.SYN) {
+            accept();
+        } else if (state.isTerminated()) {
+            refuse(segment);
+        } else {
+            unreadBytes += segment.lengthBytes;
+            owner.deliver(segment);
+        }
+    }
+
+    /** Answers a segment for a closed stream with a reset. */
+    private void refuse(Segment segment) {
+        owner.eventLoop().recycle(segment.bytes);
+        if (segment.kind != Segment.Kind.RST
+                && segment.kind != Segment.Kind.REFUSED
+                && peer != null
+                && peer.state.acceptsSegments()) {
+            send(new Segment(peer.in, Segment.Kind.RST));
+        }
+    }
+
+    private void accept() {
+        if (state != TcpState.EXPECTED || listener == null || peer == null) {
+            return;
+        }
+        if (!listener.isOpen()) {
+            transition(TcpState.Event.OVER);
+            network.unwatch(in);
+            VirtualStream caller = peer;
+            ListenerRegistry.Entry successor = listener.successor();
+            if (successor == null) {
+                send(new Segment(caller.in, Segment.Kind.REFUSED));
+            } else {
+                owner.eventLoop().submit(caller.owner.eventLoop(), () -> caller.resendSyn(successor));
+            }
+            return;
+        }
+        transition(TcpState.Event.OPENED);
+        owner.addStream(this);
+        send(new Segment(peer.in, Segment.Kind.OPENED));
+        Net.StreamAcceptor acceptor = listener.acceptor();
+        owner.deliver(() -> {
+            if (state == TcpState.OPEN) {
+                runAcceptor(acceptor);
+            }
+        });
+    }
+
+    private void runAcceptor(Net.StreamAcceptor acceptor) {
+        try {
+            handler = acceptor.onAccept(this);
+        } catch (OutOfMemoryError e) {
+            owner.eventLoop().awaitMemory();
+            reset();
+            SafeLog.log(LOG, Level.WARNING, "", owner.endpoint(), ": out of memory; reset a new connection", e);
+        }
+    }
+
+    /** Connects to the listener that has since taken the address. */
+    private void resendSyn(ListenerRegistry.Entry successor) {
+        if (state != TcpState.CONNECTING) {
+            return;
+        }
+        try {
+            sendSyn(successor);
+        } catch (OutOfMemoryError e) { // retry, or the connect would never be answered
+            owner.eventLoop().awaitMemory();
+            sendSyn(successor);
+        }
+    }
+
+    @Override
+    public void handle(Segment segment) {
+        switch (segment.kind) {
+            case DATA -> onData(segment);
+            case OPENED -> onOpened();
+            case REFUSED -> onEnd(CloseCause.REFUSED);
+            case FIN -> onEnd(CloseCause.END_OF_STREAM);
+            case RST -> onEnd(CloseCause.RESET);
+            case SYN -> throw new IllegalStateException("Unexpected SYN on an existing connection");
+        }
+    }
+
+    private void onData(Segment segment) {
+        owner.eventLoop().trace(segment.bytes, segment.lengthBytes);
+        unreadBytes -= segment.lengthBytes;
+        acknowledge(segment.lengthBytes);
+        if (state == TcpState.OPEN && handler != null) {
+            handler.onData(this, segment.bytes, 0, segment.lengthBytes);
+        }
+        owner.eventLoop().recycle(segment.bytes);
+    }
+
+    @Override
+    public void acknowledge(int lengthBytes) {
+        VirtualStream sender = peer;
+        if (sender != null && sender.sendBuffer.acknowledge(lengthBytes)) {
+            owner.eventLoop().submit(sender.owner.eventLoop(), sender::notifyIfDrained);
+        }
+    }
+
+    private void notifyIfDrained() {
+        if (sendBuffer.pollDrained()) {
+            owner.deliver(() -> {
+                if (isOpen() && handler != null) {
+                    handler.onDrained(this);
+                }
+            });
+        }
+    }
+
+    private void onOpened() {
+        if (state != TcpState.CONNECTING || handler == null) {
+            return;
+        }
+        transition(TcpState.Event.OPENED);
+        cancelConnectDeadline();
+        if (!sendBuffer.isEmpty()) {
+            scheduleFlush();
+        }
+        handler.onOpen(this);
+    }
+
+    private void connectTimedOut() {
+        if (state == TcpState.CONNECTING && peer != null) {
+            VirtualStream other = peer;
+            owner.eventLoop().submit(other.owner.eventLoop(), other::onPeerConnectTimeout);
+            onEnd(CloseCause.TIMED_OUT);
+        }
+    }
+
+    /** Called on the accepting end when the peer's connect has timed out. */
+    private void onPeerConnectTimeout() {
+        in.clear();
+        if (state == TcpState.OPEN) {
+            owner.deliver(() -> onEnd(CloseCause.RESET));
+        } else {
+            end(TcpState.Event.OVER);
+        }
+    }
+
+    private void onEnd(CloseCause cause) {
+        if (state.isTerminated()) {
+            return;
+        }
+        StreamHandler current = handler;
+        end(TcpState.Event.OVER);
+        sendBuffer.discard();
+        if (current != null) {
+            current.onClose(this, cause);
+        }
+    }
+
+    private void transition(TcpState.Event event) {
+        state = state.after(event);
+    }
+
+    private void end(TcpState.Event event) {
+        transition(event);
+        cancelConnectDeadline();
+        liveness.stop();
+        // While the peer considers the stream open, faults must still apply to its segments.
+        if (peer == null || !peer.state.acceptsSegments()) {
+            network.unwatch(in);
+            if (peer != null) {
+                network.unwatch(peer.in);
+            }
+        }
+        owner.removeStream(this);
+    }
+
+    private void cancelConnectDeadline() {
+        if (connectDeadline != null) {
+            connectDeadline.cancel();
+            connectDeadline = null;
+        }
+    }
+
+    private void send(Segment segment) {
+        if (peer != null) {
+            owner.eventLoop().submit(peer.owner.eventLoop(), segment);
+        }
+    }
+
+    @Override
+    public void onBlackholed(long sentNs) {
+        if (peer != null) {
+            VirtualStream sender = peer;
+            owner.eventLoop().submit(sender.owner.eventLoop(), () -> sender.liveness.onUnacknowledged(sentNs));
+        }
+    }
+
+    /** Called when the retransmission or keepalive timeout expires. */
+    void onLivenessTimeout() {
+        if (peer != null) {
+            owner.eventLoop().submit(peer.owner.eventLoop(), peer.in::clear);
+        }
+        owner.deliver(() -> onEnd(CloseCause.TIMED_OUT));
+    }
+
+    @Override
+    public void linkChanged() {
+        if (peer != null) {
+            liveness.onLinkChanged(peer);
+            peer.liveness.onLinkChanged(this);
+        }
+    }
+
+    /** Resets both ends in their next iterations. */
+    @Override
+    public void resetByFault() {
+        CloseCause cause = state.isOpening() ? CloseCause.REFUSED : CloseCause.RESET;
+        NetworkLoop loop = owner.eventLoop();
+        loop.submit(loop, () -> abort(cause));
+        if (peer != null) {
+            VirtualStream other = peer;
+            loop.submit(other.owner.eventLoop(), () -> other.abort(cause));
+        }
+    }
+
+    private void abort(CloseCause cause) {
+        in.clear();
+        owner.deliver(() -> onEnd(cause));
+    }
+
+    @Override
+    public String toString() {
+        return local() + " > " + remote() + " " + plane() + " " + Arrays.asList(state, sendBuffer);
+    }
+}

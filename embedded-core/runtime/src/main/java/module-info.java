@@ -1,0 +1,30 @@
+/**
+ * Implements the engine's ports with event loops, TCP, TLS and files, or with a virtual network in virtual time. This
+ * module has no public API.
+ */
+// Qualified exports name modules that are built later. Agrona is an automatic module.
+@SuppressWarnings({"module", "requires-automatic"})
+module io.clusterjar.runtime {
+    requires io.clusterjar.engine;
+    requires org.agrona;
+    requires org.jctools.core.jdk11;
+    requires static org.jspecify;
+
+    uses io.clusterjar.engine.port.disk.BlobStoreProvider;
+
+    exports io.clusterjar.runtime to
+            io.clusterjar.core,
+            io.clusterjar.server;
+    exports io.clusterjar.runtime.disk to
+            io.clusterjar.core,
+            io.clusterjar.server;
+    exports io.clusterjar.runtime.os to
+            io.clusterjar.core,
+            io.clusterjar.server;
+    exports io.clusterjar.runtime.simthread to
+            io.clusterjar.core;
+    exports io.clusterjar.runtime.tls to
+            io.clusterjar.core;
+    exports io.clusterjar.runtime.virtualnet to
+            io.clusterjar.core;
+}

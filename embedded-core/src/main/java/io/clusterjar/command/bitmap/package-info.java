@@ -1,5 +1,0 @@
-/** Bitmap and bit field commands on strings, dispatched by {@link BitmapCommands}. Must not depend on connections. */
-@NullMarked
-package io.clusterjar.command.bitmap;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * {@code DUMP} and {@code RESTORE}, dispatched by {@link DumpCommands}. Uses the RDB codec; must not depend on
- * connections.
- */
-@NullMarked
-package io.clusterjar.command.dump;
-
-import org.jspecify.annotations.NullMarked;

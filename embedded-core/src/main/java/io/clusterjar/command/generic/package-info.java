@@ -1,7 +1,0 @@
-/**
- * Commands on keys of any type and on databases, dispatched by {@link GenericCommands}. Must not depend on connections.
- */
-@NullMarked
-package io.clusterjar.command.generic;
-
-import org.jspecify.annotations.NullMarked;

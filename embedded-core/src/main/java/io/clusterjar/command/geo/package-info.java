@@ -1,8 +1,0 @@
-/**
- * Geospatial commands on sorted sets whose scores are geohashes, dispatched by {@link GeoCommands}. Must not depend on
- * connections.
- */
-@NullMarked
-package io.clusterjar.command.geo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The command model. A handler receives a {@link Call} and writes a {@link Reply}; {@link CommandSpec} and
- * {@link KeySpec} hold the metadata. Each subpackage implements one {@link CommandGroup}. Must not depend on
- * connections or the engine core.
- */
-@NullMarked
-package io.clusterjar.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** String commands, dispatched by {@link StringCommands}. Must not depend on connections. */
-@NullMarked
-package io.clusterjar.command.string;
-
-import org.jspecify.annotations.NullMarked;

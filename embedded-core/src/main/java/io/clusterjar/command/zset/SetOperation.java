@@ -1,8 +1,0 @@
-package io.clusterjar.command.zset;
-
-/** An operation that combines sorted sets. */
-enum SetOperation {
-    UNION,
-    INTERSECTION,
-    DIFFERENCE
-}

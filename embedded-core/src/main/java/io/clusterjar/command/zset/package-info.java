@@ -1,5 +1,0 @@
-/** Sorted set commands, dispatched by {@link SortedSetCommands}. Must not depend on connections. */
-@NullMarked
-package io.clusterjar.command.zset;
-
-import org.jspecify.annotations.NullMarked;

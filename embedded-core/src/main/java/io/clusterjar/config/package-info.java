@@ -1,8 +1,0 @@
-/**
- * Node configuration. {@link ServerConfig} holds the current values, {@link ConfigKey} defines every Redis parameter,
- * and {@link ConfigSource} decodes files. Depends only on the utilities.
- */
-@NullMarked
-package io.clusterjar.config;
-
-import org.jspecify.annotations.NullMarked;

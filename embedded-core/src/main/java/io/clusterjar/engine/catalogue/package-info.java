@@ -1,8 +1,0 @@
-/**
- * Command introspection. {@link CommandCommands} implements {@code COMMAND} from the command table and the texts in
- * {@link CommandDocs}. Must not depend on command handlers.
- */
-@NullMarked
-package io.clusterjar.engine.catalogue;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.clusterjar.engine.server;
-
-/** A section of {@code INFO}, or part of one. */
-@FunctionalInterface
-public interface InfoSection {
-    /** Writes the lines, without a title. */
-    void write(InfoText out);
-}

@@ -1,9 +1,0 @@
-/**
- * Annotation handling shared by the JUnit and Spring modules; not intended for tests.
- * {@link io.clusterjar.integration.DeclaredDeployment} starts the deployment that an annotation declares. Must depend
- * only on the public API, and on no test framework.
- */
-@NullMarked
-package io.clusterjar.integration;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Hash slots: the key-to-slot mapping in {@link Slots}, and {@link SlotSet}. Depends on no other package. */
-@NullMarked
-package io.clusterjar.slot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The time and randomness ports: {@link Clock}, {@link Timers} and {@link RandomSource}. Node code has no other access
- * to time or randomness. Depends on no other package.
- */
-@NullMarked
-package io.clusterjar.time;
-
-import org.jspecify.annotations.NullMarked;
