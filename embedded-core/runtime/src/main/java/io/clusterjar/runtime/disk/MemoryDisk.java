@@ -1,6 +1,6 @@
 package io.clusterjar.runtime.disk;
 
-import io.clusterjar.engine.persistence.rdb.ChunkedBuffer;
+import io.clusterjar.engine.util.ChunkedBuffer;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;

@@ -1,9 +1,8 @@
-package io.clusterjar.engine.persistence.rdb;
+package io.clusterjar.engine.util;
 
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
-import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +78,7 @@ public final class ChunkedBuffer {
     }
 
     /** Returns the exception that reports a full heap as a full disk. */
-    static UncheckedIOException outOfMemory() {
+    public static UncheckedIOException outOfMemory() {
         return Disk.failure("No space left in memory: the JVM heap is full");
     }
 
