@@ -1,5 +1,6 @@
 package io.clusterjar.engine.store;
 
+import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.util.Bytes;
 import java.nio.ByteBuffer;
@@ -16,14 +17,6 @@ import java.util.zip.CRC32C;
  * checksum is verified, only in {@link #end}, which may use a second thread. Not thread-safe.
  */
 public final class CheckpointReader {
-    /** A sequential source of bytes. Not thread-safe. */
-    public interface Input {
-        /** Reads at least one byte and returns the count, or -1 at the end. */
-        int read(byte[] into, int offset, int length);
-
-        void skip(long bytes);
-    }
-
     private record Block(long at, Consumer<BlockReader> reader) {}
 
     private final BlockReader first;
@@ -42,7 +35,7 @@ public final class CheckpointReader {
      *
      * @param memory runs the tasks that allocate and fill the arrays
      */
-    public CheckpointReader(Input first, Input second, long lengthBytes, Memory memory) {
+    public CheckpointReader(ByteSource first, ByteSource second, long lengthBytes, Memory memory) {
         this.first = new BlockReader(first);
         this.second = new BlockReader(second);
         this.memory = memory;
@@ -161,13 +154,13 @@ public final class CheckpointReader {
 
     /** The input, buffer and checksum of one reading thread. */
     private static final class BlockReader {
-        private final Input input;
+        private final ByteSource input;
         private final ByteBuffer buffer =
                 ByteBuffer.allocate(CheckpointWriter.BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         private final CRC32C crc = new CRC32C();
         private long at;
 
-        BlockReader(Input input) {
+        BlockReader(ByteSource input) {
             this.input = input;
         }
 

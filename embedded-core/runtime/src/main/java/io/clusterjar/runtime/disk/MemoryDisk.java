@@ -1,9 +1,9 @@
 package io.clusterjar.runtime.disk;
 
-import io.clusterjar.engine.util.ChunkedBuffer;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.util.ChunkedBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

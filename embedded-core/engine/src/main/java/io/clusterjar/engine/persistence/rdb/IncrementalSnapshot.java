@@ -1,12 +1,12 @@
 package io.clusterjar.engine.persistence.rdb;
 
-import io.clusterjar.engine.util.ChunkedBuffer;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.KeyspaceSnapshot;
+import io.clusterjar.engine.util.ChunkedBuffer;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;

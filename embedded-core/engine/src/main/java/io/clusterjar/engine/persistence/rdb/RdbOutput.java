@@ -1,9 +1,9 @@
 package io.clusterjar.engine.persistence.rdb;
 
-import io.clusterjar.engine.util.ChunkedBuffer;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.ChunkedBuffer;
 import io.clusterjar.engine.util.Numbers;
 import java.util.Arrays;
 import java.util.function.LongPredicate;

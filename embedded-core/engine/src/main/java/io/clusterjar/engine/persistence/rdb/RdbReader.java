@@ -1,12 +1,12 @@
 package io.clusterjar.engine.persistence.rdb;
 
-import io.clusterjar.engine.util.ChunkedBuffer;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.ChunkedBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**

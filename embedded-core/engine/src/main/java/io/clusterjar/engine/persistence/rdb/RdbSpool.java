@@ -1,9 +1,9 @@
 package io.clusterjar.engine.persistence.rdb;
 
-import io.clusterjar.engine.util.ChunkedBuffer;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.util.ChunkedBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,21 +1,18 @@
 package io.clusterjar.engine.port.disk;
 
-import io.clusterjar.engine.store.CheckpointReader;
 import java.util.Objects;
 
 /** A sequential byte source of known length, such as a file or a received RDB. Not thread-safe. */
-public interface ByteSource extends CheckpointReader.Input, AutoCloseable {
+public interface ByteSource extends AutoCloseable {
     /**
      * Reads at least one byte, unless {@code length} is 0.
      *
      * @return the number of bytes read, or -1 at the end
      * @throws java.io.UncheckedIOException if reading fails
      */
-    @Override
     int read(byte[] into, int offset, int length);
 
     /** Skips {@code bytes}, or to the end. */
-    @Override
     default void skip(long bytes) {
         byte[] skipped = new byte[(int) Math.min(bytes, 64 * 1024)];
         long left = bytes;
