@@ -45,7 +45,8 @@ final class DeploymentScene implements Scene {
     }
 
     private record WeakListener(WeakReference<ClusterListener> listener) implements DeploymentListener {
-        private void dispatch(Consumer<ClusterListener> event) {
+        @Override
+        public void dispatch(Consumer<ClusterListener> event) {
             ClusterListener target = listener.get();
             if (target != null) {
                 event.accept(target);
@@ -55,46 +56,6 @@ final class DeploymentScene implements Scene {
         @Override
         public boolean isExpired() {
             return listener.get() == null;
-        }
-
-        @Override
-        public void onEvent(String node, String event) {
-            dispatch(target -> target.onEvent(node, event));
-        }
-
-        @Override
-        public void onVote(String voter, String candidateId, long epoch) {
-            dispatch(target -> target.onVote(voter, candidateId, epoch));
-        }
-
-        @Override
-        public void onElectionStarted(String node, long epoch, int rank) {
-            dispatch(target -> target.onElectionStarted(node, epoch, rank));
-        }
-
-        @Override
-        public void onElected(String node, long epoch, int votes) {
-            dispatch(target -> target.onElected(node, epoch, votes));
-        }
-
-        @Override
-        public void onLeaderVote(String node, String master, String leaderId, long epoch) {
-            dispatch(target -> target.onLeaderVote(node, master, leaderId, epoch));
-        }
-
-        @Override
-        public void onLeader(String node, String master, long epoch, boolean forced) {
-            dispatch(target -> target.onLeader(node, master, epoch, forced));
-        }
-
-        @Override
-        public void onPromoted(String node, String master, String address, long epoch) {
-            dispatch(target -> target.onPromoted(node, master, address, epoch));
-        }
-
-        @Override
-        public void onMasterSwitched(String node, String master, String address, long epoch) {
-            dispatch(target -> target.onMasterSwitched(node, master, address, epoch));
         }
     }
 }

@@ -292,45 +292,11 @@ final class SeedRun implements Run, DeploymentListener {
     @Override
     public void onEvent(String node, String event) {
         probes.add(event);
-        notifyListeners(listener -> listener.onEvent(node, event));
     }
 
     @Override
-    public void onVote(String voter, String candidateId, long epoch) {
-        notifyListeners(listener -> listener.onVote(voter, candidateId, epoch));
-    }
-
-    @Override
-    public void onElectionStarted(String node, long epoch, int rank) {
-        notifyListeners(listener -> listener.onElectionStarted(node, epoch, rank));
-    }
-
-    @Override
-    public void onElected(String node, long epoch, int votes) {
-        notifyListeners(listener -> listener.onElected(node, epoch, votes));
-    }
-
-    @Override
-    public void onLeaderVote(String node, String master, String leaderId, long epoch) {
-        notifyListeners(listener -> listener.onLeaderVote(node, master, leaderId, epoch));
-    }
-
-    @Override
-    public void onLeader(String node, String master, long epoch, boolean forced) {
-        notifyListeners(listener -> listener.onLeader(node, master, epoch, forced));
-    }
-
-    @Override
-    public void onPromoted(String node, String master, String address, long epoch) {
-        notifyListeners(listener -> listener.onPromoted(node, master, address, epoch));
-    }
-
-    @Override
-    public void onMasterSwitched(String node, String master, String address, long epoch) {
-        notifyListeners(listener -> listener.onMasterSwitched(node, master, address, epoch));
-    }
-
-    private void notifyListeners(Consumer<ClusterListener> event) {
+    public void dispatch(Consumer<ClusterListener> event) {
+        event.accept(this);
         if (!listeners.isEmpty() && violation == null) {
             runGuarded(() -> listeners.forEach(event));
         }

@@ -1,90 +1,109 @@
 package io.clusterjar.internal.launch;
 
+import java.util.ArrayList;
 import java.util.List;
 
-/** Forwards each event to two listeners in order. */
-record CompositeListener(DeploymentListener first, DeploymentListener second) implements DeploymentListener {
-    static DeploymentListener of(DeploymentListener first, DeploymentListener second) {
-        return first == NONE ? second : second == NONE ? first : new CompositeListener(first, second);
+/**
+ * Forwards each event to a deployment's listeners in registration order. Allocates nothing while there are none.
+ * Modified at safepoints only.
+ */
+final class CompositeListener implements DeploymentListener {
+    private volatile DeploymentListener[] listeners = {};
+
+    /** Replaces all listeners. */
+    void set(DeploymentListener listener) {
+        listeners = new DeploymentListener[] {listener};
     }
 
-    /** Returns {@code all} without its expired listeners. */
-    static DeploymentListener withoutExpired(DeploymentListener all) {
-        if (all instanceof CompositeListener composite) {
-            return of(withoutExpired(composite.first), withoutExpired(composite.second));
-        }
-        return all.isExpired() ? NONE : all;
+    /** Adds a listener and removes expired ones. */
+    void add(DeploymentListener listener) {
+        List<DeploymentListener> all = new ArrayList<>(List.of(listeners));
+        all.removeIf(DeploymentListener::isExpired);
+        all.add(listener);
+        listeners = all.toArray(new DeploymentListener[0]);
     }
 
     @Override
     public void onChange(String node) {
-        first.onChange(node);
-        second.onChange(node);
+        for (DeploymentListener listener : listeners) {
+            listener.onChange(node);
+        }
     }
 
     @Override
     public void onEvent(String node, String event) {
-        first.onEvent(node, event);
-        second.onEvent(node, event);
+        for (DeploymentListener listener : listeners) {
+            listener.dispatch(target -> target.onEvent(node, event));
+        }
     }
 
     @Override
     public void onVote(String voter, String candidateId, long epoch) {
-        first.onVote(voter, candidateId, epoch);
-        second.onVote(voter, candidateId, epoch);
+        for (DeploymentListener listener : listeners) {
+            listener.dispatch(target -> target.onVote(voter, candidateId, epoch));
+        }
     }
 
     @Override
     public void onElectionStarted(String node, long epoch, int rank) {
-        first.onElectionStarted(node, epoch, rank);
-        second.onElectionStarted(node, epoch, rank);
+        for (DeploymentListener listener : listeners) {
+            listener.dispatch(target -> target.onElectionStarted(node, epoch, rank));
+        }
     }
 
     @Override
     public void onElected(String node, long epoch, int votes) {
-        first.onElected(node, epoch, votes);
-        second.onElected(node, epoch, votes);
+        for (DeploymentListener listener : listeners) {
+            listener.dispatch(target -> target.onElected(node, epoch, votes));
+        }
     }
 
     @Override
     public void onLeaderVote(String node, String master, String leaderId, long epoch) {
-        first.onLeaderVote(node, master, leaderId, epoch);
-        second.onLeaderVote(node, master, leaderId, epoch);
+        for (DeploymentListener listener : listeners) {
+            listener.dispatch(target -> target.onLeaderVote(node, master, leaderId, epoch));
+        }
     }
 
     @Override
     public void onLeader(String node, String master, long epoch, boolean forced) {
-        first.onLeader(node, master, epoch, forced);
-        second.onLeader(node, master, epoch, forced);
+        for (DeploymentListener listener : listeners) {
+            listener.dispatch(target -> target.onLeader(node, master, epoch, forced));
+        }
     }
 
     @Override
     public void onPromoted(String node, String master, String address, long epoch) {
-        first.onPromoted(node, master, address, epoch);
-        second.onPromoted(node, master, address, epoch);
+        for (DeploymentListener listener : listeners) {
+            listener.dispatch(target -> target.onPromoted(node, master, address, epoch));
+        }
     }
 
     @Override
     public void onMasterSwitched(String node, String master, String address, long epoch) {
-        first.onMasterSwitched(node, master, address, epoch);
-        second.onMasterSwitched(node, master, address, epoch);
+        for (DeploymentListener listener : listeners) {
+            listener.dispatch(target -> target.onMasterSwitched(node, master, address, epoch));
+        }
     }
 
     @Override
     public void onSentinelEvent(String node, String event, String message) {
-        first.onSentinelEvent(node, event, message);
-        second.onSentinelEvent(node, event, message);
+        for (DeploymentListener listener : listeners) {
+            listener.onSentinelEvent(node, event, message);
+        }
     }
 
     @Override
     public void onScript(String node, List<String> args) {
-        first.onScript(node, args);
-        second.onScript(node, args);
+        for (DeploymentListener listener : listeners) {
+            listener.onScript(node, args);
+        }
     }
 
     @Override
     public void onFailure(String node, Throwable failure) {
-        first.onFailure(node, failure);
-        second.onFailure(node, failure);
+        for (DeploymentListener listener : listeners) {
+            listener.onFailure(node, failure);
+        }
     }
 }

@@ -11,7 +11,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Forwards the events of a node or sentinel to the timeline and the listener, and its log lines to the logger. */
@@ -25,16 +24,16 @@ final class EventTrace implements InstanceTrace {
 
     private final TimelineRecorder recorder;
     private final TimelineLane node;
-    private final Supplier<DeploymentListener> listener;
+    private final DeploymentListener listener;
 
-    EventTrace(TimelineRecorder recorder, TimelineLane node, Supplier<DeploymentListener> listener) {
+    EventTrace(TimelineRecorder recorder, TimelineLane node, DeploymentListener listener) {
         this.recorder = recorder;
         this.node = node;
         this.listener = listener;
     }
 
     private void notifyEvent(String event) {
-        listener.get().onEvent(node.name(), event);
+        listener.onEvent(node.name(), event);
     }
 
     private TimelineLane laneOf(KnownNode other) {
@@ -108,14 +107,14 @@ final class EventTrace implements InstanceTrace {
     @Override
     public void onElectionStarted(long epoch, int rank, long offset) {
         notifyEvent("election-started");
-        listener.get().onElectionStarted(node.name(), epoch, rank);
+        listener.onElectionStarted(node.name(), epoch, rank);
         recorder.record(EventKind.ELECTION_ASKED, node, null, epoch, rank, offset);
     }
 
     @Override
     public void onElected(long epoch, int votes) {
         notifyEvent("elected");
-        listener.get().onElected(node.name(), epoch, votes);
+        listener.onElected(node.name(), epoch, votes);
         recorder.record(EventKind.ELECTED, node, null, epoch, votes, 0);
     }
 
@@ -128,7 +127,7 @@ final class EventTrace implements InstanceTrace {
     @Override
     public void onVoteGranted(String candidate, long epoch) {
         notifyEvent("vote-granted");
-        listener.get().onVote(node.name(), candidate, epoch);
+        listener.onVote(node.name(), candidate, epoch);
         recorder.record(EventKind.VOTE_GRANTED, node, recorder.laneOfId(candidate), epoch, 0, 0);
     }
 
@@ -154,7 +153,7 @@ final class EventTrace implements InstanceTrace {
 
     @Override
     public void onSaved() {
-        listener.get().onChange(node.name());
+        listener.onChange(node.name());
     }
 
     // ---- sentinels
@@ -162,8 +161,8 @@ final class EventTrace implements InstanceTrace {
     @Override
     public void onSentinelEvent(String type, String message) {
         notifyEvent(type);
-        listener.get().onSentinelEvent(node.name(), type, message);
-        listener.get().onChange(node.name());
+        listener.onSentinelEvent(node.name(), type, message);
+        listener.onChange(node.name());
         recorder.record(EventKind.SENTINEL, node, null, type + " " + message);
     }
 
@@ -175,26 +174,26 @@ final class EventTrace implements InstanceTrace {
 
     @Override
     public void onScript(List<String> args) {
-        listener.get().onScript(node.name(), args);
+        listener.onScript(node.name(), args);
     }
 
     @Override
     public void onLeaderVote(String master, String leader, long epoch) {
-        listener.get().onLeaderVote(node.name(), master, leader, epoch);
+        listener.onLeaderVote(node.name(), master, leader, epoch);
     }
 
     @Override
     public void onLeader(String master, long epoch, boolean forced) {
-        listener.get().onLeader(node.name(), master, epoch, forced);
+        listener.onLeader(node.name(), master, epoch, forced);
     }
 
     @Override
     public void onPromoted(String master, String address, long epoch) {
-        listener.get().onPromoted(node.name(), master, address, epoch);
+        listener.onPromoted(node.name(), master, address, epoch);
     }
 
     @Override
     public void onMasterSwitched(String master, String address, long epoch) {
-        listener.get().onMasterSwitched(node.name(), master, address, epoch);
+        listener.onMasterSwitched(node.name(), master, address, epoch);
     }
 }

@@ -39,7 +39,7 @@ public final class NodeLifecycle {
     /** Null unless the deployment has a persistent directory. */
     private @Nullable DeploymentFiles files;
 
-    private volatile DeploymentListener listener = DeploymentListener.NONE;
+    private final CompositeListener listener = new CompositeListener();
 
     NodeLifecycle(Launcher launcher, NodeRuntime runtime, TimelineRecorder recorder, DeploymentLayout layout) {
         this.launcher = launcher;
@@ -57,12 +57,12 @@ public final class NodeLifecycle {
 
     /** Replaces all listeners. */
     public void setListener(DeploymentListener newListener) {
-        runtime.atSafepoint(() -> listener = newListener);
+        runtime.atSafepoint(() -> listener.set(newListener));
     }
 
     /** Adds a listener and removes expired ones. */
     public void addListener(DeploymentListener another) {
-        runtime.atSafepoint(() -> listener = CompositeListener.of(CompositeListener.withoutExpired(listener), another));
+        runtime.atSafepoint(() -> listener.add(another));
     }
 
     void recordEvent(ManagedNode managedNode, EventKind event, String text) {
@@ -86,7 +86,7 @@ public final class NodeLifecycle {
             NodePorts ports = new NodePorts(
                     host.clock(), host.timers(), host.random(), host.net(), managedNode.disk(), host.memory());
             TimelineLane lane = lane(managedNode);
-            EventTrace trace = new EventTrace(recorder, lane, () -> listener);
+            EventTrace trace = new EventTrace(recorder, lane, listener);
             NodeProcess process = new NodeProcess(launcher, managedNode, host);
             managedNode.disk().attach(process);
             ServerInstance instance =
