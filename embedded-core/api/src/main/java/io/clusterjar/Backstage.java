@@ -1,5 +1,8 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.node.NodeInspector;

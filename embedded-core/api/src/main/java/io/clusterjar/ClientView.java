@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.VirtualTimeRuntime;

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;

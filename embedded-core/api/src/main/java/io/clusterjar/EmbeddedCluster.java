@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.port.net.Address;

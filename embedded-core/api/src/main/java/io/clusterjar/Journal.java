@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.intercept.JournalBuffer;
 import io.clusterjar.engine.intercept.JournalRecord;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.launch.Launcher;

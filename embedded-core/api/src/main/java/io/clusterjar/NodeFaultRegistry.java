@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.Launcher;
 import java.util.ArrayList;
 import java.util.List;

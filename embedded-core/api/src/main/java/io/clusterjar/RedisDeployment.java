@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.Address;

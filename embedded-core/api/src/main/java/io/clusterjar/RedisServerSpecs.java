@@ -1,5 +1,7 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.Bytes;

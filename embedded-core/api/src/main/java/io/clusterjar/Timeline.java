@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.BuildDirectory;
 import io.clusterjar.internal.timeline.AsciiTimeline;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.HtmlTimeline;

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.client.JavaReplyEncoder;
 import io.clusterjar.engine.intercept.RequestAction;
 import io.clusterjar.engine.intercept.RequestFilter;

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.BuildDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;

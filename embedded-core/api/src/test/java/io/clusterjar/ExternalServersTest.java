@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.SystemSettings;
 import static io.clusterjar.RequestPattern.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;

@@ -1,4 +1,4 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
 import java.util.Arrays;
 import java.util.List;
@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a setting from a system property, or else from an environment variable, which all build tools forward. */
-final class SystemSettings {
+public final class SystemSettings {
     private SystemSettings() {}
 
     /**
      * Returns the value, or null. A blank value counts as unset, because build tools forward undefined properties as
      * blank.
      */
-    static @Nullable String find(String property) {
+    public static @Nullable String find(String property) {
         String value = blankToNull(System.getProperty(property));
         return value != null ? value : find(property, System.getenv());
     }
@@ -24,12 +24,12 @@ final class SystemSettings {
     }
 
     /** Looks up the variable for a property: {@code CLUSTERJAR_REDIS_SERVER} for {@code clusterjar.redis-server}. */
-    static @Nullable String find(String property, Map<String, String> environment) {
+    public static @Nullable String find(String property, Map<String, String> environment) {
         return blankToNull(environment.get(property.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_")));
     }
 
     /** Parses the value as an enum constant, ignoring case. */
-    static <E extends Enum<E>> E findEnum(String property, E defaultValue) {
+    public static <E extends Enum<E>> E findEnum(String property, E defaultValue) {
         String value = find(property);
         if (value == null) {
             return defaultValue;

@@ -1,4 +1,4 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
 import java.io.File;
 import java.net.URISyntaxException;
@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * {@code build/classes/java/test} (Gradle), {@code out/test/module} (IntelliJ) or {@code bin/test} (Eclipse). The Maven
  * and Gradle directories may have been renamed or moved.
  */
-final class BuildDirectory {
+public final class BuildDirectory {
     /** Number of path elements to inspect, from the class directory upwards. */
     private static final int MAX_LEVELS = 3;
 
     private BuildDirectory() {}
 
     /** Returns the build directory that contains a class, if it can be determined. */
-    static Optional<Path> of(Class<?> type) {
+    public static Optional<Path> of(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         if (source == null || source.getLocation() == null) {
             return Optional.empty();
@@ -35,7 +35,7 @@ final class BuildDirectory {
     }
 
     /** Returns the first build directory on the class path. Build tools put test classes first. */
-    static Optional<Path> ofClassPath() {
+    public static Optional<Path> ofClassPath() {
         return Stream.of(System.getProperty("java.class.path", "").split(Pattern.quote(File.pathSeparator)))
                 .flatMap(entry -> parsePath(entry).stream())
                 .filter(Files::isDirectory)
@@ -51,7 +51,7 @@ final class BuildDirectory {
         }
     }
 
-    static Optional<Path> findAbove(Path classes) {
+    public static Optional<Path> findAbove(Path classes) {
         Path current = classes;
         for (int level = 0; level < MAX_LEVELS && current != null && current.getParent() != null; level++) {
             Path parent = current.getParent();

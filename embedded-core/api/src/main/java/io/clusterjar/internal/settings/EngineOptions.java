@@ -1,5 +1,7 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
+import io.clusterjar.ExternalData;
+import io.clusterjar.NodeEngine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param addresses the addresses of external servers, or empty if unset
  * @param data the permitted changes to external servers, or null if unset
  */
-record EngineOptions(
+public record EngineOptions(
         @Nullable NodeEngine engine,
         List<String> addresses,
         @Nullable ExternalData data) {
-    static final EngineOptions DEFAULT = new EngineOptions(null, List.of(), null);
+    public static final EngineOptions DEFAULT = new EngineOptions(null, List.of(), null);
 
-    EngineOptions withEngine(NodeEngine newEngine) {
+    public EngineOptions withEngine(NodeEngine newEngine) {
         return new EngineOptions(newEngine, addresses, data);
     }
 
     /** Returns the configured engine, or else the current value of the system property. */
-    NodeEngine resolve() {
+    public NodeEngine resolve() {
         return engine != null ? engine : SystemSettings.findEnum(NodeEngine.PROPERTY, NodeEngine.EMBEDDED);
     }
 }

@@ -1,5 +1,8 @@
-package io.clusterjar;
+package io.clusterjar.internal;
 
+import io.clusterjar.EngineLimitException;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.runtime.RuntimeClosedException;
@@ -7,17 +10,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Calls internal code and translates its exceptions to public types. */
-final class InternalCalls {
+public final class InternalCalls {
     private InternalCalls() {}
 
-    static void run(Runnable action) {
+    public static void run(Runnable action) {
         call(() -> {
             action.run();
             return null;
         });
     }
 
-    static <T extends @Nullable Object> T call(Supplier<T> action) {
+    public static <T extends @Nullable Object> T call(Supplier<T> action) {
         try {
             return action.get();
         } catch (IllegalStateException e) {
@@ -26,7 +29,7 @@ final class InternalCalls {
     }
 
     /** Translates an internal exception. Frequent calls use this directly to avoid allocating a lambda. */
-    static ClusterjarException translate(IllegalStateException failure) {
+    public static ClusterjarException translate(IllegalStateException failure) {
         if (failure instanceof ClusterjarException translated) {
             return translated;
         }
@@ -40,7 +43,7 @@ final class InternalCalls {
     }
 
     /** Runs an action while all nodes are suspended. */
-    static void atSafepoint(Launcher launcher, Runnable action) {
+    public static void atSafepoint(Launcher launcher, Runnable action) {
         run(() -> launcher.atSafepoint(action));
     }
 }
