@@ -1,24 +1,20 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.TimelineReports;
 import io.clusterjar.internal.settings.EngineOptions;
-import io.clusterjar.internal.settings.SystemSettings;
-import io.clusterjar.engine.client.JavaReplyDecoder;
-import io.clusterjar.engine.client.RequestArgs;
-import io.clusterjar.engine.node.NodeInspector;
-import io.clusterjar.runtime.ViewPorts;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Access to internals for the simulation, the checkers and the framework integrations. It can change in any version and
- * is not intended for application tests.
+ * Access to internals, formerly used by the simulation, the checkers and the framework integrations.
  *
  * @since 0.1.0
+ * @deprecated This class was never intended for application tests. Use the methods of {@link RedisDeployment},
+ *     {@link ClusterNode} and {@link Timeline}.
  */
+@Deprecated(since = "0.1.0")
 public final class Backstage {
     private Backstage() {}
 
@@ -36,7 +32,7 @@ public final class Backstage {
     /**
      * Returns the internal state of a node.
      *
-     * @param type the internal {@code Member} class
+     * @param type the internal {@code ManagedNode} class
      */
     public static <T> T of(ClusterNode node, Class<T> type) {
         Objects.requireNonNull(node, "node");
@@ -44,49 +40,17 @@ public final class Backstage {
         return type.cast(node.managedNode());
     }
 
-    /**
-     * Runs a command like {@link ClusterNode#execute}, but under its original name, even if {@code rename-command} has
-     * renamed or disabled it. Integrations and checkers use this for their own commands.
-     *
-     * @throws RedisErrorException if the node replies with an error
-     * @throws IllegalStateException if the node is not running
-     * @since 0.1.0
-     */
-    public static @Nullable Object administer(ClusterNode node, String... words) {
-        Objects.requireNonNull(node, "node");
-        RequestArgs.check("words", words);
-        RedisDeployment deployment = node.deployment();
-        deployment.checkOpen();
-        byte[] reply =
-                InternalCalls.call(() -> deployment.launcher().lifecycle().administer(node.managedNode(), words));
-        return JavaReplyDecoder.decode(reply, RedisErrorException::new);
-    }
-
-    /**
-     * Returns true if the node is running and no lasting network cut separates it from a client.
-     *
-     * @param view the view of the client, or null for a client that uses the node's own address
-     * @since 0.1.0
-     */
-    public static boolean isReachable(ServerNode node, @Nullable ClientView view) {
-        Objects.requireNonNull(node, "node");
-        RedisDeployment deployment = node.deployment();
-        String client = view == null ? ViewPorts.DEFAULT_ENDPOINT : deployment.endpointName(view);
-        return node.isRunning() && !deployment.network().separates(client, node.name());
-    }
-
     /** Returns true if the node is down and no active crash fault stopped it. */
     public static boolean endedByItself(ServerNode node) {
         Objects.requireNonNull(node, "node");
-        return node.state() == NodeState.DOWN
-                && node.deployment().nodeFaults().find(NodeFault.Kind.CRASH, node) == null;
+        return Internals.isDownWithoutFault(node);
     }
 
     /** Returns true if the request fault crashed the node and the node has not been restarted since. */
     public static boolean hasKilled(RequestFault fault, ClusterNode node) {
         Objects.requireNonNull(fault, "fault");
         Objects.requireNonNull(node, "node");
-        return fault instanceof DefaultRequestFault planned && planned.rule().hasKilled(node.managedNode());
+        return Internals.hasKilled(fault, node);
     }
 
     /**
@@ -94,31 +58,27 @@ public final class Backstage {
      */
     public static long faultsBegun(RedisDeployment deployment) {
         Objects.requireNonNull(deployment, "deployment");
-        return deployment.launcher().recorder().faultCount();
+        return Internals.networkFaultCount(deployment);
     }
 
     /** Returns true if a running cluster node knows the node with the given ID. */
     public static boolean knows(ClusterNode node, String id) {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(node, "node");
-        return node.deployment()
-                .query(() -> node.managedNode().redisNode().inspector().knowsNode(id));
+        return Internals.knows(node, id);
     }
 
     /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
     public static boolean mayLeave(ClusterNode master, int slot) {
         Objects.requireNonNull(master, "master");
-        NodeInspector inspector = master.managedNode().redisNode().inspector();
-        return master.managedNode().owns(slot)
-                && inspector.countKeysInSlot(slot) > 0
-                && !inspector.openSlots().get(slot);
+        return Internals.canMigrate(master, slot);
     }
 
     /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
     public static byte[][] migration(ClusterNode target, List<byte[]> keys) {
         Objects.requireNonNull(keys, "keys");
         Objects.requireNonNull(target, "target");
-        return SlotMover.migrateCommand(target, keys);
+        return Internals.migrateCommand(target, keys);
     }
 
     /** Returns the value that a configuration parameter has whenever the node starts. */
@@ -134,7 +94,7 @@ public final class Backstage {
      */
     public static Optional<String> setting(String property) {
         Objects.requireNonNull(property, "property");
-        return Optional.ofNullable(SystemSettings.find(property));
+        return Internals.setting(property);
     }
 
     /** Returns true if the default engine is {@link NodeEngine#EXTERNAL}. */
@@ -144,7 +104,7 @@ public final class Backstage {
 
     /** Returns false if the system property {@value Timeline#DIRECTORY_PROPERTY} disables failure reports. */
     public static boolean wantsReports() {
-        return Timeline.configuredDirectory().isPresent();
+        return TimelineReports.isEnabled();
     }
 
     /**
@@ -160,18 +120,12 @@ public final class Backstage {
         Objects.requireNonNull(file, "file");
         Objects.requireNonNull(folder, "folder");
         Objects.requireNonNull(timeline, "timeline");
-        Path base = Timeline.configuredDirectory()
-                .orElseGet(Timeline::reportDirectory)
-                .resolve(Timeline.fileName(folder))
-                .resolve(Timeline.fileName(file));
-        String page = timeline.writeTo(base).toAbsolutePath().toString();
-        return List.of(page, page.replaceFirst("\\.html$", ".jsonl"));
+        return TimelineReports.write(timeline, folder, file);
     }
 
     /** Returns the running master of a slot, or empty if there is none. */
     public static Optional<ClusterNode> findMasterOfSlot(RedisDeployment deployment, int slot) {
         Objects.requireNonNull(deployment, "deployment");
-        ClusterNode owner = deployment.query(() -> deployment.masterOfSlotOrNull(slot));
-        return Optional.ofNullable(owner);
+        return Internals.findMasterOfSlot(deployment, slot);
     }
 }

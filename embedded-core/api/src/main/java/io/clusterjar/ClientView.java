@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.client.InProcessStream;
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.runtime.ViewPorts;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,9 +1,10 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -103,7 +104,7 @@ final class ClusterOperator {
                 InternalCalls.atSafepoint(
                         launcher, () -> LinkVerifier.verifyReplica(orphan.managedNode(), newMaster.managedNode()));
             }
-            var unused = Backstage.administer(orphan, "CLUSTER", "REPLICATE", newMaster.id());
+            var unused = Internals.administer(orphan, "CLUSTER", "REPLICATE", newMaster.id());
         }
         InternalCalls.atSafepoint(launcher, () -> {
             launcher.remove(node.managedNode());

@@ -1,6 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.settings.EngineOptions;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.time.SeededRandom;
@@ -12,6 +11,7 @@ import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.StandaloneLayout;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
+import io.clusterjar.internal.settings.EngineOptions;
 import io.clusterjar.runtime.DiskFactory;
 import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.RealTimeRuntime;

@@ -1,8 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.intercept.JournalBuffer;
 import io.clusterjar.engine.intercept.JournalRecord;
+import io.clusterjar.internal.InternalCalls;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.internal.timeline.EventKind;

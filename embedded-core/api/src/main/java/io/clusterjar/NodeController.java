@@ -1,8 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.Launcher;
 import java.time.Duration;
 

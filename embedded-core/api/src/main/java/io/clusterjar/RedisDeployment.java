@@ -1,9 +1,9 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;

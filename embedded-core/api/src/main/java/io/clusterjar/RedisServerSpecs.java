@@ -1,7 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.settings.EngineOptions;
-import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
@@ -10,6 +8,8 @@ import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ExternalServers;
 import io.clusterjar.internal.process.ProcessServers;
+import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.runtime.DiskFactory;
 import java.io.File;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.CleanupSteps;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeLifecycle;
@@ -25,7 +25,6 @@ final class SlotMover implements AutoCloseable {
      * The timeout that redis-cli uses, in cluster time. Data from a {@code MIGRATE} that timed out can still arrive and
      * overwrite the data of a later one.
      */
-    private static final long MIGRATE_TIMEOUT_MS = 60_000;
 
     /** Longer than the MIGRATE timeout, unless the node's clock is slow. */
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(70);
@@ -167,32 +166,12 @@ final class SlotMover implements AutoCloseable {
             requireRunningMaster(target);
             cluster.await().atMost(REPLY_TIMEOUT).node(target).isClusterOk(); // it may have just recovered
             RespValue reply = InternalCalls.call(
-                    () -> links.call(source.managedNode(), REPLY_TIMEOUT, migrateCommand(target, batch)));
+                    () -> links.call(source.managedNode(), REPLY_TIMEOUT, Internals.migrateCommand(target, batch)));
             if (reply instanceof RespValue.ErrorReply error) {
                 throw new ClusterjarException(
                         source.name() + " cannot migrate keys to " + target.name() + ": " + error.text());
             }
             keys += batch.size();
-        }
-    }
-
-    static byte[][] migrateCommand(ClusterNode target, List<byte[]> keys) {
-        List<byte[]> args = new ArrayList<>(keys.size() + 12);
-        add(args, "MIGRATE", target.host(), Integer.toString(target.port()), "", "0");
-        add(args, Long.toString(MIGRATE_TIMEOUT_MS), "REPLACE");
-        String password = Backstage.firstParameter(target, "masterauth");
-        String user = Backstage.firstParameter(target, "masteruser");
-        if (!password.isEmpty()) {
-            add(args, user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH2", user, password});
-        }
-        add(args, "KEYS");
-        args.addAll(keys);
-        return args.toArray(byte[][]::new);
-    }
-
-    private static void add(List<byte[]> args, String... texts) {
-        for (String text : texts) {
-            args.add(Bytes.utf8(text));
         }
     }
 
@@ -248,7 +227,7 @@ final class SlotMover implements AutoCloseable {
         String[] args = Stream.concat(Stream.of("CLUSTER", "SETSLOT", Integer.toString(slot)), Stream.of(options))
                 .toArray(String[]::new);
         try {
-            var unused = Backstage.administer(node, args);
+            var unused = Internals.administer(node, args);
         } catch (RedisErrorException e) {
             throw new ClusterjarException(
                     node.name() + " rejected SETSLOT " + slot + " " + options[0] + ": " + e.getMessage(), e);

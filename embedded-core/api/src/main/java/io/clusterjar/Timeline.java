@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * The event history of a deployment: node starts and crashes, roles, epochs, slot ownership, failure detection,
@@ -43,8 +42,6 @@ public final class Timeline {
 
     /** The value of {@link #DIRECTORY_PROPERTY} that disables timeline files. */
     public static final String NOWHERE = "none";
-
-    private static final int MAX_FILE_NAME_CHARS = 120;
 
     private final TimelineRecorder recorder;
 
@@ -249,21 +246,6 @@ public final class Timeline {
     public static Path reportDirectory(Class<?> test) {
         Objects.requireNonNull(test, "test");
         return BuildDirectory.of(test).map(build -> build.resolve("clusterjar")).orElseGet(Timeline::reportDirectory);
-    }
-
-    /** Returns the directory selected by the system property, or empty if timeline files are disabled. */
-    static Optional<Path> configuredDirectory() {
-        String directory = System.getProperty(DIRECTORY_PROPERTY, "").strip();
-        if (directory.equals(NOWHERE)) {
-            return Optional.empty();
-        }
-        return Optional.of(directory.isEmpty() ? reportDirectory() : Path.of(directory));
-    }
-
-    /** Converts a name to a portable file name. */
-    static String fileName(String name) {
-        String safe = name.replaceAll("[^\\p{Alnum}_$.-]", "_");
-        return safe.length() <= MAX_FILE_NAME_CHARS ? safe : safe.substring(safe.length() - MAX_FILE_NAME_CHARS);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.engine.client.JavaReplyEncoder;
 import io.clusterjar.engine.intercept.RequestAction;
 import io.clusterjar.engine.intercept.RequestFilter;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.RequestRuleRegistry.InstalledRule;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;

@@ -1,11 +1,11 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.settings.SystemSettings;
 import static io.clusterjar.RequestPattern.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static io.clusterjar.RequestPattern.writes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.intercept.JournalBuffer;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.testing.Allocated;
 import java.time.Duration;
@@ -330,8 +330,7 @@ class JournalTest {
                 client.incr("key " + i % 7);
                 stepped.clock().advance(Duration.ofMillis(100));
             }
-            return VirtualTimeRuntime.of(Backstage.of(stepped, Launcher.class).runtime())
-                    .traceHash();
+            return VirtualTimeRuntime.of(Internals.launcher(stepped).runtime()).traceHash();
         }
     }
 }

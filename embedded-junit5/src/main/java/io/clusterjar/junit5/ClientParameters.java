@@ -1,9 +1,9 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClientView;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.integration.MasterSuccessor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -113,7 +113,7 @@ final class ClientParameters {
         RedisDeployment deployment = request.deployment();
         ClientView view = request.view().orElse(null);
         return () -> deployment.nodes().stream()
-                .filter(node -> !Backstage.isReachable(node, view))
+                .filter(node -> !Internals.isReachable(node, view))
                 .map(node -> view == null ? node.port() : view.portOf(node))
                 .collect(Collectors.toSet());
     }

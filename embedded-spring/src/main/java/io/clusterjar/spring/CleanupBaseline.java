@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.Internals;
 import java.util.List;
 
 /** A bean that records the state of a deployment after its last cleanup. */
@@ -16,7 +16,7 @@ final class CleanupBaseline {
      */
     private record Snapshot(List<String> events, long faults) {
         static Snapshot of(RedisDeployment deployment) {
-            return new Snapshot(deployment.recentEvents(), Backstage.faultsBegun(deployment));
+            return new Snapshot(deployment.recentEvents(), Internals.networkFaultCount(deployment));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.Internals;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -19,7 +19,7 @@ record ClientCredentials(@Nullable String user, String password) {
         String user = ConnectionProperties.property(environment, "username");
         return user.isEmpty()
                         || user.equals(DEFAULT_USER)
-                        || Backstage.administer(deployment.node(0), "ACL", "GETUSER", user) == null
+                        || Internals.administer(deployment.node(0), "ACL", "GETUSER", user) == null
                 ? new ClientCredentials(null, deployment.password())
                 : new ClientCredentials(user, ConnectionProperties.property(environment, "password"));
     }

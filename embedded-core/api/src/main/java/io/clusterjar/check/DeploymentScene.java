@@ -1,9 +1,8 @@
 package io.clusterjar.check;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.DeploymentListener;
-import io.clusterjar.internal.launch.Launcher;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,9 +38,7 @@ final class DeploymentScene implements Scene {
     /** Holds the listener weakly, because tests that share a deployment do not unregister their listeners. */
     @Override
     public void listen(ClusterListener listener) {
-        Backstage.of(deployment, Launcher.class)
-                .lifecycle()
-                .addListener(new WeakListener(new WeakReference<>(listener)));
+        Internals.launcher(deployment).lifecycle().addListener(new WeakListener(new WeakReference<>(listener)));
     }
 
     private record WeakListener(WeakReference<ClusterListener> listener) implements DeploymentListener {

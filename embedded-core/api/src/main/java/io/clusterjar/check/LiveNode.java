@@ -1,9 +1,9 @@
 package io.clusterjar.check;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ record LiveNode(String name, RedisNode node, boolean isRunning) {
     static List<LiveNode> of(Scene scene) {
         List<LiveNode> liveNodes = new ArrayList<>();
         for (ClusterNode clusterNode : scene.deployment().nodes()) {
-            ManagedNode managedNode = Backstage.of(clusterNode, ManagedNode.class);
+            ManagedNode managedNode = Internals.managedNode(clusterNode);
             if (managedNode.state() != ManagedNode.State.DOWN) {
                 liveNodes.add(new LiveNode(managedNode.name(), managedNode.redisNode(), isActive(managedNode)));
             }
@@ -27,7 +27,7 @@ record LiveNode(String name, RedisNode node, boolean isRunning) {
     /** Looks up one node without touching the others, so that it is safe on that node's event loop. */
     static @Nullable LiveNode findByName(Scene scene, String name) {
         for (ClusterNode clusterNode : scene.deployment().nodes()) {
-            ManagedNode managedNode = Backstage.of(clusterNode, ManagedNode.class);
+            ManagedNode managedNode = Internals.managedNode(clusterNode);
             if (managedNode.name().equals(name) && managedNode.state() != ManagedNode.State.DOWN) {
                 return new LiveNode(name, managedNode.redisNode(), isActive(managedNode));
             }

@@ -1,6 +1,5 @@
 package io.clusterjar.check;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
@@ -8,6 +7,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     public void onSample() {
         long nowNs = scene.nowMs() * NANOS_PER_MS;
         for (ClusterNode clusterNode : scene.deployment().nodes()) {
-            ManagedNode managedNode = Backstage.of(clusterNode, ManagedNode.class);
+            ManagedNode managedNode = Internals.managedNode(clusterNode);
             pauses.onClock(managedNode.name(), managedNode.clock().aheadNs(), nowNs);
         }
     }
@@ -107,7 +107,7 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     private @Nullable String nameOfMaster(RedisNode replica) {
         NodeStatus status = replica.status();
         for (ClusterNode clusterNode : scene.deployment().nodes()) {
-            ManagedNode managedNode = Backstage.of(clusterNode, ManagedNode.class);
+            ManagedNode managedNode = Internals.managedNode(clusterNode);
             if (status.masterAddress().filter(managedNode.address()::equals).isPresent()) {
                 return managedNode.name();
             }
@@ -171,9 +171,9 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
         try {
             Object reply =
                     switch (kind) {
-                        case MEMBERS -> Backstage.administer(owner, "SMEMBERS", key);
-                        case ELEMENTS -> Backstage.administer(owner, "LRANGE", key, "0", "-1");
-                        default -> Backstage.administer(owner, "GET", key);
+                        case MEMBERS -> Internals.administer(owner, "SMEMBERS", key);
+                        case ELEMENTS -> Internals.administer(owner, "LRANGE", key, "0", "-1");
+                        default -> Internals.administer(owner, "GET", key);
                     };
             if (kind == Kind.READ) {
                 pending.ok((String) reply);

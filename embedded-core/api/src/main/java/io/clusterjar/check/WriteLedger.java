@@ -1,10 +1,9 @@
 package io.clusterjar.check;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.Internals;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -113,7 +112,7 @@ public final class WriteLedger {
 
     /** Returns a receipt from the master that has the write, or empty if that master has already failed. */
     private Optional<Receipt> receipt(Kind kind, String key, String argument) {
-        return Backstage.of(scene.deployment(), Launcher.class).query(() -> {
+        return Internals.launcher(scene.deployment()).query(() -> {
             losses.onChange();
             for (ClusterNode node : scene.deployment().nodes()) {
                 if (node.isRunning() && node.isMaster() && containsWrite(node, kind, key, argument)) {
@@ -127,9 +126,9 @@ public final class WriteLedger {
     private static boolean containsWrite(ClusterNode node, Kind kind, String key, String argument) {
         try {
             return switch (kind) {
-                case ADD -> Long.valueOf(1).equals(Backstage.administer(node, "SISMEMBER", key, argument));
-                case APPEND -> Backstage.administer(node, "LPOS", key, argument) != null;
-                default -> argument.equals(Backstage.administer(node, "GET", key));
+                case ADD -> Long.valueOf(1).equals(Internals.administer(node, "SISMEMBER", key, argument));
+                case APPEND -> Internals.administer(node, "LPOS", key, argument) != null;
+                default -> argument.equals(Internals.administer(node, "GET", key));
             };
         } catch (RedisErrorException e) {
             return false; // the node does not serve the key, or the key has another type

@@ -1,11 +1,7 @@
 package io.clusterjar.internal;
 
-import io.clusterjar.EngineLimitException;
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.process.ExternalServerException;
-import io.clusterjar.runtime.RuntimeClosedException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,16 +26,14 @@ public final class InternalCalls {
 
     /** Translates an internal exception. Frequent calls use this directly to avoid allocating a lambda. */
     public static ClusterjarException translate(IllegalStateException failure) {
-        if (failure instanceof ClusterjarException translated) {
-            return translated;
-        }
-        if (failure instanceof ExternalServerException notAllowed) {
-            return EngineLimitException.of(notAllowed);
-        }
-        String message = String.valueOf(failure.getMessage());
-        return failure instanceof RuntimeClosedException
-                ? new DeploymentClosedException(message)
-                : new ClusterjarException(message, failure);
+        return failure instanceof ClusterjarException translated
+                ? translated
+                : Internals.access().translate(failure);
+    }
+
+    /** Creates the public exception for a deployment in the wrong state. */
+    public static ClusterjarException failure(String message, @Nullable Throwable cause) {
+        return Internals.access().failure(message, cause);
     }
 
     /** Runs an action while all nodes are suspended. */

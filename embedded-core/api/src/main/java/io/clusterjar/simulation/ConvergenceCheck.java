@@ -1,12 +1,11 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.Internals;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -76,6 +75,6 @@ final class ConvergenceCheck {
     }
 
     private static String digest(ClusterNode node) {
-        return Backstage.of(node, ManagedNode.class).digest();
+        return Internals.managedNode(node).digest();
     }
 }

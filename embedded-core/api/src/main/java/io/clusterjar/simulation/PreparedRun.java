@@ -1,8 +1,7 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.simulation.plan.FaultPlan;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,7 @@ public final class PreparedRun implements AutoCloseable {
         plan.check(settings.topology());
         RedisDeployment deployment = settings.spec.startStepped(seed);
         try {
-            Backstage.of(deployment, Launcher.class).keepReplayable();
+            Internals.launcher(deployment).keepReplayable();
             return new PreparedRun(new SeedRun(settings, seed, plan, expected, deployment));
         } catch (RuntimeException | Error e) {
             deployment.close();

@@ -1,6 +1,5 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.check.ClusterListener;
@@ -10,6 +9,7 @@ import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.timeline.EventKind;
@@ -80,7 +80,7 @@ final class SeedRun implements Run, DeploymentListener {
         this.plan = plan;
         this.expected = expected;
         this.deployment = deployment;
-        Launcher launcher = Backstage.of(deployment, Launcher.class);
+        Launcher launcher = Internals.launcher(deployment);
         this.runtime = VirtualTimeRuntime.of(launcher.runtime());
         this.random = new SeededRandom(seed).fork("run");
         this.startNs = runtime.time().nowNs();
@@ -169,7 +169,7 @@ final class SeedRun implements Run, DeploymentListener {
         if (faultPhaseOver) {
             return;
         }
-        Backstage.of(deployment, Launcher.class).recorder().record(EventKind.DEPLOYMENT, null, null, "plan: " + step);
+        Internals.launcher(deployment).recorder().record(EventKind.DEPLOYMENT, null, null, "plan: " + step);
         Fault fault = step.fault().inject(deployment);
         if (fault.isActive()) { // inactive if the selector matched nothing
             reached("fault-" + step.fault().verb());

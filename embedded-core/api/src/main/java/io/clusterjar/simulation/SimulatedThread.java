@@ -1,9 +1,8 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.runtime.simthread.SimThreads;
@@ -71,8 +70,7 @@ public final class SimulatedThread {
     }
 
     private static SimThreads scheduler(RedisDeployment deployment) {
-        return VirtualTimeRuntime.of(Backstage.of(deployment, Launcher.class).runtime())
-                .threads();
+        return VirtualTimeRuntime.of(Internals.launcher(deployment).runtime()).threads();
     }
 
     /** Returns the thread's name. */

@@ -1,8 +1,8 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.Timeline;
 import io.clusterjar.engine.util.TextHash;
+import io.clusterjar.internal.TimelineReports;
 import java.io.UncheckedIOException;
 import java.util.List;
 
@@ -49,13 +49,13 @@ final class TimelineFiles {
      * @return lines for the failure message; empty if timeline files are disabled
      */
     String write(SeedResult failure, List<Throwable> errors) {
-        if (!Backstage.wantsReports()) {
+        if (!TimelineReports.isEnabled()) {
             return "";
         }
         try {
             StringBuilder out = new StringBuilder();
             List<String> files =
-                    Backstage.writeReport(timelineOf(settings, failure, out), callSite.type(), fileName(failure));
+                    TimelineReports.write(timelineOf(settings, failure, out), callSite.type(), fileName(failure));
             files.forEach(file -> out.append("timeline: ").append(file).append('\n'));
             return out.toString();
         } catch (UncheckedIOException e) {

@@ -1,10 +1,9 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.simulation.client.SimulatedClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +83,7 @@ public final class WritesBesideNodes implements Workload {
 
         private boolean owns(ClusterNode node, int slot) {
             return run.deployment() instanceof EmbeddedCluster
-                    ? Backstage.of(node, ManagedNode.class).owns(slot)
+                    ? Internals.managedNode(node).owns(slot)
                     : node.isMaster();
         }
 

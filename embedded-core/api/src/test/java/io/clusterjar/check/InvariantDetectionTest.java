@@ -3,13 +3,12 @@ package io.clusterjar.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Cut;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.Internals;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -150,8 +149,8 @@ class InvariantDetectionTest {
                 .map(invariant -> invariant.begin(scene))
                 .toList();
         watches.forEach(Invariant.Watch::onChange);
-        WeakReference<Object> incarnation = new WeakReference<>(
-                Backstage.of(cluster.node(0), ManagedNode.class).redisNode());
+        WeakReference<Object> incarnation =
+                new WeakReference<>(Internals.managedNode(cluster.node(0)).redisNode());
 
         cluster.node(0).restart();
         cluster.clock().advance(Duration.ofMinutes(1));

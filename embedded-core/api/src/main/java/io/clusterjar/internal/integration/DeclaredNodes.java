@@ -1,8 +1,8 @@
 package io.clusterjar.internal.integration;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.internal.settings.EngineOptions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ public record DeclaredNodes(
     }
 
     boolean areExternal() {
-        return engine == null ? Backstage.isExternalByDefault() : engine == NodeEngine.EXTERNAL;
+        return (engine == null ? EngineOptions.DEFAULT.resolve() : engine) == NodeEngine.EXTERNAL;
     }
 
     void applyTo(DeploymentBuilder<?> builder) {

@@ -1,10 +1,10 @@
 package io.clusterjar.internal.integration;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.ServerNode;
+import io.clusterjar.internal.Internals;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class MasterSuccessor {
     /** Returns the port of the current master if {@code port} is that of an unreachable one, else {@code port}. */
     public int resolve(int port) {
         for (ClusterNode node : members) {
-            if (portOf(node) == port && !Backstage.isReachable(node, view)) {
+            if (portOf(node) == port && !Internals.isReachable(node, view)) {
                 return deployment.atOneMoment(() -> node.isMaster() && isMasterUp() ? masterPort() : port);
             }
         }
@@ -47,7 +47,7 @@ public final class MasterSuccessor {
 
     /** Returns true if the newest configuration of the sentinels names a master that the client can reach. */
     public boolean isMasterUp() {
-        return deployment.atOneMoment(() -> hasSentinel() && Backstage.isReachable(namedMaster(), view));
+        return deployment.atOneMoment(() -> hasSentinel() && Internals.isReachable(namedMaster(), view));
     }
 
     private int masterPort() {

@@ -1,6 +1,5 @@
 package io.clusterjar.simulation.client;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
@@ -8,6 +7,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.SlotRange;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.Internals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +48,7 @@ final class ClientTopology {
     /** Updates the master's address from the sentinels, if any. Keeps the last address while the master is down. */
     private void refreshFromSentinels() {
         if (deployment instanceof EmbeddedSentinel) {
-            Backstage.findMasterOfSlot(deployment, 0).ifPresent(master -> nodes.set(0, addressOf(master)));
+            Internals.findMasterOfSlot(deployment, 0).ifPresent(master -> nodes.set(0, addressOf(master)));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.clusterjar.simulation.client;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
@@ -16,7 +15,7 @@ import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.RequestClassifier;
@@ -92,9 +91,8 @@ public final class SimulatedClient {
     SimulatedClient(RedisDeployment deployment, String name) {
         this.deployment = deployment;
         this.view = deployment.clientView(name);
-        this.process = VirtualTimeRuntime.of(
-                        Backstage.of(deployment, Launcher.class).runtime())
-                .client(name);
+        this.process =
+                VirtualTimeRuntime.of(Internals.launcher(deployment).runtime()).client(name);
         this.writer = new HistoryWriter(this);
         this.topology = new ClientTopology(deployment);
     }
@@ -242,7 +240,7 @@ public final class SimulatedClient {
     /** Looks up a request in the nodes' command table. Returns null if no node has been available yet. */
     private @Nullable RequestClassifier classify(byte[]... args) {
         if (classifier == null) {
-            classifier = Backstage.of(deployment, Launcher.class).nodes().stream()
+            classifier = Internals.launcher(deployment).nodes().stream()
                     .filter(node ->
                             node.kind() != NodeDefinition.Kind.SENTINEL && node.state() != ManagedNode.State.DOWN)
                     .findFirst()

@@ -1,6 +1,5 @@
 package io.clusterjar.simulation.plan;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.BusMessageType;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
@@ -14,6 +13,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.Internals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -463,7 +463,7 @@ public sealed interface FaultSpec
                         };
                 return FaultCombinators.healedBy(fault.description(), () -> {
                     fault.close();
-                    if (Backstage.endedByItself(node)) {
+                    if (Internals.isDownWithoutFault(node)) {
                         FaultCombinators.restart(node);
                     }
                 });

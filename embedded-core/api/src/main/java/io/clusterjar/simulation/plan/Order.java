@@ -1,11 +1,11 @@
 package io.clusterjar.simulation.plan;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.Internals;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -114,7 +114,11 @@ public sealed interface Order extends FaultSpec {
             return !FaultCombinators.isUp(node)
                     || node.isRunning()
                             && RetryingRepair.tryCommand(
-                                    node, "CONFIG", "SET", name, Backstage.firstParameter(node, name));
+                                    node,
+                                    "CONFIG",
+                                    "SET",
+                                    name,
+                                    Internals.managedNode(node).initialParameter(name));
         }
 
         @Override
@@ -147,7 +151,7 @@ public sealed interface Order extends FaultSpec {
             for (int i = 0; i < Slots.COUNT && target.isPresent(); i++) {
                 int slot = (from + i) % Slots.COUNT;
                 for (ClusterNode owner : deployment.masters()) {
-                    if (owner != target.get() && Backstage.mayLeave(owner, slot)) {
+                    if (owner != target.get() && Internals.canMigrate(owner, slot)) {
                         return FaultCombinators.combine(
                                 this, List.of(new SlotMigrationFault(deployment, slot, owner, target.get())));
                     }

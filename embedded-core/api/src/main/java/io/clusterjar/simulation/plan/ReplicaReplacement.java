@@ -1,9 +1,9 @@
 package io.clusterjar.simulation.plan;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.Internals;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -39,7 +39,7 @@ final class ReplicaReplacement {
         for (ClusterNode other : deployment.nodes()) {
             if (!other.isRunning()) {
                 forgotten = false;
-            } else if (Backstage.knows(other, lostId)) {
+            } else if (Internals.knows(other, lostId)) {
                 forgotten &= RetryingRepair.tryCommand(other, "CLUSTER", "FORGET", lostId);
             }
         }
@@ -55,7 +55,7 @@ final class ReplicaReplacement {
         }
         if (node.isMaster()) {
             masterWithFewestReplicas().ifPresent(master -> {
-                if (Backstage.knows(node, master.id())) {
+                if (Internals.knows(node, master.id())) {
                     RetryingRepair.tryCommand(node, "CLUSTER", "REPLICATE", master.id());
                 } else {
                     RetryingRepair.tryCommand(node, "CLUSTER", "MEET", master.host(), Integer.toString(master.port()));

@@ -1,6 +1,5 @@
 package io.clusterjar.simulation.plan;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.Moment;
@@ -11,6 +10,7 @@ import io.clusterjar.RequestPattern;
 import io.clusterjar.When;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.Internals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -146,7 +146,7 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
         RequestFault fault = what.plan(deployment.when(pattern.on(bound.toArray(ClusterNode[]::new))));
         return FaultCombinators.healedBy(fault.description(), () -> {
             fault.close();
-            bound.stream().filter(node -> Backstage.hasKilled(fault, node)).forEach(FaultCombinators::restart);
+            bound.stream().filter(node -> Internals.hasKilled(fault, node)).forEach(FaultCombinators::restart);
         });
     }
 

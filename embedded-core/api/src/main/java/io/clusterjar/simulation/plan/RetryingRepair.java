@@ -1,11 +1,10 @@
 package io.clusterjar.simulation.plan;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.disk.FaultyDisk;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -30,7 +29,7 @@ final class RetryingRepair implements Fault {
     /** Sends an administrative command to a running node, and returns true if it succeeded. */
     static boolean tryCommand(ClusterNode node, String... args) {
         try {
-            var unused = Backstage.administer(node, args);
+            var unused = Internals.administer(node, args);
             return true;
         } catch (RedisErrorException e) {
             node.deployment()
@@ -44,7 +43,7 @@ final class RetryingRepair implements Fault {
 
     @Override
     public void close() {
-        Backstage.of(deployment, Launcher.class).ifOpen(() -> {
+        Internals.launcher(deployment).ifOpen(() -> {
             if (!started) {
                 started = true;
                 attempt();
@@ -55,7 +54,7 @@ final class RetryingRepair implements Fault {
     private void attempt() {
         done = attempt.getAsBoolean();
         if (!done) {
-            Backstage.of(deployment, Launcher.class).after(PERIOD, this::attempt);
+            Internals.launcher(deployment).after(PERIOD, this::attempt);
         }
     }
 

@@ -1,13 +1,11 @@
 package io.clusterjar.simulation.plan;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.InProcessConnections;
-import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.launch.ManagedNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +46,7 @@ final class SlotMigrationFault implements Fault {
     /** Marks the slot as importing and migrating. */
     SlotMigrationFault(RedisDeployment deployment, int slot, ClusterNode owner, ClusterNode target) {
         this.deployment = deployment;
-        this.links = InProcessConnections.administrative(Backstage.of(deployment, Launcher.class));
+        this.links = InProcessConnections.administrative(Internals.launcher(deployment));
         this.slot = slot;
         this.target = target;
         this.keysToKeep = inspector(owner).countKeysInSlot(slot) / 2;
@@ -59,11 +57,11 @@ final class SlotMigrationFault implements Fault {
     }
 
     private void scheduleStep() {
-        Backstage.of(deployment, Launcher.class).after(PERIOD, this::step);
+        Internals.launcher(deployment).after(PERIOD, this::step);
     }
 
     private void step() {
-        Optional<ClusterNode> owner = Backstage.findMasterOfSlot(deployment, slot);
+        Optional<ClusterNode> owner = Internals.findMasterOfSlot(deployment, slot);
         if (owner.isPresent() && !isBusy()) {
             if (closing) {
                 tryFinish(owner.get());
@@ -107,7 +105,7 @@ final class SlotMigrationFault implements Fault {
 
     /** Returns true if the last MIGRATE has not completed. */
     private boolean isBusy() {
-        if (pendingSource.isPresent() && links.isAnswered(Backstage.of(pendingSource.get(), ManagedNode.class))) {
+        if (pendingSource.isPresent() && links.isAnswered(Internals.managedNode(pendingSource.get()))) {
             pendingSource = Optional.empty();
         }
         return pendingSource.isPresent();
@@ -164,7 +162,7 @@ final class SlotMigrationFault implements Fault {
     }
 
     private boolean reportsOwner(ClusterNode node, ClusterNode owner) {
-        return Backstage.of(node, ManagedNode.class).seesAsOwner(slot, Backstage.of(owner, ManagedNode.class));
+        return Internals.managedNode(node).seesAsOwner(slot, Internals.managedNode(owner));
     }
 
     private boolean isOpen(ClusterNode node) {
@@ -172,7 +170,7 @@ final class SlotMigrationFault implements Fault {
     }
 
     private static NodeInspector inspector(ClusterNode node) {
-        return Backstage.of(node, ManagedNode.class).redisNode().inspector();
+        return Internals.managedNode(node).redisNode().inspector();
     }
 
     private boolean setSlot(ClusterNode node, String subcommand, String... id) {
@@ -192,12 +190,12 @@ final class SlotMigrationFault implements Fault {
         boolean stray = !from.owns(slot);
         for (byte[] key : keys) {
             if (stray && inspector(to).hasKey(key)) {
-                links.send(Backstage.of(from, ManagedNode.class), ASKING);
-                links.send(Backstage.of(from, ManagedNode.class), DEL, key);
+                links.send(Internals.managedNode(from), ASKING);
+                links.send(Internals.managedNode(from), DEL, key);
                 return;
             }
         }
-        if (!links.send(Backstage.of(from, ManagedNode.class), Backstage.migration(to, keys))) {
+        if (!links.send(Internals.managedNode(from), Internals.migrateCommand(to, keys))) {
             pendingSource = Optional.of(from);
         }
     }

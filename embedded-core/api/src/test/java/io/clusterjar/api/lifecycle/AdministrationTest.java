@@ -3,13 +3,13 @@ package io.clusterjar.api.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.LocalClient;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -228,7 +228,7 @@ class AdministrationTest {
                 .startStepped(1))) {
             ClusterNode source = cluster.masterOf("a");
             assertThatThrownBy(() -> source.execute("DBSIZE")).hasMessageContaining("unknown command");
-            assertThat(Backstage.administer(source, "DBSIZE")).isEqualTo((long) KEYS);
+            assertThat(Internals.administer(source, "DBSIZE")).isEqualTo((long) KEYS);
             try (Resharding held = cluster.reshard("a").to(cluster.masterOf("b"), ReshardStep.HALF_MOVED);
                     LocalClient client = cluster.client()) {
                 assertThat(held.keysMoved()).isEqualTo(KEYS / 2);

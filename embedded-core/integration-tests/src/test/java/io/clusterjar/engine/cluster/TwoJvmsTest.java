@@ -2,9 +2,9 @@ package io.clusterjar.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.RespClient;
 import java.io.BufferedReader;
@@ -96,7 +96,7 @@ class TwoJvmsTest {
                     .findFirst()
                     .orElseThrow();
             local.await().until("all know each other", () -> local.nodes().stream()
-                    .allMatch(node -> Backstage.knows(node, master)
+                    .allMatch(node -> Internals.knows(node, master)
                             && node.execute("CLUSTER", "INFO").toString().contains("cluster_known_nodes:6")));
             replica.execute("CLUSTER", "REPLICATE", master);
             call(remotePorts[1], "CLUSTER REPLICATE " + local.node(0).id());

@@ -1,0 +1,173 @@
+package io.clusterjar.internal;
+
+import io.clusterjar.ClientView;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.DeploymentClosedException;
+import io.clusterjar.NodeState;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.RequestFault;
+import io.clusterjar.ServerNode;
+import io.clusterjar.engine.client.JavaReplyDecoder;
+import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.settings.SystemSettings;
+import java.lang.reflect.Constructor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Access to the objects behind API handles, for internal packages and the JUnit and Spring modules. Use
+ * {@link ServerNode#deployment()} to get from a node to its deployment. Thread-safe.
+ */
+public final class Internals {
+    private static final long MIGRATE_TIMEOUT_MS = 60_000;
+
+    private static final Access ACCESS = loadAccess();
+
+    /** The package-private members of API types that internal code needs. Implemented in the API package. */
+    public interface Access {
+        Launcher launcher(RedisDeployment deployment);
+
+        ManagedNode managedNode(ServerNode node);
+
+        void checkOpen(RedisDeployment deployment);
+
+        @Nullable
+        ClusterNode masterOfSlot(RedisDeployment deployment, int slot);
+
+        boolean isSeparated(ServerNode node, @Nullable ClientView view);
+
+        boolean hasCrashFault(ServerNode node);
+
+        boolean hasKilled(RequestFault fault, ClusterNode node);
+
+        ClusterjarException failure(String message, @Nullable Throwable cause);
+
+        RedisErrorException errorReply(String error);
+
+        ClusterjarException translate(IllegalStateException failure);
+    }
+
+    private Internals() {}
+
+    /** Uses reflection because a public accessor would be part of the API, and a registered one mutable state. */
+    private static Access loadAccess() {
+        try {
+            Constructor<?> constructor =
+                    Class.forName("io.clusterjar.InternalAccess").getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return (Access) constructor.newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("Cannot instantiate io.clusterjar.InternalAccess", e);
+        }
+    }
+
+    static Access access() {
+        return ACCESS;
+    }
+
+    public static Launcher launcher(RedisDeployment deployment) {
+        return ACCESS.launcher(deployment);
+    }
+
+    public static ManagedNode managedNode(ServerNode node) {
+        return ACCESS.managedNode(node);
+    }
+
+    /** Throws {@link DeploymentClosedException} if the deployment is closed. */
+    public static void checkOpen(RedisDeployment deployment) {
+        ACCESS.checkOpen(deployment);
+    }
+
+    /**
+     * Runs a command like {@link ClusterNode#execute}, but under its original name, even if {@code rename-command} has
+     * renamed or disabled it.
+     *
+     * @throws RedisErrorException if the node replies with an error
+     * @throws IllegalStateException if the node is not running
+     */
+    public static @Nullable Object administer(ClusterNode node, String... args) {
+        RequestArgs.check("args", args);
+        checkOpen(node.deployment());
+        byte[] reply =
+                InternalCalls.call(() -> launcher(node.deployment()).lifecycle().administer(managedNode(node), args));
+        return JavaReplyDecoder.decode(reply, ACCESS::errorReply);
+    }
+
+    /**
+     * Returns true if the node is running and no lasting network cut separates it from a client.
+     *
+     * @param view the view of the client, or null for a client that uses the node's own address
+     */
+    public static boolean isReachable(ServerNode node, @Nullable ClientView view) {
+        return !ACCESS.isSeparated(node, view) && node.isRunning();
+    }
+
+    /** Returns true if the node is down and no active crash fault stopped it. */
+    public static boolean isDownWithoutFault(ServerNode node) {
+        return node.state() == NodeState.DOWN && !ACCESS.hasCrashFault(node);
+    }
+
+    /** Returns true if the request fault crashed the node and the node has not been restarted since. */
+    public static boolean hasKilled(RequestFault fault, ClusterNode node) {
+        return ACCESS.hasKilled(fault, node);
+    }
+
+    /** Returns the number of network faults injected since the start. A reset does not clear it. */
+    public static long networkFaultCount(RedisDeployment deployment) {
+        return launcher(deployment).recorder().faultCount();
+    }
+
+    /** Returns true if a running cluster node knows the node with the given ID. */
+    public static boolean knows(ClusterNode node, String id) {
+        return node.deployment()
+                .atOneMoment(() -> managedNode(node).redisNode().inspector().knowsNode(id));
+    }
+
+    /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
+    public static boolean canMigrate(ClusterNode master, int slot) {
+        NodeInspector inspector = managedNode(master).redisNode().inspector();
+        return managedNode(master).owns(slot)
+                && inspector.countKeysInSlot(slot) > 0
+                && !inspector.openSlots().get(slot);
+    }
+
+    /** Returns the running master of a slot, or empty if there is none. */
+    public static Optional<ClusterNode> findMasterOfSlot(RedisDeployment deployment, int slot) {
+        ClusterNode owner = deployment.atOneMoment(() -> ACCESS.masterOfSlot(deployment, slot));
+        return Optional.ofNullable(owner);
+    }
+
+    /** Returns the value of a system property, or else of its environment variable. */
+    public static Optional<String> setting(String property) {
+        return Optional.ofNullable(SystemSettings.find(property));
+    }
+
+    /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
+    public static byte[][] migrateCommand(ClusterNode target, List<byte[]> keys) {
+        List<byte[]> args = new ArrayList<>(keys.size() + 12);
+        add(args, "MIGRATE", target.host(), Integer.toString(target.port()), "", "0");
+        add(args, Long.toString(MIGRATE_TIMEOUT_MS), "REPLACE");
+        String password = managedNode(target).initialParameter("masterauth");
+        String user = managedNode(target).initialParameter("masteruser");
+        if (!password.isEmpty()) {
+            add(args, user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH2", user, password});
+        }
+        add(args, "KEYS");
+        args.addAll(keys);
+        return args.toArray(byte[][]::new);
+    }
+
+    private static void add(List<byte[]> args, String... texts) {
+        for (String text : texts) {
+            args.add(Bytes.utf8(text));
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.clusterjar.internal;
+
+import io.clusterjar.Timeline;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes the timelines of failed tests to the report directory. */
+public final class TimelineReports {
+    private static final int MAX_FILE_NAME_CHARS = 120;
+
+    private TimelineReports() {}
+
+    /** Returns false if the system property {@value Timeline#DIRECTORY_PROPERTY} disables failure reports. */
+    public static boolean isEnabled() {
+        return configuredDirectory().isPresent();
+    }
+
+    /**
+     * Writes the timeline of a failed test to the directory in the system property
+     * {@value Timeline#DIRECTORY_PROPERTY}, or else to {@link Timeline#reportDirectory}.
+     *
+     * @param folder the subdirectory, usually the name of the test class
+     * @param file the file name without extension; invalid characters are replaced
+     * @return the paths of the HTML and JSON Lines files
+     * @throws java.io.UncheckedIOException if the files cannot be written
+     */
+    public static List<String> write(Timeline timeline, String folder, String file) {
+        Path base = configuredDirectory()
+                .orElseGet(Timeline::reportDirectory)
+                .resolve(fileName(folder))
+                .resolve(fileName(file));
+        String page = timeline.writeTo(base).toAbsolutePath().toString();
+        return List.of(page, page.replaceFirst("\\.html$", ".jsonl"));
+    }
+
+    /** Returns the directory selected by the system property, or empty if timeline files are disabled. */
+    private static Optional<Path> configuredDirectory() {
+        String directory = System.getProperty(Timeline.DIRECTORY_PROPERTY, "").strip();
+        if (directory.equals(Timeline.NOWHERE)) {
+            return Optional.empty();
+        }
+        return Optional.of(directory.isEmpty() ? Timeline.reportDirectory() : Path.of(directory));
+    }
+
+    /** Converts a name to a portable file name. */
+    private static String fileName(String name) {
+        String safe = name.replaceAll("[^\\p{Alnum}_$.-]", "_");
+        return safe.length() <= MAX_FILE_NAME_CHARS ? safe : safe.substring(safe.length() - MAX_FILE_NAME_CHARS);
+    }
+}
