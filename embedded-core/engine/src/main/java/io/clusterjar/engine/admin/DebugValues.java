@@ -10,12 +10,8 @@ import io.clusterjar.engine.persistence.rdb.DumpPayload;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.DatasetDigest;
-import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
-import io.clusterjar.engine.store.SetValue;
-import io.clusterjar.engine.store.SortedSetValue;
 import io.clusterjar.engine.store.StringValue;
-import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import java.util.Arrays;
 import java.util.List;
@@ -115,12 +111,7 @@ final class DebugValues {
     }
 
     private static CallOutcome htStatsKey(EngineCall call, boolean full) {
-        Value value = entry(call).value();
-        int[] chains = value instanceof SetValue set
-                ? set.chainLengths()
-                : value instanceof HashValue hash
-                        ? hash.chainLengths()
-                        : value instanceof SortedSetValue sorted ? sorted.chainLengths() : null;
+        int[] chains = entry(call).value().chainLengths();
         if (chains == null) {
             throw new CommandError("ERR The value stored at the specified key is not represented using an hash table");
         }

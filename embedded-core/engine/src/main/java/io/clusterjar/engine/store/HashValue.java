@@ -1,6 +1,7 @@
 package io.clusterjar.engine.store;
 
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.protocol.RespWriter;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A hash. A small one is a {@link Listpack} of fields and values in insertion order, and a large one is a table. As in
  * Redis, a table never becomes a listpack again.
  *
- * <p>Commands check the encoding limits and call {@link #toTable()}.
+ * <p>All access to fields goes through this class. Commands check the encoding limits and call {@link #toTable()}.
  */
 public final class HashValue extends Value {
     private static final int OBJECT_BYTES = 24;
@@ -41,6 +42,10 @@ public final class HashValue extends Value {
         return pack;
     }
 
+    public boolean isTable() {
+        return pack == null;
+    }
+
     public int size() {
         return pack != null ? pack.count() / 2 : tableOrFail().size();
     }
@@ -56,36 +61,78 @@ public final class HashValue extends Value {
                 : tableOrFail().find(buffer, offset, length) != BucketTable.NONE;
     }
 
-    /**
-     * Returns the position of a field's value in {@link #listpack()}, or {@link Listpack#NONE}. Listpack encoding only.
-     */
-    public int valueAt(byte[] buffer, int offset, int length) {
-        Listpack list = pack;
-        if (list == null) {
-            throw new IllegalStateException("not a listpack");
-        }
-        int field = fieldAt(list, buffer, offset, length);
-        return field == Listpack.NONE ? Listpack.NONE : list.next(field);
-    }
-
-    /** Returns a view of a field's value, or null. Table encoding only. */
-    public @Nullable Slice slice(byte[] buffer, int offset, int length) {
-        return tableOrFail().get(buffer, offset, length);
-    }
-
     /** Returns the value of a field, or null. */
     public byte @Nullable [] get(byte[] buffer, int offset, int length) {
         if (pack != null) {
-            int at = valueAt(buffer, offset, length);
+            int at = valueAt(pack, buffer, offset, length);
             return at == Listpack.NONE ? null : pack.get(at);
         }
-        Slice value = slice(buffer, offset, length);
+        Slice value = tableOrFail().get(buffer, offset, length);
         return value == null ? null : value.toBytes();
     }
 
     /** Returns the value of a field, or null. */
     public byte @Nullable [] get(byte[] field) {
         return get(field, 0, field.length);
+    }
+
+    /** Returns the length of a field's value, or 0 if the field does not exist. */
+    public int valueLength(byte[] buffer, int offset, int length) {
+        if (pack != null) {
+            byte[] value = get(buffer, offset, length);
+            return value == null ? 0 : value.length;
+        }
+        Slice value = tableOrFail().get(buffer, offset, length);
+        return value == null ? 0 : value.length();
+    }
+
+    /** Writes a field's value as a bulk string, without copying it first. Returns false if the field does not exist. */
+    public boolean writeValue(RespWriter out, byte[] buffer, int offset, int length) {
+        Listpack list = pack;
+        if (list == null) {
+            Slice value = tableOrFail().get(buffer, offset, length);
+            if (value != null) {
+                out.bulk(value.buffer(), value.offset(), value.length());
+            }
+            return value != null;
+        }
+        int at = valueAt(list, buffer, offset, length);
+        if (at != Listpack.NONE) {
+            write(out, list, at);
+        }
+        return at != Listpack.NONE;
+    }
+
+    /** Writes all field names, all values, or both in turn, as bulk strings without copying them first. */
+    public void writeAll(RespWriter out, boolean names, boolean values) {
+        Listpack list = pack;
+        if (list == null) {
+            forEachSliceWhile((name, value) -> {
+                if (names) {
+                    out.bulk(name.buffer(), name.offset(), name.length());
+                }
+                if (values) {
+                    out.bulk(value.buffer(), value.offset(), value.length());
+                }
+                return true;
+            });
+            return;
+        }
+        boolean isName = true;
+        for (int at = list.first(); at != Listpack.NONE; at = list.next(at)) {
+            if (isName ? names : values) {
+                write(out, list, at);
+            }
+            isName = !isName;
+        }
+    }
+
+    private static void write(RespWriter out, Listpack list, int at) {
+        if (list.isInteger(at)) {
+            out.bulkInteger(list.integer(at));
+        } else {
+            out.bulk(list.array(), list.stringOffset(at), list.stringLength(at));
+        }
     }
 
     /** Sets a field to a copy of the value. Returns true if the field is new. */
@@ -127,6 +174,11 @@ public final class HashValue extends Value {
 
     private static int fieldAt(Listpack list, byte[] buffer, int offset, int length) {
         return list.find(list.first(), buffer, offset, length, 1);
+    }
+
+    private static int valueAt(Listpack list, byte[] buffer, int offset, int length) {
+        int field = fieldAt(list, buffer, offset, length);
+        return field == Listpack.NONE ? Listpack.NONE : list.next(field);
     }
 
     /** Visits every field, and returns false if the visitor stopped early. The visitor must not modify the hash. */
@@ -191,7 +243,7 @@ public final class HashValue extends Value {
         return 0;
     }
 
-    /** Returns a histogram of fields per bucket, or null for a listpack. */
+    @Override
     public int @Nullable [] chainLengths() {
         return table == null ? null : table.chainLengths();
     }
@@ -237,6 +289,11 @@ public final class HashValue extends Value {
     @Nullable
     Slice packed() {
         return pack == null ? null : new Slice(pack.array(), pack.offset(), pack.lengthBytes());
+    }
+
+    @Override
+    int packedKind() {
+        return EntryKind.HASH;
     }
 
     @Override

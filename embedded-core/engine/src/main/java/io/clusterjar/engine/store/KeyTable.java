@@ -1,5 +1,10 @@
 package io.clusterjar.engine.store;
 
+import static io.clusterjar.engine.store.EntryKind.INTEGER;
+import static io.clusterjar.engine.store.EntryKind.OBJECT;
+import static io.clusterjar.engine.store.EntryKind.OFF_HEAP;
+import static io.clusterjar.engine.store.EntryKind.TEXT;
+
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -12,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   prefix:  see {@link SlotKeyTable}
- *   value:   an integer, 8 bytes; a string, listpack or intset ({@link InlineBytes});
- *            the 4-byte ID of an object ({@link ValueRegistry}); or an off-heap handle, 8 bytes
+ *   value:   see {@link EntryKind}
  *   tail:    see {@link ExpiringKeyTable}
  * </pre>
  *
@@ -25,17 +29,6 @@ class KeyTable extends ExpiringKeyTable {
     /** Maximum size of an inline collection, which is copied on every change. */
     private static final int MAX_PACKED_BYTES = 1024;
 
-    private static final int INTEGER = 1;
-    private static final int TEXT = 2;
-    private static final int OBJECT = 3;
-    private static final int HASH = 4;
-    private static final int SORTED_SET = 5;
-    private static final int SET = 6;
-    private static final int INTEGER_SET = 7;
-    /** The value is off-heap. The entry holds an 8-byte handle with the type in its highest bits. */
-    private static final int OFF_HEAP = 0;
-
-    private static final int KIND_MASK = 7;
     private static final int TYPE_SHIFT = 60;
     private static final ValueType[] TYPES = ValueType.values();
     /** Flag bits of a wrapping two-bit counter: the last {@link KeyspaceSnapshot} that no longer needs the entry. */
@@ -75,7 +68,7 @@ class KeyTable extends ExpiringKeyTable {
         int position = entry.position;
         byte[] page = page(position);
         int at = valueOffset(position);
-        return switch (flags(position) & KIND_MASK) {
+        return switch (kind(position)) {
             case INTEGER -> entry.string().wrap(Bytes.longLe(page, at));
             case TEXT -> entry.string().wrap(InlineBytes.dataOffset(page, at), InlineBytes.length(page, at));
             case OBJECT -> {
@@ -89,15 +82,7 @@ class KeyTable extends ExpiringKeyTable {
 
     /** Returns a view of an inline collection. */
     final Value packedValue(int position) {
-        byte[] page = page(position);
-        int begin = packedOffset(position);
-        return switch (flags(position) & KIND_MASK) {
-            case INTEGER_SET -> new SetValue(Intset.view(page, begin));
-            case SET -> new SetValue(Listpack.view(page, begin));
-            case HASH -> new HashValue(Listpack.view(page, begin));
-            case SORTED_SET -> new SortedSetValue(Listpack.view(page, begin));
-            default -> throw new IllegalStateException("a key without a value");
-        };
+        return EntryKind.view(kind(position), page(position), packedOffset(position));
     }
 
     /** Loads the value of an entry that {@link #isOffHeap}. */
@@ -106,13 +91,10 @@ class KeyTable extends ExpiringKeyTable {
     }
 
     ValueType type(int position) {
-        return switch (flags(position) & KIND_MASK) {
-            case INTEGER, TEXT -> ValueType.STRING;
+        return switch (kind(position)) {
             case OBJECT -> objects.get(objectId(position)).type();
-            case INTEGER_SET, SET -> ValueType.SET;
-            case HASH -> ValueType.HASH;
-            case SORTED_SET -> ValueType.ZSET;
-            default -> TYPES[(int) (Bytes.longLe(page(position), valueOffset(position)) >>> TYPE_SHIFT)];
+            case OFF_HEAP -> TYPES[(int) (Bytes.longLe(page(position), valueOffset(position)) >>> TYPE_SHIFT)];
+            default -> EntryKind.type(kind(position));
         };
     }
 
@@ -194,7 +176,7 @@ class KeyTable extends ExpiringKeyTable {
     }
 
     private void storeInteger(KeyEntry entry, long integer) {
-        if ((flags(entry.position) & KIND_MASK) != INTEGER) {
+        if (kind(entry.position) != INTEGER) {
             resize(entry, Long.BYTES);
         }
         write(entry.position, integer);
@@ -247,9 +229,13 @@ class KeyTable extends ExpiringKeyTable {
         onObjectChanged(id);
         objects.remove(id);
         write(position, packed.buffer(), packed.offset(), packed.length());
-        kind(position, packedKind(value));
+        kind(position, value.packedKind());
         footprint.replace(0, inlineRedisBytes(position));
         onInlined(position);
+    }
+
+    private int kind(int position) {
+        return flags(position) & EntryKind.MASK;
     }
 
     /** Sets the kind of an entry's value and preserves its snapshot mark. */
@@ -262,14 +248,6 @@ class KeyTable extends ExpiringKeyTable {
 
     /** Called after an object was moved into its entry. */
     void onInlined(int position) {}
-
-    private static int packedKind(Value value) {
-        return value instanceof HashValue
-                ? HASH
-                : value instanceof SortedSetValue
-                        ? SORTED_SET
-                        : ((SetValue) value).intset() != null ? INTEGER_SET : SET;
-    }
 
     private void write(int position, long integer) {
         kind(position, INTEGER);
@@ -299,7 +277,7 @@ class KeyTable extends ExpiringKeyTable {
     }
 
     final boolean isObject(int position) {
-        return (flags(position) & KIND_MASK) == OBJECT;
+        return kind(position) == OBJECT;
     }
 
     final int objectId(int position) {
@@ -307,7 +285,7 @@ class KeyTable extends ExpiringKeyTable {
     }
 
     final boolean isOffHeap(int position) {
-        return (flags(position) & KIND_MASK) == OFF_HEAP;
+        return kind(position) == OFF_HEAP;
     }
 
     final long handle(int position) {
@@ -340,7 +318,7 @@ class KeyTable extends ExpiringKeyTable {
 
     /** Returns the length of an inline string or collection, and 0 for any other value. */
     final int packedBytes(int position) {
-        int kind = flags(position) & KIND_MASK;
+        int kind = kind(position);
         return kind == INTEGER || kind == OBJECT || kind == OFF_HEAP
                 ? 0
                 : InlineBytes.length(page(position), valueOffset(position));
@@ -352,7 +330,7 @@ class KeyTable extends ExpiringKeyTable {
 
     @Override
     int valueBytes(int position) {
-        int kind = flags(position) & KIND_MASK;
+        int kind = kind(position);
         return kind == INTEGER || kind == OFF_HEAP
                 ? Long.BYTES
                 : kind == OBJECT
@@ -421,7 +399,7 @@ class KeyTable extends ExpiringKeyTable {
 
     /** Returns the Redis size of a value that is stored in its entry, and 0 for objects and off-heap values. */
     private long inlineRedisBytes(int position) {
-        return switch (flags(position) & KIND_MASK) {
+        return switch (kind(position)) {
             case OBJECT, OFF_HEAP -> 0;
             case INTEGER -> integerRedisBytes(Bytes.longLe(page(position), valueOffset(position)));
             case TEXT -> RedisSizes.string(InlineBytes.length(page(position), valueOffset(position)));
@@ -526,7 +504,7 @@ class KeyTable extends ExpiringKeyTable {
     }
 
     private void mark(int position) {
-        setFlags(position, flags(position) & KIND_MASK | epoch);
+        setFlags(position, kind(position) | epoch);
     }
 
     private void emit(int position, KeyspaceSnapshot to, @Nullable Database database) {

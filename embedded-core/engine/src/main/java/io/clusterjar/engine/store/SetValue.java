@@ -97,6 +97,11 @@ public final class SetValue extends Value {
     }
 
     @Override
+    int packedKind() {
+        return integers != null ? EntryKind.INTEGER_SET : EntryKind.SET;
+    }
+
+    @Override
     public SetValue copy() {
         if (integers != null) {
             return new SetValue(integers.copy());
@@ -124,7 +129,7 @@ public final class SetValue extends Value {
         return table != null;
     }
 
-    /** Returns a histogram of members per bucket, or null unless the set is a table. */
+    @Override
     public int @Nullable [] chainLengths() {
         return table == null ? null : table.chainLengths();
     }
@@ -255,6 +260,7 @@ public final class SetValue extends Value {
                 || !forEachWhile(member -> Numbers.isLong(member, 0, member.length))) {
             return;
         }
+        makeWritable();
         Intset all = new Intset();
         forEachWhile(member -> all.add(Numbers.parseLong(member, 0, member.length)));
         integers = all;

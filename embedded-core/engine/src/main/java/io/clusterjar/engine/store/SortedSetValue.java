@@ -74,6 +74,11 @@ public final class SortedSetValue extends Value {
     }
 
     @Override
+    int packedKind() {
+        return EntryKind.SORTED_SET;
+    }
+
+    @Override
     public SortedSetValue copy() {
         if (pack != null) {
             return new SortedSetValue(pack.copy());
@@ -96,7 +101,11 @@ public final class SortedSetValue extends Value {
         return pack;
     }
 
-    /** Returns a histogram of members per bucket, or null for a listpack. */
+    public boolean isTable() {
+        return pack == null;
+    }
+
+    @Override
     public int @Nullable [] chainLengths() {
         return table == null ? null : table.chainLengths();
     }
@@ -311,6 +320,7 @@ public final class SortedSetValue extends Value {
             return fits[0];
         });
         if (fits[0]) {
+            makeWritable();
             pack = target;
             table = null;
         }

@@ -58,6 +58,16 @@ public abstract sealed class Value permits StringValue, ListValue, SetValue, Has
         return null;
     }
 
+    /** Returns the {@link EntryKind} that stores the bytes of {@link #packed()}. */
+    int packedKind() {
+        throw new IllegalStateException("a " + type().label() + " cannot be stored inline");
+    }
+
+    /** Returns a histogram of elements per bucket, or null unless the value is a hash table. */
+    public int @Nullable [] chainLengths() {
+        return null;
+    }
+
     /** Returns an independent copy in the same encoding. */
     public abstract Value copy();
 }

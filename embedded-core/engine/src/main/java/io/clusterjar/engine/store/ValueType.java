@@ -1,6 +1,6 @@
 package io.clusterjar.engine.store;
 
-/** The Redis data types. */
+/** The Redis data types. Checkpoints contain the ordinals, in four bits, so a new type must be added at the end. */
 public enum ValueType {
     STRING("string"),
     LIST("list"),

@@ -2,6 +2,7 @@ package io.clusterjar.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,6 +32,27 @@ class HashValueTest {
                 assertThat(hash.size()).isEqualTo(expected.size());
             }
             assertThat(map(hash)).as("tableAt=%d", tableAt).containsExactlyInAnyOrderEntriesOf(expected);
+        }
+    }
+
+    @Test
+    void shouldWriteSameRepliesInBothEncodings() {
+        for (boolean table : new boolean[] {false, true}) {
+            HashValue hash = new HashValue();
+            byte[] field = Bytes.latin1("f");
+            hash.set(field, Bytes.latin1("-12"));
+            if (table) {
+                hash.toTable();
+            }
+            RespWriter out = new RespWriter();
+            assertThat(hash.writeValue(out, field, 0, 0)).isFalse();
+            assertThat(hash.writeValue(out, field, 0, 1)).isTrue();
+            hash.writeAll(out, true, false);
+            hash.writeAll(out, true, true);
+            assertThat(Bytes.text(new Slice(out.buffer(), 0, out.length()).toBytes()))
+                    .isEqualTo("$3\r\n-12\r\n$1\r\nf\r\n$1\r\nf\r\n$3\r\n-12\r\n");
+            assertThat(hash.valueLength(field, 0, 1)).isEqualTo(3);
+            assertThat(hash.valueLength(field, 0, 0)).isZero();
         }
     }
 

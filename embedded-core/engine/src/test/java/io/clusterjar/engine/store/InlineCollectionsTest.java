@@ -116,4 +116,35 @@ class InlineCollectionsTest {
         assertThat(value("new", HashValue.class, new HashValue()).get(bytes("field")))
                 .isEqualTo(bytes("value"));
     }
+
+    @Test
+    void shouldKeepIntsetEncodingWhenInlineSetIsConverted() {
+        Listpack members = new Listpack();
+        members.append(7);
+        db.put(bytes("set"), new SetValue(members), false);
+        db.inlineValues();
+
+        value("set", SetValue.class, new SetValue()).toIntset(EncodingLimits.DEFAULT);
+        db.inlineValues();
+
+        SetValue stored = value("set", SetValue.class, new SetValue());
+        assertThat(stored.encoding()).isEqualTo("intset");
+        assertThat(stored.contains(bytes("7"), 0, 1)).isTrue();
+    }
+
+    @Test
+    void shouldKeepAllKindBitsWhenEntryIsMarkedForSnapshots() {
+        KeyEntry entry = db.put(bytes("key"), StringValue.of(1), false);
+        KeyTable keys = db.keys();
+        assertThat(keys.flags(entry.position)).isEqualTo(EntryKind.INTEGER);
+        keys.setFlags(entry.position, EntryKind.MASK);
+        KeyspaceSnapshot unused = new Keyspace(1, 1, false).beginSnapshot((database, visited) -> {});
+
+        for (int i = 0; i < 8; i++) { // abandoned snapshots make the table mark all entries again
+            keys.prepareSnapshot();
+            keys.beginSnapshot(unused, db);
+            keys.endSnapshot(false);
+            assertThat(keys.flags(entry.position) & EntryKind.MASK).isEqualTo(15);
+        }
+    }
 }

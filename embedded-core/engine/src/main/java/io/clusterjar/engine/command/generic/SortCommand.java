@@ -51,7 +51,7 @@ final class SortCommand {
 
     /** Converts a sorted set to the skiplist encoding, as {@code SORT} does in Redis. */
     private static void expand(Call call, KeyEntry entry) {
-        if (entry.value() instanceof SortedSetValue zset && zset.encoding().equals("listpack")) {
+        if (entry.value() instanceof SortedSetValue zset && !zset.isTable()) {
             zset.toTable();
             call.db().updateSize(entry);
         }

@@ -106,7 +106,7 @@ final class HashRandom {
     private static Collection<Field> distinct(Call call, HashValue hash, long count) {
         RandomSource random = call.random();
         MemoryBudget budget = MemoryBudget.forReply(call, null);
-        if (hash.listpack() == null && count < hash.size() / SAMPLING_RATIO) {
+        if (hash.isTable() && count < hash.size() / SAMPLING_RATIO) {
             Map<ByteBuffer, Field> sampled = new LinkedHashMap<>();
             while (sampled.size() < count) {
                 Field field = hash.random(random);

@@ -88,7 +88,7 @@ final class HashWrites {
      * {@code hashTypeTryConversion}.
      */
     static void convertForArgs(Call call, HashValue hash, int firstArg, int lastArg) {
-        if (hash.listpack() == null) {
+        if (hash.isTable()) {
             return;
         }
         if ((lastArg - firstArg + 1) / 2 > call.config().number(ConfigKey.HASH_MAX_LISTPACK_ENTRIES)) {
@@ -125,7 +125,7 @@ final class HashWrites {
 
     /** Converts a listpack to a hash table if it exceeds {@code hash-max-listpack-entries}. */
     static void convertIfTooLarge(Call call, HashValue hash) {
-        if (hash.listpack() != null && hash.size() > call.config().number(ConfigKey.HASH_MAX_LISTPACK_ENTRIES)) {
+        if (!hash.isTable() && hash.size() > call.config().number(ConfigKey.HASH_MAX_LISTPACK_ENTRIES)) {
             hash.toTable();
         }
     }

@@ -76,7 +76,7 @@ final class SortedSetReads {
         List<byte[]> members = new ArrayList<>();
         List<Double> scores = new ArrayList<>();
         long next = 0;
-        boolean isPacked = set == null || set.listpack() != null;
+        boolean isPacked = set == null || !set.isTable();
         if (set != null) {
             ScanOptions options = ScanOptions.parse(call.args(), 3, false);
             MemoryBudget budget = MemoryBudget.forReply(call, null);
