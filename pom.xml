@@ -10,7 +10,7 @@
   <packaging>pom</packaging>
 
   <name>clusterjar</name>
-  <description>A Redis Cluster in a jar, on a network that the test owns.</description>
+  <description>An embedded Redis for Java tests, with fault injection and deterministic simulation.</description>
 
   <licenses>
     <license>
@@ -47,9 +47,9 @@
   </modules>
 
   <properties>
-    <!-- How long the tests of a module may take together; more when they are told to do more. -->
+    <!-- Time limit for all tests of a module. Raise it for longer randomised runs. -->
     <test.timeout.seconds>3600</test.timeout.seconds>
-    <!-- What a tool that watches the tests adds to their JVM, such as -javaagent:.. -->
+    <!-- Extra JVM options for the tests, such as a coverage agent. -->
     <measured/>
     <!-- The JVM flags that Chronicle Map needs, as listed in docs/getting-started/edge.md. -->
     <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.flags>
@@ -57,23 +57,23 @@
     <excludedGroups>slow</excludedGroups>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- The same sources give the same jars. -->
+    <!-- A fixed timestamp makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- What the jars need at run time. -->
+    <!-- Run-time dependencies. -->
     <agrona.version>2.6.0</agrona.version>
     <jctools.version>4.0.7</jctools.version>
     <jspecify.version>1.0.1</jspecify.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
-    <!-- What users bring: the clients and frameworks that the modules are compiled and tested with. Modules name
-         these versions themselves, so that Spring Boot may choose its own. -->
+    <!-- Clients and frameworks that users supply. They are not in dependencyManagement, so that Spring Boot can
+         manage its own versions. -->
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <redisson.version>4.7.0</redisson.version>
     <spring-boot.version>4.1.1</spring-boot.version>
 
-    <!-- Libraries that run on scripts; tests only. -->
+    <!-- Libraries that use Lua scripts; tests only. -->
     <bucket4j.version>8.14.0</bucket4j.version>
     <shedlock.version>7.2.0</shedlock.version>
     <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
@@ -85,18 +85,18 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <!-- Lettuce and Redisson ask for different ones, and two on one class path lose the first bytes of a connection now and then. -->
+    <!-- Lettuce and Redisson require different versions. Mixing them can lose the first bytes of a connection. -->
     <netty.version>4.2.16.Final</netty.version>
     <jmh.version>1.37</jmh.version>
 
-    <!-- Gates. 2.42.0 is the last Error Prone that runs on JDK 17; Palantir 2.80.0 formats on both 17 and 25. -->
+    <!-- 2.42.0 is the last Error Prone that runs on JDK 17. Palantir 2.80.0 runs on both 17 and 25. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <doclint>all,-missing</doclint>
     <palantir.version>2.80.0</palantir.version>
     <warnings.arg>-nowarn</warnings.arg>
-    <!-- Switched off: taste (grouping, parentheses, summaries, named list types), and what a house of preallocated
-         exceptions, raw bytes and ordinals does on purpose. Every other finding stops the build. -->
+    <!-- Disabled: style checks, and checks that conflict with the deliberate use of preallocated exceptions, byte
+         arrays and ordinals. Every other finding fails the build. -->
     <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* 
       -Xep:OperatorPrecedence:OFF -Xep:UnnecessaryParentheses:OFF
       -Xep:MissingSummary:OFF -Xep:NonApiType:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:InlineMeSuggester:OFF
@@ -188,7 +188,7 @@
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
-      <!-- One version for the clients' loggers and for the binding that keeps them silent in tests and samples. -->
+      <!-- One version for the clients' logging API and the no-op binding of tests and samples. -->
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
@@ -207,7 +207,7 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- Every jar brings its terms. -->
+      <!-- Every jar contains the licence. -->
       <resource>
         <directory>${project.basedir}/..</directory>
         <targetPath>META-INF</targetPath>
@@ -273,7 +273,7 @@
           <version>3.6.2</version>
           <executions>
             <execution>
-              <id>what-is-needed</id>
+              <id>required-tools</id>
               <goals>
                 <goal>enforce</goal>
               </goals>
@@ -298,7 +298,7 @@
             <parameters>true</parameters>
             <showWarnings>false</showWarnings>
             <compilerArgs>
-              <!-- Joining strings through invokedynamic costs each call site a millisecond in a cold JVM. -->
+              <!-- String concatenation through invokedynamic costs a millisecond per call site in a cold JVM. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -306,7 +306,7 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
-                <!-- Tests are on the class path, where most users' tests are, and reach what is not exported. -->
+                <!-- Tests run on the class path, like most users' tests, and can access internal packages. -->
                 <useModulePath>false</useModulePath>
               </configuration>
             </execution>
@@ -317,11 +317,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.0</version>
           <configuration>
-            <!-- No flags that a user would not give: what passes here passes in a plain test run. -->
+            <!-- No add-opens or other flags that users' tests would not have. -->
             <argLine>@{measured} -ea -XX:+UseSerialGC</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
-            <!-- junit-platform.properties ends a test that hangs; this ends one that cannot be interrupted. -->
+            <!-- junit-platform.properties interrupts a hanging test. This limit ends an uninterruptible one. -->
             <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
           </configuration>
         </plugin>
@@ -398,7 +398,7 @@
         <excludedGroups/>
       </properties>
     </profile>
-    <!-- A test that -Dtest names runs even if it is slow. -->
+    <!-- A test that -Dtest selects runs even if it is slow. The modules that -am adds need no matching test. -->
     <profile>
       <id>selected-tests</id>
       <activation>
@@ -408,7 +408,44 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
+    </profile>
+    <!-- A build with tests attaches test jars, which the deploy plugin cannot exclude. -->
+    <profile>
+      <id>no-deploy-with-tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.deploy.skip>true</maven.deploy.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>no-test-jars</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <alwaysFail>
+                      <message>Deploy with -Pdocs -Dmaven.test.skip, so that no test jar is published.</message>
+                    </alwaysFail>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Static analysis: compiler warnings, Error Prone, NullAway, formatting and dependency versions. -->
     <profile>
@@ -487,9 +524,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- Warnings are errors where the compiler is the one that the project is written for; later ones know lints that
-         17 does not, and stay quiet. The first warning hides later findings: -Dwarnings.arg=-Xlint:all shows them all
-         and stops for none. -->
+    <!-- Warnings are errors on JDK 17 only, because later compilers add lints. The first warning hides later
+        findings: -Dwarnings.arg=-Xlint:all shows all of them without failing. -->
     <profile>
       <id>warnings-are-errors</id>
       <activation>
@@ -515,7 +551,7 @@
               <doclint>${doclint}</doclint>
               <failOnWarnings>true</failOnWarnings>
               <show>protected</show>
-              <!-- Exported to the modules of ours only. -->
+              <!-- Exported only to other clusterjar modules. -->
               <excludePackageNames>io.clusterjar.internal.*</excludePackageNames>
               <quiet>true</quiet>
               <additionalOptions>-Xmaxwarns 1000</additionalOptions>

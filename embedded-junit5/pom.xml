@@ -12,11 +12,11 @@
 
   <artifactId>clusterjar-junit5</artifactId>
   <name>clusterjar-junit5</name>
-  <description>A cluster per test, by annotation. Works with JUnit 5 and 6, whichever the user brings.</description>
+  <description>Annotations that start an embedded Redis for JUnit 5 and 6 tests.</description>
 
   <properties>
     <module.name>io.clusterjar.junit5</module.name>
-    <!-- One older major of each client; the stories of io.clusterjar.clients are told with these as well. -->
+    <!-- The previous major version of each client. The tests in io.clusterjar.clients also run with these. -->
     <jedis.older.version>7.5.3</jedis.older.version>
     <lettuce.older.version>6.8.2.RELEASE</lettuce.older.version>
   </properties>
@@ -49,7 +49,7 @@
       <version>${redisson.version}</version>
       <optional>true</optional>
     </dependency>
-    <!-- Users bring it, or do without io.clusterjar.assertj. -->
+    <!-- Needed only by users of io.clusterjar.assertj. -->
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
@@ -89,7 +89,7 @@
       <version>${spring-cloud-gateway.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- Its script is all that is wanted. -->
+        <!-- The tests use only its Lua script. -->
         <exclusion>
           <groupId>*</groupId>
           <artifactId>*</artifactId>
@@ -120,7 +120,7 @@
   </build>
 
   <profiles>
-    <!-- The same compiled tests once more, with older clients. -->
+    <!-- Runs the compiled tests again with older clients. -->
     <profile>
       <id>slow</id>
       <build>
@@ -142,7 +142,7 @@
                     <include>io/clusterjar/junit5/SimulatedJedisTest.java</include>
                   </includes>
                   <reportNameSuffix>older-clients</reportNameSuffix>
-                  <!-- Redisson goes as well, and Netty comes with Lettuce in the version that it wants. -->
+                  <!-- Also excludes Redisson, so that Lettuce determines the Netty version. -->
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>redis.clients:jedis</classpathDependencyExclude>
                     <classpathDependencyExclude>io.lettuce:lettuce-core</classpathDependencyExclude>

@@ -12,16 +12,16 @@
 
   <artifactId>clusterjar-spring</artifactId>
   <name>clusterjar-spring</name>
-  <description>A cluster for Spring Boot tests, wired to the application's connection settings.</description>
+  <description>Starts an embedded Redis for Spring Boot tests, and sets the application's connection properties.</description>
 
   <properties>
-    <!-- A name, but no descriptor: Spring Boot's own test starter brings two jars with the package org.json, and no module path holds both. -->
+    <!-- An automatic module: two jars of Spring Boot's test starter contain org.json, which the module path rejects. -->
     <module.name>io.clusterjar.spring</module.name>
     <!-- Spring Boot 4 tests run on JUnit 6. -->
     <junit.version>6.0.3</junit.version>
-    <!-- The line before; what is not about beans of Boot 4 is tested with it as well. -->
+    <!-- The previous major version. All tests that do not need Spring Boot 4 beans also run with it. -->
     <spring-boot.older.version>3.5.16</spring-boot.older.version>
-    <!-- As the newer Spring Boot has them. -->
+    <!-- The versions that the newer Spring Boot manages. -->
     <micrometer.version>1.16.7</micrometer.version>
     <boot.lettuce.version>7.5.2.RELEASE</boot.lettuce.version>
   </properties>
@@ -61,7 +61,7 @@
       <version>${spring-boot.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- The types of spring-boot-health are annotated with it, and the compiler warns without. -->
+    <!-- Avoids compiler warnings about the annotations on spring-boot-health types. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
@@ -81,7 +81,7 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- The annotations tell it which classes must not run at once. -->
+    <!-- The annotations declare which test classes must not run concurrently. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
@@ -100,7 +100,7 @@
       <version>${spring-boot.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- Nothing is mocked here, and by attaching itself to the JVM it makes that warn. -->
+        <!-- Unused, and its self-attaching agent causes a JVM warning. -->
         <exclusion>
           <groupId>org.mockito</groupId>
           <artifactId>*</artifactId>
@@ -139,7 +139,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Applications that start and are gone soon do not pay for the second compiler's work. -->
+          <!-- Short test runs are faster without the C2 compiler. -->
           <argLine>@{measured} -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>
       </plugin>
@@ -147,7 +147,7 @@
   </build>
 
   <profiles>
-    <!-- The same compiled tests once more, with the older Spring Boot. -->
+    <!-- Runs the compiled tests again with the older Spring Boot. -->
     <profile>
       <id>slow</id>
       <build>
@@ -168,17 +168,17 @@
                     <exclude>**/ClientSettingsTest.java</exclude>
                     <exclude>**/HandlesTest.java</exclude>
                     <exclude>**/LockAndSessionLibrariesTest.java</exclude>
-                    <!-- The older Boot wants an older Jedis. -->
+                    <!-- The older Spring Boot needs an older Jedis. -->
                     <exclude>**/SpringDataWithJedisTest.java</exclude>
                     <exclude>**/TurnoverWithJedisTest.java</exclude>
                   </excludes>
                   <reportNameSuffix>older-boot</reportNameSuffix>
-                  <!-- Lettuce and Netty come with the older Boot in the versions that it wants. -->
+                  <!-- The older Spring Boot determines the Lettuce and Netty versions. -->
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
                     <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>
                     <classpathDependencyExclude>org.springframework.data:*</classpathDependencyExclude>
-                    <!-- These want the newer Spring. -->
+                    <!-- These need the newer Spring. -->
                     <classpathDependencyExclude>org.springframework.integration:*</classpathDependencyExclude>
                     <classpathDependencyExclude>org.springframework.session:*</classpathDependencyExclude>
                     <classpathDependencyExclude>net.javacrumbs.shedlock:*</classpathDependencyExclude>

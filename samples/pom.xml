@@ -12,7 +12,7 @@
 
   <artifactId>clusterjar-samples</artifactId>
   <name>clusterjar-samples</name>
-  <description>Stories to run and read, and the benchmarks. Never deployed.</description>
+  <description>Runnable samples and benchmarks. Never deployed.</description>
 
   <properties>
     <module.name>io.clusterjar.samples</module.name>
@@ -38,13 +38,13 @@
       <artifactId>lettuce-core</artifactId>
       <version>${lettuce.version}</version>
     </dependency>
-    <!-- To read a nutcracker.yml. -->
+    <!-- Reads nutcracker.yml. -->
     <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- The samples print their story and nothing else. -->
+    <!-- Keeps the clients' logs out of the samples' output. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
@@ -77,7 +77,7 @@
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
             </manifest>
-            <!-- What Chronicle Map needs, so that java -jar takes no flags: for the sample named edge. -->
+            <!-- The flags that Chronicle Map needs, so that java -jar runs the edge sample without options. -->
             <manifestEntries>
               <Add-Opens>java.base/java.lang java.base/java.lang.reflect java.base/sun.nio.ch</Add-Opens>
               <Add-Exports>java.base/jdk.internal.ref</Add-Exports>
@@ -85,7 +85,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- Dependencies beside the jar: quicker than one fat jar, and java -jar works all the same. -->
+      <!-- Copies the dependencies to lib/. This is faster than building a fat jar, and java -jar still works. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

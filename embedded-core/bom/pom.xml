@@ -4,14 +4,14 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Without the parent that the others have: whoever imports this gets our versions and nobody else's. -->
+  <!-- No parent, so that importing this BOM manages only clusterjar's own versions. -->
   <groupId>io.clusterjar</groupId>
   <artifactId>clusterjar-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>clusterjar-bom</name>
-  <description>One version for all artifacts of clusterjar.</description>
+  <description>Bill of materials for all clusterjar artifacts.</description>
   <url>https://github.com/clusterjar/clusterjar</url>
 
   <licenses>

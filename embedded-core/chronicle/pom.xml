@@ -12,7 +12,7 @@
 
   <artifactId>clusterjar-chronicle</artifactId>
   <name>clusterjar-chronicle</name>
-  <description>More data than heap, for a node at the edge: ChronicleStorage finds it on the class path.</description>
+  <description>Chronicle Map storage for data sets larger than the heap. ChronicleStorage loads it as a service.</description>
 
   <properties>
     <module.name>io.clusterjar.chronicle</module.name>
@@ -29,12 +29,12 @@
       <artifactId>chronicle-map</artifactId>
       <version>${chronicle-map.version}</version>
       <exclusions>
-        <!-- It tells its makers that it is used. -->
+        <!-- Sends usage statistics. -->
         <exclusion>
           <groupId>net.openhft</groupId>
           <artifactId>chronicle-analytics</artifactId>
         </exclusion>
-        <!-- Native code and what calls it: a map does without. -->
+        <!-- Native code and its bindings, which the map does not need. -->
         <exclusion>
           <groupId>net.openhft</groupId>
           <artifactId>affinity</artifactId>
@@ -77,7 +77,7 @@
 
   <build>
     <plugins>
-      <!-- Makes the class that Chronicle Map would compile each time it starts. -->
+      <!-- Generates the class that Chronicle Map would otherwise compile at every start. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

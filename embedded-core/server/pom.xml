@@ -12,11 +12,11 @@
 
   <artifactId>clusterjar-server</artifactId>
   <name>clusterjar-server</name>
-  <description>A node as a process of its own, operated as redis-server is.</description>
+  <description>Runs a node or sentinel as a process, with the command line and configuration of redis-server.</description>
 
   <properties>
     <module.name>io.clusterjar.server</module.name>
-    <!-- A program, which stands on rooms that the core's module does not show to those who document themselves. -->
+    <!-- The server is a program, so its Javadoc jar contains the manual page instead. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
@@ -66,7 +66,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- Dependencies beside the jar: quicker than one fat jar, and java -jar works all the same. -->
+      <!-- Copies the dependencies to lib/. This is faster than building a fat jar, and java -jar still works. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -89,7 +89,7 @@
   </build>
 
   <profiles>
-    <!-- Maven Central wants a jar of documentation of everybody: here it holds the page that tells how to operate it. -->
+    <!-- Maven Central requires a Javadoc jar. This one contains the server's manual page. -->
     <profile>
       <id>docs</id>
       <build>

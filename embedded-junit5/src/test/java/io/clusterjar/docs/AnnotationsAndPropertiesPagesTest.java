@@ -34,7 +34,7 @@ class AnnotationsAndPropertiesPagesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "embedded-core/src/test/java/io/clusterjar/compatibility/ReleasedSettingsTest.java",
+                "embedded-core/api/src/test/java/io/clusterjar/compatibility/ReleasedSettingsTest.java",
                 "embedded-junit5/src/test/java/io/clusterjar/junit5/ReleasedSettingsTest.java",
                 "embedded-spring/src/test/java/io/clusterjar/spring/ReleasedPropertiesTest.java",
                 "embedded-spring/src/main/resources/META-INF/spring-configuration-metadata.json"

@@ -3,6 +3,7 @@ package io.clusterjar.chronicle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class JvmFlagsTest {
     void shouldSendNoAnalytics() throws IOException, InterruptedException {
         Path home = Files.createDirectory(directory.resolve("home"));
         AtomicInteger calls = new AtomicInteger();
-        ServerSocket proxy = new ServerSocket(0);
+        ServerSocket proxy = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         Thread listener = new Thread(() -> listen(proxy, calls));
         listener.start();
         try {

@@ -1,6 +1,7 @@
 package io.clusterjar.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
@@ -15,38 +16,106 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.testing.CoreClasses;
+import io.clusterjar.testing.PublicTypes;
+import io.clusterjar.testing.Repository;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that packages have no cycles, and that no code outside the runtime uses a real clock, thread, random source,
- * socket or file. A node that did could not be replayed from a seed. {@link PackageDependenciesTest} checks the allowed
- * package dependencies.
+ * Checks the layer rules of ARCHITECTURE.md. Node code must not use a real clock, thread, random source, socket or
+ * file, because it could then not be replayed from a seed.
  */
 @Tag("once")
 class ArchitectureTest {
 
     private static final String ROOT = "io.clusterjar";
 
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("/test/io/clusterjar/"))
-            .importPackages(ROOT);
+    private static final JavaClasses CLASSES = CoreClasses.all();
 
-    /** All classes except the runtime and the API layer, which test threads call. */
-    private static final DescribedPredicate<JavaClass> PURE = resideInAPackage(ROOT + "..")
-            .and(not(resideInAnyPackage(ROOT, ROOT + ".integration..", ROOT + ".launch..", ROOT + ".runtime..")));
+    private static final String ENGINE = ROOT + ".engine";
+    private static final String INTERNAL = ROOT + ".internal";
+
+    /** The code that test threads call to start and control deployments. */
+    private static final DescribedPredicate<JavaClass> API_LAYER =
+            resideInAnyPackage(ROOT, INTERNAL + ".launch..", INTERNAL + ".process..");
+
+    /** The code that uses the operating system. The virtual network is deterministic, and TCP needs only sockets. */
+    private static final DescribedPredicate<JavaClass> PLATFORM = resideInAPackage(ROOT + ".runtime..")
+            .and(not(resideInAnyPackage(ROOT + ".runtime.virtualnet..", ROOT + ".runtime.tcp..")));
+
+    /** The deterministic code, which includes all of the lua and engine modules. */
+    private static final DescribedPredicate<JavaClass> PURE =
+            not(API_LAYER.or(PLATFORM).or(resideInAPackage(INTERNAL + ".integration..")));
+
+    /** For the lua module, this means that it knows nothing of Redis. */
+    @Test
+    void shouldDependOnlyOnLowerModules() {
+        List<String> modules = Repository.CORE_MODULES;
+        for (int lower = 0; lower < modules.size(); lower++) {
+            for (String higher : modules.subList(lower + 1, modules.size())) {
+                noClasses()
+                        .that(CoreClasses.inModule(modules.get(lower)))
+                        .should()
+                        .dependOnClassesThat(CoreClasses.inModule(higher))
+                        .check(CLASSES);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lua", "engine", "runtime"})
+    void shouldHaveNoPackageCycles(String module) {
+        slices().matching("io.(**)").should().beFreeOfCycles().check(CLASSES.that(CoreClasses.inModule(module)));
+    }
+
+    /** The API types and their implementation in the root package refer to each other, so the root is left out. */
+    @Test
+    void shouldHaveNoCyclesBetweenSubpackagesOfTheApi() {
+        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(CLASSES.that(CoreClasses.inModule("api")));
+    }
 
     @Test
-    void shouldHaveNoPackageCycles() {
-        slices().matching(ROOT + ".(**)")
+    void shouldKeepPortsIndependentOfTheServer() {
+        noClasses()
+                .that()
+                .resideInAPackage(ENGINE + ".port..")
                 .should()
-                .beFreeOfCycles()
-                .allowEmptyShould(true)
+                .dependOnClassesThat(resideInAPackage(ROOT + "..")
+                        .and(not(resideInAnyPackage(ENGINE + ".port..", ENGINE + ".util.."))))
+                .check(CLASSES);
+    }
+
+    /** These state machines take events and return actions. They get only addresses and randomness from the ports. */
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster.gossip", "cluster.election", "sentinel.monitor"})
+    void shouldDoNoIoInProtocolStateMachines(String name) {
+        noClasses()
+                .that()
+                .resideInAPackage(ENGINE + "." + name + "..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(ENGINE + ".port..", ENGINE + ".core..", ENGINE + ".connection..")
+                                .and(not(belongToAnyOf(Address.class, RandomSource.class))))
+                .check(CLASSES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"launch", "process", "timeline"})
+    void shouldNotUseTheApiInLowerInternalPackages(String name) {
+        noClasses()
+                .that()
+                .resideInAPackage(INTERNAL + "." + name + "..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(PublicTypes.PACKAGES.toArray(String[]::new))
                 .check(CLASSES);
     }
 
@@ -66,7 +135,6 @@ class ArchitectureTest {
                 .callMethod(Object.class, "wait")
                 .orShould()
                 .callMethod(Object.class, "wait", long.class)
-                .allowEmptyShould(true)
                 .check(CLASSES);
     }
 
@@ -76,8 +144,7 @@ class ArchitectureTest {
     @Test
     void shouldUseNoLocksInTheApiLayer() {
         noClasses()
-                .that()
-                .resideInAnyPackage(ROOT, ROOT + ".launch..")
+                .that(API_LAYER)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("java.util.concurrent.locks..")
@@ -87,8 +154,7 @@ class ArchitectureTest {
                 .check(CLASSES);
         noCodeUnits()
                 .that()
-                .areDeclaredInClassesThat()
-                .resideInAnyPackage(ROOT, ROOT + ".launch..")
+                .areDeclaredInClassesThat(API_LAYER)
                 .should()
                 .haveModifier(JavaModifier.SYNCHRONIZED)
                 .check(CLASSES);
@@ -109,7 +175,6 @@ class ArchitectureTest {
                 .orShould()
                 .dependOnClassesThat()
                 .belongToAnyOf(java.time.Clock.class)
-                .allowEmptyShould(true)
                 .check(CLASSES);
     }
 
@@ -132,7 +197,6 @@ class ArchitectureTest {
                 .accessTargetWhere(calls(java.util.Collections.class, "shuffle"))
                 .orShould()
                 .accessTargetWhere(calls(System.class, "identityHashCode"))
-                .allowEmptyShould(true)
                 .check(CLASSES);
     }
 
@@ -141,7 +205,7 @@ class ArchitectureTest {
     void shouldUseNoPlatformDependentMathInSimulations() {
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + ".simulation..")
+                .resideInAPackage("..simulation..")
                 .should()
                 .accessTargetWhere(calls(Math.class, "exp", "log", "pow", "sin", "cos", "tan"))
                 .check(CLASSES);
@@ -150,7 +214,7 @@ class ArchitectureTest {
     @Test
     void shouldOpenNoSocketOrFileWhenOutsideTheRuntime() {
         noClasses()
-                .that(PURE.and(not(resideInAPackage(ROOT + ".net.tcp.."))))
+                .that(PURE.and(not(resideInAPackage(ROOT + ".runtime.tcp.."))))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.nio.channels..", "java.nio.file..")
@@ -164,7 +228,6 @@ class ArchitectureTest {
                         java.io.RandomAccessFile.class,
                         java.io.FileInputStream.class,
                         java.io.FileOutputStream.class)
-                .allowEmptyShould(true)
                 .check(CLASSES);
     }
 
@@ -181,7 +244,7 @@ class ArchitectureTest {
 
     @Test
     void shouldHaveOnlyFinalStaticFields() {
-        fields().that().areStatic().should().beFinal().allowEmptyShould(true).check(CLASSES);
+        fields().that().areStatic().should().beFinal().check(CLASSES);
     }
 
     /** A comparison that stops at the first difference leaks the length of the matching prefix through its timing. */
@@ -190,7 +253,7 @@ class ArchitectureTest {
         noClasses()
                 .should()
                 .accessTargetWhere(calls(Arrays.class, "equals", "mismatch", "compare")
-                        .and(DescribedPredicate.describe("where passwords are judged", access -> access.getOrigin()
+                        .and(DescribedPredicate.describe("in a password check", access -> access.getOrigin()
                                 .getName()
                                 .matches("(?i).*(password|secret|authenticate).*"))))
                 .check(CLASSES);

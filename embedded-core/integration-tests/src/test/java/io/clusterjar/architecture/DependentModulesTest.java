@@ -3,6 +3,7 @@ package io.clusterjar.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.PublicTypes;
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class DependentModulesTest {
 
     /** The packages that users and extensions may use. */
     private static final Set<String> API_PACKAGES = Stream.concat(
-                    PublicTypes.PACKAGES.stream(), Stream.of(ROOT + ".integration"))
+                    PublicTypes.PACKAGES.stream(), Stream.of(ROOT + ".internal.integration"))
             .map(name -> name.substring(ROOT.length()))
             .collect(Collectors.toSet());
 
@@ -43,13 +44,9 @@ class DependentModulesTest {
     }
 
     private static List<Line> lines(String module) throws IOException {
-        Path sources = Path.of("").toAbsolutePath().resolveSibling(module).resolve("src/main/java");
         List<Line> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(sources)) {
-            for (Path file : files.filter(
-                            found -> found.toString().endsWith(".java") && !found.endsWith("module-info.java"))
-                    .sorted()
-                    .toList()) {
+        for (Path file : Repository.javaFiles(Repository.ROOT.resolve(module).resolve("src/main/java"))) {
+            if (!file.endsWith("module-info.java")) {
                 Files.readAllLines(file).forEach(line -> lines.add(new Line(file, line)));
             }
         }

@@ -2,32 +2,28 @@ package io.clusterjar.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.testing.CoreClasses;
 import io.clusterjar.testing.Jdks;
+import io.clusterjar.testing.OtherJvm;
 import java.io.File;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jctools.queues.MessagePassingQueue;
 import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.snakeyaml.engine.v2.api.Load;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Compiles and runs a user program on the module path and on the class path, with every installed JDK. The program uses
@@ -80,57 +76,17 @@ class JavaModuleTest {
     private final Path directory;
     private final List<String> libraries;
 
-    JavaModuleTest(@TempDir Path directory) throws Exception {
+    JavaModuleTest(@TempDir Path directory) {
         this.directory = directory;
-        libraries = new ArrayList<>();
-        for (Class<?> type : List.of(
-                CloseHelper.class, MpscUnboundedVarHandleArrayQueue.class, MessagePassingQueue.class, Nullable.class)) {
-            libraries.add(home(type).toString());
-        }
-    }
-
-    private static Path home(Class<?> type) throws URISyntaxException {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    }
-
-    /** Packs the classes into a JAR, as the build does. */
-    @BeforeEach
-    void pack() throws Exception {
-        Path classes = home(EmbeddedCluster.class);
-        Path jar = directory.resolve("core.jar");
-        try (OutputStream out = Files.newOutputStream(jar);
-                JarOutputStream packed = new JarOutputStream(out);
-                Stream<Path> files = Files.walk(classes)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                add(packed, classes.relativize(file).toString(), file);
-            }
-            if (!Files.exists(classes.resolve("module-info.class"))) { // The classes were not compiled by Maven.
-                Path source = Path.of("src", "main", "java", "module-info.java");
-                Path descriptor = directory.resolve("descriptor");
-                String own = System.getProperty("java.home");
-                String all = String.join(File.pathSeparator, libraries) + File.pathSeparator + home(Load.class);
-                run(
-                        own,
-                        "javac",
-                        "--release",
-                        "17",
-                        "-d",
-                        descriptor.toString(),
-                        "-p",
-                        all,
-                        "--patch-module",
-                        MODULE + "=" + classes,
-                        source.toString());
-                add(packed, "module-info.class", descriptor.resolve("module-info.class"));
-            }
-        }
-        libraries.add(jar.toString());
-    }
-
-    private static void add(JarOutputStream jar, String name, Path file) throws IOException {
-        jar.putNextEntry(new JarEntry(name.replace(File.separatorChar, '/')));
-        Files.copy(file, jar);
-        jar.closeEntry();
+        Stream<Path> dependencies = Stream.of(
+                        CloseHelper.class,
+                        MpscUnboundedVarHandleArrayQueue.class,
+                        MessagePassingQueue.class,
+                        Nullable.class)
+                .map(OtherJvm::locationOf);
+        libraries = Stream.concat(CoreClasses.LOCATIONS.stream(), dependencies)
+                .map(Path::toString)
+                .toList();
     }
 
     @Test
@@ -159,14 +115,20 @@ class JavaModuleTest {
         }
     }
 
-    @Test
-    void shouldNotCompileWhenAModuleUsesInternalPackages() throws Exception {
-        String source = "package shop; class Main { io.clusterjar.internal.launch.Launcher launcher; }";
+    @ParameterizedTest
+    @CsvSource({
+        "io.clusterjar.internal.launch, Launcher",
+        "io.clusterjar.runtime, RealTimeRuntime",
+        "io.clusterjar.engine.core, Engine",
+        "io.clusterjar.lua.value, LuaTable"
+    })
+    void shouldNotCompileWhenAModuleUsesInternalPackages(String packageName, String type) throws Exception {
+        String source = "package shop; class Main { " + packageName + "." + type + " internal; }";
 
         Result result = javac(Path.of(System.getProperty("java.home")), "-p", source, USERS_MODULE);
 
         assertThat(result.status()).isNotZero();
-        assertThat(result.printed()).contains("package io.clusterjar.launch is not visible");
+        assertThat(result.printed()).contains("package " + packageName + " is not visible");
     }
 
     private String path(Path classes) {

@@ -9,9 +9,9 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.clusterjar.testing.CoreClasses;
 import io.clusterjar.testing.PublicTypes;
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that public signatures use only exported types, and that public types have a {@code @since} tag. */
 @Tag("once")
 class PublicApiTest {
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("/test/io/clusterjar/"))
-            .importPackages("io.clusterjar");
+    private static final JavaClasses CLASSES = CoreClasses.all();
 
     @Test
     void shouldExposeNoInternalTypeInPublicSignatures() {
@@ -52,7 +49,8 @@ class PublicApiTest {
     void shouldHaveSinceTagOnEveryPublicType() throws IOException {
         for (Class<?> type : PublicTypes.all()) {
             if (!type.isMemberClass()) {
-                Path source = Path.of("src/main/java", type.getName().replace('.', '/') + ".java");
+                Path source =
+                        Repository.sourceRoot("api").resolve(type.getName().replace('.', '/') + ".java");
                 assertThat(Files.readString(source))
                         .as("%s", type)
                         .containsPattern("\n \\* @since \\d+\\.\\d+\\.\\d+\n");

@@ -2,6 +2,7 @@ package io.clusterjar.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,14 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
 
 /** Checks the BOM and docs/reference/supported-versions.md against the POMs of the published artifacts. */
 class PublishedArtifactsTest {
-    private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+    private static final Path ROOT = Repository.ROOT;
 
     /** A minimal POM reader. */
     private record Pom(Element project) {
@@ -77,23 +80,29 @@ class PublishedArtifactsTest {
                     .toList();
         }
 
+        /** Returns the modules, including those of profiles. */
         List<String> modules() {
-            return children(children(project, "modules").get(0), "module").stream()
-                    .map(Element::getTextContent)
+            NodeList modules = project.getElementsByTagName("module");
+            return IntStream.range(0, modules.getLength())
+                    .mapToObj(index -> modules.item(index).getTextContent())
                     .toList();
         }
     }
 
     private static Map<String, Pom> published() {
         Map<String, Pom> poms = new TreeMap<>();
-        for (String module : Pom.of("").modules()) {
-            Pom pom = Pom.of(module);
-            if (!pom.text("packaging").equals("pom")
-                    && !pom.property("maven.deploy.skip").equals("true")) {
-                poms.put(pom.text("artifactId"), pom);
-            }
-        }
+        addPublished(".", poms);
+        assertThat(poms).containsKeys("clusterjar-core", "clusterjar-engine", "clusterjar-junit5");
         return poms;
+    }
+
+    private static void addPublished(String module, Map<String, Pom> poms) {
+        Pom pom = Pom.of(module);
+        if (pom.text("packaging").equals("pom")) {
+            pom.modules().forEach(child -> addPublished(module + "/" + child, poms));
+        } else if (!pom.property("maven.deploy.skip").equals("true")) {
+            poms.put(pom.text("artifactId"), pom);
+        }
     }
 
     private static String page() throws IOException {

@@ -2,8 +2,8 @@ package io.clusterjar.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,37 +22,35 @@ class SourceFileLengthTest {
     private static final int MAX_LINES = 450;
 
     private static final Map<String, String> REASONS = Map.ofEntries(
-            Map.entry("ConfigKey.java", "a table: a row for each parameter of Redis"),
-            Map.entry("FaultSpec.java", "a list to choose from: a record for each kind of fault"),
-            Map.entry("CodeWriter.java", "one state: the code of a function while it is written"),
-            Map.entry("Interpreter.java", "one machine: a case for each of its instructions"),
-            Map.entry("Lexer.java", "one state machine, and the numbers of its tokens"),
-            Map.entry("LuaTable.java", "one structure: its array and its hash grow together"),
-            Map.entry("EventLoop.java", "one turn, and all that can wake it"),
-            Map.entry("NodeHost.java", "one state machine: a hosted node that runs, sleeps, stands still or is dead"),
-            Map.entry("MasterLink.java", "one state machine: from the greeting to the stream of commands"),
-            Map.entry("SocketStream.java", "one stream, and its two ends that talk to a socket and to the fabric"),
-            Map.entry("Engine.java", "one front: small methods that hand over to the parts behind it"),
-            Map.entry("RedisNode.java", "where one node is put together, and asked how it stands"),
-            Map.entry("Dispatcher.java", "one way: from a request to its outcome, whoever makes it"),
-            Map.entry("BlockedClients.java", "one list: who waits, for what, and what ends that"),
-            Map.entry("ListValue.java", "one structure: a chain of packed nodes that is changed at any place"),
-            Map.entry("Connection.java", "one client: what comes in from it, and what it is told"),
-            Map.entry("Replication.java", "one front: what master and replica share, and how a node becomes either"),
-            Map.entry("AppendOnlyFile.java", "one state machine: a log that is off, begun, written, or written anew"),
-            Map.entry("AofWriter.java", "one state machine: what is written, what is synced, and who waits for it"),
-            Map.entry("BucketTable.java", "one structure: a table that grows and shrinks by a bucket at a time"),
-            Map.entry("PageAllocator.java", "one structure: blocks side by side, taken, split and given back"),
-            Map.entry("Listpack.java", "one format: read, and changed in place at either end and within"),
-            Map.entry("KeyTable.java", "one structure: what a database needs of a key, over one table"),
-            Map.entry("ServerConfig.java", "one table: the value of each parameter, by name, by type and as text"),
-            Map.entry("Pipe.java", "one state machine: the bytes of one direction under what the link does to them"),
-            Map.entry("SeedRun.java", "one run: from its seed to its verdict"),
-            Map.entry("RdbPersistence.java", "one state machine: by whose wish data are saved, and what came of it"),
-            Map.entry("ManagedNode.java", "one place: who lives there, and what outlives him"),
-            Map.entry("RedisDeployment.java", "one front: what a cluster and a standalone deployment have in common"),
-            Map.entry("PlannedRequestsTest.java", "a list: each thing that can be planned, over each way to a node"),
-            Map.entry("ScriptsLikeRedisTest.java", "a table: scripts whose answers are compared"));
+            Map.entry("FaultSpec.java", "Sealed interface with one record per kind of fault"),
+            Map.entry("CodeWriter.java", "Bytecode generation state of one function"),
+            Map.entry("Interpreter.java", "Dispatch loop with one case per instruction"),
+            Map.entry("Lexer.java", "One state machine and its token constants"),
+            Map.entry("LuaTable.java", "One data structure, whose array and hash parts are resized together"),
+            Map.entry("EventLoop.java", "One loop iteration and its wake-up sources"),
+            Map.entry("NodeHost.java", "One state machine: the lifecycle of a hosted node"),
+            Map.entry("MasterLink.java", "One state machine: from the handshake to the command stream"),
+            Map.entry("SocketStream.java", "One stream, with its socket side and its virtual network side"),
+            Map.entry("Engine.java", "Facade that delegates to the server's components"),
+            Map.entry("RedisNode.java", "Composition root of a node, and its status queries"),
+            Map.entry("Dispatcher.java", "The path from a request to its outcome, for all callers"),
+            Map.entry("BlockedClients.java", "One registry of blocked clients and their wake-up conditions"),
+            Map.entry("ListValue.java", "One data structure: a linked list of listpacks"),
+            Map.entry("Connection.java", "Input and output state of one client"),
+            Map.entry("Replication.java", "State shared by masters and replicas, and role changes"),
+            Map.entry("AppendOnlyFile.java", "One state machine: AOF start, append and rewrite"),
+            Map.entry("AofWriter.java", "One state machine: written, synced and awaited offsets"),
+            Map.entry("BucketTable.java", "One data structure: a hash table that is resized incrementally"),
+            Map.entry("KeyTable.java", "One data structure: the keys of a database"),
+            Map.entry("ServerConfig.java", "Parameter values, accessed by name, by type and as text"),
+            Map.entry("Pipe.java", "One state machine: one direction of a connection under link faults"),
+            Map.entry("SeedRun.java", "One simulation run, from its seed to its result"),
+            Map.entry("RdbPersistence.java", "One state machine: the triggers and results of RDB saves"),
+            Map.entry("ManagedNode.java", "One node and the state that survives its restarts"),
+            Map.entry("RedisDeployment.java", "Public API shared by all topologies"),
+            Map.entry("RequestFaultsTest.java", "Each request fault over each transport"),
+            Map.entry("ScriptsLikeRedisTest.java", "Table of scripts whose replies are compared"),
+            Map.entry("ProxiesTest.java", "The public proxy API, for both kinds of proxy"));
 
     @Test
     void shouldHaveAReasonForEveryLongFile() throws IOException {
@@ -67,25 +65,13 @@ class SourceFileLengthTest {
         }
 
         assertThat(large)
-                .as("files of more than %d lines, of which each needs a reason, and no others", MAX_LINES)
+                .as("files over %d lines; list exactly these in REASONS", MAX_LINES)
                 .containsOnlyKeys(REASONS.keySet());
     }
 
-    private static List<Path> sources() throws IOException {
-        try (Stream<Path> modules = Files.list(Path.of(".."));
-                Stream<Path> files = modules.map(module -> module.resolve("src"))
-                        .filter(Files::isDirectory)
-                        .flatMap(SourceFileLengthTest::walk)) {
-            return files.filter(file -> file.toString().endsWith(".java")).toList();
-        }
-    }
-
-    @SuppressWarnings("StreamResourceLeak") // The caller closes the stream.
-    private static Stream<Path> walk(Path directory) {
-        try {
-            return Files.walk(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static List<Path> sources() {
+        return Repository.sourceDirectories().stream()
+                .flatMap(directory -> Repository.javaFiles(directory).stream())
+                .toList();
     }
 }

@@ -9,6 +9,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.EmbeddedSentinelBuilder;
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that reference/builder-options.md lists every builder method, and runs its snippet. */
 class BuilderOptionsTest {
-    private static final Path PAGE = Path.of("../docs/reference/builder-options.md");
+    private static final Path PAGE = Repository.ROOT.resolve("docs/reference/builder-options.md");
 
     @ParameterizedTest
     @ValueSource(

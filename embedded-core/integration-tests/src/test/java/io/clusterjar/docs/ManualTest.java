@@ -2,6 +2,7 @@ package io.clusterjar.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the links, snippets and line widths of every page. {@code -Dclusterjar.test.pages=REGEX} selects pages. */
 class ManualTest {
-    private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+    private static final Path ROOT = Repository.ROOT;
     private static final int MAX_COLUMNS = 120;
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)^ *```$");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
@@ -40,13 +41,12 @@ class ManualTest {
     }
 
     @BeforeAll
-    static void readSources() throws IOException {
-        try (Stream<Path> modules = Files.find(ROOT, 3, (path, info) -> path.endsWith("src"))) {
-            sources = modules.map(src -> src.getParent().endsWith("shop") ? src : src.resolve("test"))
-                    .flatMap(directory -> files(directory, Integer.MAX_VALUE, ".java"))
-                    .map(file -> Source.of(read(file)))
-                    .toList();
-        }
+    static void readSources() {
+        sources = Repository.sourceDirectories().stream()
+                .map(src -> src.getParent().endsWith("shop") ? src : src.resolve("test"))
+                .flatMap(directory -> files(directory, Integer.MAX_VALUE, ".java"))
+                .map(file -> Source.of(read(file)))
+                .toList();
     }
 
     static Stream<String> pages() {

@@ -12,6 +12,7 @@ import io.clusterjar.check.WriteLedger;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultMix;
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,11 +92,11 @@ class PackagePagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "check/", "simulation/"})
     void shouldMatchThePackageJavadoc(String directory) throws IOException {
-        List<String> page =
-                Files.readAllLines(Path.of("src/main/java/io/clusterjar/" + directory + "package-info.java"));
+        List<String> page = Files.readAllLines(
+                Repository.sourceRoot("api").resolve("io/clusterjar/" + directory + "package-info.java"));
         List<String> example = page.subList(page.indexOf(BEGIN) + 1, page.indexOf(END));
 
-        assertThat(stripWhitespace(Files.readString(Path.of("src/test/java/io/clusterjar/PackagePagesTest.java"))))
+        assertThat(stripWhitespace(Files.readString(Path.of("src/test/java/io/clusterjar/docs/PackagePagesTest.java"))))
                 .contains(stripWhitespace(String.join("\n", example).replaceAll("(?m)^ \\*", "")));
     }
 

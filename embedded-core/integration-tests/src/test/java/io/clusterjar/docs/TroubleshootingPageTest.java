@@ -2,18 +2,18 @@ package io.clusterjar.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the replies and exceptions that start a row of the troubleshooting page occur in the main sources. */
 class TroubleshootingPageTest {
-    private static final Path PAGE = Path.of("../docs/guides/troubleshooting.md");
+    private static final Path PAGE = Repository.ROOT.resolve("docs/guides/troubleshooting.md");
     private static final Pattern QUOTED = Pattern.compile("(?m)^\\| [^|`]*`([^`]+)`");
 
     @Test
@@ -25,10 +25,8 @@ class TroubleshootingPageTest {
         QUOTED.matcher(ownMessages).results().forEach(quote -> missing.add(quote.group(1)));
         assertThat(missing).hasSizeGreaterThan(10);
 
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            for (Path file : files.filter(it -> it.toString().endsWith(".java")).toList()) {
-                missing.removeIf(Files.readString(file)::contains);
-            }
+        for (Path file : Repository.coreSources()) {
+            missing.removeIf(Files.readString(file)::contains);
         }
 
         assertThat(missing).as("quoted fragments that occur in no main source").isEmpty();

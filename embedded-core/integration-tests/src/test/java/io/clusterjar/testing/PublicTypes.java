@@ -1,8 +1,6 @@
 package io.clusterjar.testing;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -26,16 +24,12 @@ public final class PublicTypes {
     /** Returns the accessible types of {@link #PACKAGES}, sorted by name. */
     public static List<Class<?>> all() {
         List<Class<?>> all = new ArrayList<>();
-        new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                        .withImportOption(location -> !location.contains("/test/io/clusterjar/"))
-                        .importPackages(PACKAGES)
-                        .stream()
-                        .filter(type -> PACKAGES.contains(type.getPackageName()))
-                        .map(JavaClass::reflect)
-                        .filter(PublicTypes::isAccessible)
-                        .sorted(Comparator.comparing(Class::getName))
-                        .forEach(all::add);
+        CoreClasses.all().stream()
+                .filter(type -> PACKAGES.contains(type.getPackageName()))
+                .map(JavaClass::reflect)
+                .filter(PublicTypes::isAccessible)
+                .sorted(Comparator.comparing(Class::getName))
+                .forEach(all::add);
         return all;
     }
 

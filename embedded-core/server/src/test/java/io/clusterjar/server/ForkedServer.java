@@ -27,14 +27,20 @@ final class ForkedServer implements AutoCloseable {
 
     /** Starts the server in {@code directory}, with stderr merged into stdout. */
     static ForkedServer start(Path directory, String... arguments) throws IOException {
+        return start(
+                directory,
+                List.of("-cp", absolute(System.getProperty("java.class.path")), Main.class.getName()),
+                arguments);
+    }
+
+    /** Starts the server with the JVM options that locate and name the main class. */
+    static ForkedServer start(Path directory, List<String> launch, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-Xmx64m",
-                "-cp",
-                absolute(System.getProperty("java.class.path")),
-                Main.class.getName()));
+                "-Xmx64m"));
+        command.addAll(launch);
         command.addAll(List.of(arguments));
         return new ForkedServer(new ProcessBuilder(command)
                 .directory(directory.toFile())
@@ -62,7 +68,7 @@ final class ForkedServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        throw new AssertionError("it has ended without \"" + text + "\": " + String.join("\n", printed));
+        throw new AssertionError("The server exited without printing \"" + text + "\": " + String.join("\n", printed));
     }
 
     /** Reads the remaining output and returns the exit status. */
@@ -71,7 +77,7 @@ final class ForkedServer implements AutoCloseable {
             printed.add(line);
         }
         if (!process.waitFor(60, TimeUnit.SECONDS)) {
-            throw new AssertionError("it does not end: " + String.join("\n", printed));
+            throw new AssertionError("The server did not exit: " + String.join("\n", printed));
         }
         return process.exitValue();
     }

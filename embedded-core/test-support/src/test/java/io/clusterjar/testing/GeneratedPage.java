@@ -12,12 +12,12 @@ public final class GeneratedPage {
 
     /** Asserts that {@code docs/name} contains exactly {@code text}. */
     public static void check(String name, String text) throws IOException {
-        Path page = Path.of("..", "docs", name);
+        Path page = Repository.ROOT.resolve("docs").resolve(name);
         if (Boolean.getBoolean("clusterjar.test.write")) {
             Files.writeString(page, text);
         }
         assertThat(Files.exists(page) ? Files.readString(page) : "")
-                .as("docs/%s, written anew with -Dclusterjar.test.write=true", name)
+                .as("docs/%s, regenerate it with -Dclusterjar.test.write=true", name)
                 .isEqualTo(text);
     }
 }

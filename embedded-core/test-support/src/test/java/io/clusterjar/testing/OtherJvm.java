@@ -39,6 +39,19 @@ public final class OtherJvm {
         return command;
     }
 
+    /** Returns the jar or directory that a class was loaded from. */
+    public static Path locationOf(Class<?> type) {
+        return toPath(type.getProtectionDomain().getCodeSource().getLocation());
+    }
+
+    private static Path toPath(URL url) {
+        try {
+            return Path.of(url.toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("url=" + url + " is not a file", e);
+        }
+    }
+
     /** Returns the class path. A test runner may load tests with its own class loader. */
     private static String classPath(ClassLoader loader) {
         if (!(loader instanceof URLClassLoader urlLoader)) {
@@ -46,11 +59,7 @@ public final class OtherJvm {
         }
         List<String> entries = new ArrayList<>();
         for (URL url : urlLoader.getURLs()) {
-            try {
-                entries.add(Path.of(url.toURI()).toString());
-            } catch (URISyntaxException e) {
-                throw new IllegalStateException("place=" + url + " is no file", e);
-            }
+            entries.add(toPath(url).toString());
         }
         return String.join(File.pathSeparator, entries);
     }

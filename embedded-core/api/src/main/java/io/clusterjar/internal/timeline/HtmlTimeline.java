@@ -56,7 +56,7 @@ public final class HtmlTimeline {
     private static String resource(String name) {
         try (InputStream in = HtmlTimeline.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException("Missing classpath resource io/clusterjar/timeline/" + name);
+                throw new IllegalStateException("Missing classpath resource io/clusterjar/internal/timeline/" + name);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

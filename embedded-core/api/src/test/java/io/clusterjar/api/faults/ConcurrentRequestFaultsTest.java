@@ -63,8 +63,8 @@ class ConcurrentRequestFaultsTest {
                         try {
                             client.incr(key);
                             done.incrementAndGet();
-                        } catch (JedisException e) {
-                            assertThat(e).isNotNull(); // Expected during a fault; the loop retries.
+                        } catch (JedisException expected) {
+                            // Expected during a fault; the loop retries.
                         }
                     }
                 }));

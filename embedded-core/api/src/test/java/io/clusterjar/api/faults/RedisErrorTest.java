@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.RedisError;
 import io.clusterjar.engine.core.Engine;
-import java.io.IOException;
+import io.clusterjar.testing.OtherJvm;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,22 +21,21 @@ class RedisErrorTest {
     @ParameterizedTest
     @EnumSource
     void shouldMatchAnErrorThatNodesSend(RedisError error) throws Exception {
-        Path classes = Path.of(
-                Engine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        List<Path> matches = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(classes)) {
+        Path location = OtherJvm.locationOf(Engine.class);
+        try (FileSystem jar = Files.isDirectory(location) ? null : FileSystems.newFileSystem(location);
+                Stream<Path> files =
+                        Files.walk((jar == null ? location : jar.getPath("/")).resolve("io/clusterjar/engine"))) {
+            List<Path> matches = new ArrayList<>();
             for (Path file :
-                    (Iterable<Path>) files.filter(path -> path.toString().endsWith(".class"))::iterator) {
-                if (read(file).contains(error.text()) && !file.endsWith("RedisError.class")) {
+                    files.filter(path -> path.toString().endsWith(".class")).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(error.text())) {
                     matches.add(file);
                 }
             }
+
+            assertThat(matches)
+                    .as("engine classes that contain %s", error.text())
+                    .isNotEmpty();
         }
-
-        assertThat(matches).isNotEmpty();
-    }
-
-    private static String read(Path file) throws IOException {
-        return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 }

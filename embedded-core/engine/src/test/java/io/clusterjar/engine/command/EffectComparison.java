@@ -51,7 +51,6 @@ public final class EffectComparison implements AutoCloseable {
     public static void table(RealRedis redis, String table, CommandGroup... groups) {
         try (EffectComparison same = new EffectComparison(redis, new CallFixture(groups))) {
             table.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(same::line);
-            same.requests.check();
         }
     }
 

@@ -56,7 +56,6 @@ public final class ReplyComparison implements AutoCloseable {
             try (ReplyComparison comparison = new ReplyComparison(redis, fixture.get())) {
                 comparison.resp(version);
                 table.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(comparison::line);
-                comparison.check();
             }
         }
     }
@@ -82,14 +81,7 @@ public final class ReplyComparison implements AutoCloseable {
         embedded.resp(version);
     }
 
-    /** Fails if any line produced a difference. */
-    void check() {
-        assertThat(String.join("\n\n", differences))
-                .as("differences from %s", server)
-                .isEmpty();
-    }
-
-    /** Runs one line of a table. Differences are collected for {@link #check}. */
+    /** Runs one line of a table. Differences are collected and reported by {@link #close}. */
     public void line(String line) {
         if (line.startsWith("#")) {
             return;
@@ -183,8 +175,12 @@ public final class ReplyComparison implements AutoCloseable {
         return text;
     }
 
+    /** Disconnects, and fails if any line produced a difference. */
     @Override
     public void close() {
         client.close();
+        assertThat(String.join("\n\n", differences))
+                .as("differences from %s", server)
+                .isEmpty();
     }
 }

@@ -3,17 +3,15 @@ package io.clusterjar.engine.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,33 +38,20 @@ class UnsupportedParametersTest {
     @Test
     void shouldClassifyEveryParameter() throws IOException {
         TreeSet<String> read = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> !EXCLUDED_FILES.contains(file.getFileName().toString()))
-                    .forEach(file -> {
-                        Matcher use = USE.matcher(read(file));
-                        while (use.find()) {
-                            read.add(use.group(1));
-                        }
-                    });
+        for (Path file : Repository.coreSources()) {
+            if (!EXCLUDED_FILES.contains(file.getFileName().toString())) {
+                USE.matcher(Files.readString(file)).results().forEach(use -> read.add(use.group(1)));
+            }
         }
         SoftAssertions softly = new SoftAssertions();
         for (ConfigKey key : ConfigKey.values()) {
             boolean supported = UnsupportedParameters.rejectionReason(key) == null
                     && UnsupportedParameters.ignoreReason(key) == null;
             softly.assertThat(supported)
-                    .as("%s acts", key.configName())
+                    .as("%s is supported", key.configName())
                     .isEqualTo(read.contains(key.name()) && !PROCESS_ONLY.contains(key));
         }
         softly.assertAll();
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,7 +165,10 @@ class HeapAttacksTest {
                 out.write(requests);
             }
         } catch (IOException e) {
-            assertThat(e).as("closed, for it did not read").isNotNull();
+            assertThat(e)
+                    .as("the server may close a client that does not read")
+                    .isInstanceOf(SocketException.class)
+                    .hasMessageMatching("(?i).*(reset|broken pipe|abort).*");
         }
     }
 

@@ -3,12 +3,17 @@ package io.clusterjar.engine.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.RespClient;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -246,10 +251,11 @@ class HeapPressureTest {
     void shouldSurviveWhenTheApplicationExhaustsTheHeap() throws Exception {
         AtomicBoolean stopped = new AtomicBoolean();
         AtomicInteger written = new AtomicInteger();
+        Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
         List<Thread> writers = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             String key = "k" + i;
-            Thread writer = new Thread(() -> write(key, stopped, written));
+            Thread writer = new Thread(() -> write(key, stopped, written, errors));
             writer.start();
             writers.add(writer);
         }
@@ -259,6 +265,9 @@ class HeapPressureTest {
             writer.join();
         }
         assertThat(written).hasPositiveValue();
+        assertThat(errors)
+                .as("the node may close connections, but must not hang or send a malformed reply")
+                .allSatisfy(error -> assertThat(error).isInstanceOfAny(EOFException.class, SocketException.class));
     }
 
     @Test
@@ -269,14 +278,16 @@ class HeapPressureTest {
     }
 
     /** Writes until stopped, and reconnects when the connection is closed. */
-    private void write(String key, AtomicBoolean stopped, AtomicInteger written) {
+    private void write(String key, AtomicBoolean stopped, AtomicInteger written, Queue<Throwable> errors) {
         while (!stopped.get()) {
             try (RespClient client = client()) {
                 while (!stopped.get()) {
                     written.addAndGet(client.call("SET", key, "value").startsWith("+OK") ? 1 : 0);
                 }
-            } catch (IOException | java.io.UncheckedIOException e) {
-                assertThat(e).as("closed for want of memory").isNotNull();
+            } catch (IOException e) {
+                errors.add(e);
+            } catch (UncheckedIOException e) {
+                errors.add(e.getCause());
             }
         }
     }

@@ -2,11 +2,11 @@ package io.clusterjar.engine.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.testing.CoreClasses;
+import io.clusterjar.testing.OtherJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,17 +29,14 @@ class SmallHeapTest {
 
     /** Returns a user's class path plus {@link SmallHeapApplication}. */
     private static String classPath() {
-        return Stream.of(
+        Stream<Path> others = Stream.of(
                         SmallHeapApplication.class,
-                        EmbeddedRedis.class,
                         MessagePassingQueue.class,
                         MpscUnboundedVarHandleArrayQueue.class,
                         CloseHelper.class)
-                .map(type -> Path.of(URI.create(type.getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                                .toString()))
-                        .toString())
+                .map(OtherJvm::locationOf);
+        return Stream.concat(CoreClasses.LOCATIONS.stream(), others)
+                .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }
 

@@ -1,0 +1,68 @@
+package io.clusterjar.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.lua.value.LuaTable;
+import io.clusterjar.runtime.RealTimeRuntime;
+import java.io.File;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.StringJoiner;
+import org.agrona.CloseHelper;
+import org.jctools.queues.MessagePassingQueue;
+import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+/** Runs the server as a named module. */
+class ModulePathTest {
+    /** One class from the server and from each jar in its {@code lib} directory, except the annotations. */
+    private static final List<Class<?>> MODULES = List.of(
+            Main.class,
+            EmbeddedCluster.class,
+            RealTimeRuntime.class,
+            Engine.class,
+            LuaTable.class,
+            CloseHelper.class,
+            MessagePassingQueue.class,
+            MpscUnboundedVarHandleArrayQueue.class);
+
+    @Test
+    void shouldServeWhenStartedOnTheModulePath(@TempDir Path directory) throws Exception {
+        int port = ForkedServer.freePorts(1).get(0);
+        List<String> launch = List.of("-p", modulePath(), "-m", "io.clusterjar.server/io.clusterjar.server.Main");
+
+        try (ForkedServer server =
+                ForkedServer.start(directory, launch, "--bind", "127.0.0.1", "--port", Integer.toString(port))) {
+            server.awaitLine("Ready to accept connections");
+            try (Jedis jedis = ForkedServer.client(port)) {
+                assertThat(jedis.ping()).isEqualTo("PONG");
+                assertThat(jedis.eval("return 6 * 7")).isEqualTo(42L);
+                assertThat(jedis.info()).contains("process_id:" + server.process.pid());
+            }
+
+            if (!OS.WINDOWS.isCurrentOs()) { // The signal handler needs the module jdk.unsupported.
+                server.process.toHandle().destroy();
+                assertThat(server.awaitExit()).isZero();
+                assertThat(server.printed).anyMatch(line -> line.contains("Received SIGTERM"));
+            }
+        }
+    }
+
+    private static String modulePath() throws URISyntaxException {
+        StringJoiner path = new StringJoiner(File.pathSeparator);
+        for (Class<?> type : MODULES) {
+            path.add(Path.of(type.getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toString());
+        }
+        return path.toString();
+    }
+}
