@@ -3,6 +3,8 @@ package io.clusterjar;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.runtime.ClusterTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +71,7 @@ final class DefaultClusterClock implements ClusterClock {
         }
         deployment.requireEmbedded("speed(..)");
         String description = "cluster time at " + factor + " times real time";
-        NodeFaultRegistry faults = deployment.nodeFaults();
+        FaultRegistry faults = deployment.faultRegistry();
         return factor == 1
                 ? faults.clear(NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(1))
                 : faults.inject(
@@ -86,18 +88,18 @@ final class DefaultClusterClock implements ClusterClock {
         deployment.checkOpen();
         deployment.requireEmbedded("freeze()");
         return deployment
-                .nodeFaults()
+                .faultRegistry()
                 .inject(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::freeze, time::unfreeze);
     }
 
     @Override
     public void unfreeze() {
         deployment.checkOpen();
-        deployment.nodeFaults().clear(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::unfreeze);
+        deployment.faultRegistry().clear(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::unfreeze);
     }
 
     @Override
     public boolean isFrozen() {
-        return deployment.nodeFaults().find(NodeFault.Kind.FREEZE, null) != null;
+        return deployment.faultRegistry().find(NodeFault.Kind.FREEZE, null) != null;
     }
 }

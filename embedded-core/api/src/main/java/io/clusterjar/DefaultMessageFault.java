@@ -1,32 +1,24 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.NetworkFault;
 import io.clusterjar.runtime.virtualnet.MessageFilter;
 
-/** A fault that drops or duplicates cluster bus messages. */
-record DefaultMessageFault(Launcher launcher, MessageFilter filter) implements MessageFault {
+/** A fault on cluster bus messages. It must be in this package, because {@link MessageFault} is sealed. */
+final class DefaultMessageFault extends NetworkFault implements MessageFault {
+    private final MessageFilter filter;
+
+    DefaultMessageFault(FaultRegistry registry, MessageFilter filter) {
+        super(registry, filter);
+        this.filter = filter;
+    }
+
+    MessageFilter filter() {
+        return filter;
+    }
+
     @Override
     public long matched() {
         return filter.matched();
-    }
-
-    @Override
-    public void close() {
-        launcher.ifOpen(filter::close);
-    }
-
-    @Override
-    public boolean isActive() {
-        return filter.isActive();
-    }
-
-    @Override
-    public String description() {
-        return filter.description();
-    }
-
-    @Override
-    public String toString() {
-        return description();
     }
 }

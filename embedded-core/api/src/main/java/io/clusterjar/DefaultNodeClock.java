@@ -2,6 +2,8 @@ package io.clusterjar;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.MachineFaults;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.time.Duration;
@@ -34,7 +36,7 @@ final class DefaultNodeClock implements NodeClock {
         deployment.requireEmbedded("skew(..)");
         TimeLimits.checkMagnitude("difference", Objects.requireNonNull(difference, "difference"));
         MachineFaults machines = deployment.launcher().machineFaults();
-        NodeFaultRegistry faults = deployment.nodeFaults();
+        FaultRegistry faults = deployment.faultRegistry();
         String description = "skew of " + node.name() + " by " + Durations.format(difference);
         Runnable heal = () -> machines.skew(managedNode, Duration.ZERO);
         return difference.isZero()
@@ -56,7 +58,7 @@ final class DefaultNodeClock implements NodeClock {
             throw new IllegalArgumentException("rate=" + rate + " must be greater than 0 and at most " + MAX_RATE);
         }
         MachineFaults machines = deployment.launcher().machineFaults();
-        NodeFaultRegistry faults = deployment.nodeFaults();
+        FaultRegistry faults = deployment.faultRegistry();
         String description = "drift of " + node.name() + " at rate " + rate;
         Runnable heal = () -> machines.drift(managedNode, 1);
         return rate == 1

@@ -38,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class EmbeddedCluster extends RedisDeployment {
-    /** Slot migrations that a test has paused. Modified at safepoints only. */
-    private final List<Resharding> pausedMigrations = new ArrayList<>();
-
     EmbeddedCluster(Launcher launcher, @Nullable Tls tls) {
         super(launcher, tls);
     }
@@ -266,39 +263,11 @@ public final class EmbeddedCluster extends RedisDeployment {
         new ClusterOperator(this).remove(node);
     }
 
-    /** Registers a paused migration. */
-    void addPausedMigration(Resharding resharding) {
-        InternalCalls.atSafepoint(launcher(), () -> pausedMigrations.add(resharding));
-    }
-
-    void removePausedMigration(Resharding resharding) {
-        launcher().ifOpen(() -> pausedMigrations.remove(resharding));
-    }
-
-    @Override
-    List<String> otherFaults() {
-        return pausedMigrations.stream().map(Resharding::description).toList();
-    }
-
-    @Override
-    void healOtherFaults() {
-        List<Resharding> all = InternalCalls.call(() -> launcher().query(() -> List.copyOf(pausedMigrations)));
-        if (!all.isEmpty()) {
-            await().clusterOk(); // restarted nodes do not accept keys immediately
-            all.forEach(Resharding::close);
-        }
-    }
-
     /** Returns the paused migrations to {@code target}. */
     List<Resharding> pausedMigrationsTo(ClusterNode target) {
-        return query(() -> pausedMigrations.stream()
+        return query(() -> pausedMigrations().stream()
                 .filter(resharding -> resharding.target() == target)
                 .toList());
-    }
-
-    @Override
-    void discardOtherFaults() {
-        List.copyOf(pausedMigrations).forEach(Resharding::release);
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.runtime.virtualnet.MessageFilter;
 
 /**
@@ -10,12 +9,12 @@ import io.clusterjar.runtime.virtualnet.MessageFilter;
  * @since 0.1.0
  */
 public final class HeldMessages implements MessageFault {
-    private final Launcher launcher;
+    private final DefaultMessageFault fault;
     private final MessageFilter filter;
 
-    HeldMessages(Launcher launcher, MessageFilter filter) {
-        this.launcher = launcher;
-        this.filter = filter;
+    HeldMessages(DefaultMessageFault fault) {
+        this.fault = fault;
+        this.filter = fault.filter();
     }
 
     @Override
@@ -30,12 +29,12 @@ public final class HeldMessages implements MessageFault {
 
     /** Delivers the held messages and keeps holding new ones. Has no effect after {@link #close()}. */
     public void release() {
-        launcher.ifOpen(filter::release);
+        fault.ifOpen(filter::release);
     }
 
     /** Discards the held messages and keeps holding new ones. Has no effect after {@link #close()}. */
     public void discard() {
-        launcher.ifOpen(filter::drop);
+        fault.ifOpen(filter::drop);
     }
 
     /**
@@ -51,7 +50,7 @@ public final class HeldMessages implements MessageFault {
 
     @Override
     public void close() {
-        launcher.ifOpen(filter::close);
+        fault.close();
     }
 
     @Override

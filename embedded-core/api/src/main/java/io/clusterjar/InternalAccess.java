@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.process.ExternalServerException;
@@ -38,13 +39,8 @@ final class InternalAccess implements Internals.Access {
     }
 
     @Override
-    public boolean hasCrashFault(ServerNode node) {
-        return node.deployment().nodeFaults().find(NodeFault.Kind.CRASH, node) != null;
-    }
-
-    @Override
-    public boolean hasKilled(RequestFault fault, ClusterNode node) {
-        return fault instanceof DefaultRequestFault injected && injected.rule().hasKilled(node.managedNode());
+    public FaultRegistry faults(RedisDeployment deployment) {
+        return deployment.faultRegistry();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.runtime.virtualnet.BusMessage;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;
@@ -28,16 +28,16 @@ import java.util.stream.Collectors;
  */
 public final class Messages {
     private final Network network;
-    private final Launcher launcher;
+    private final FaultRegistry faults;
     private final VirtualNetwork virtualNetwork;
     private final Set<BusMessageType> types;
     private final Endpoints from;
     private final Endpoints to;
 
-    Messages(Network network, Launcher launcher, VirtualNetwork virtualNetwork, BusMessageType... types) {
+    Messages(Network network, FaultRegistry faults, VirtualNetwork virtualNetwork, BusMessageType... types) {
         this(
                 network,
-                launcher,
+                faults,
                 virtualNetwork,
                 Arrays.stream(types.length == 0 ? BusMessageType.values() : types)
                         .collect(Collectors.toUnmodifiableSet()),
@@ -47,13 +47,13 @@ public final class Messages {
 
     private Messages(
             Network network,
-            Launcher launcher,
+            FaultRegistry faults,
             VirtualNetwork virtualNetwork,
             Set<BusMessageType> types,
             Endpoints from,
             Endpoints to) {
         this.network = network;
-        this.launcher = launcher;
+        this.faults = faults;
         this.virtualNetwork = virtualNetwork;
         this.types = types;
         this.from = from;
@@ -64,39 +64,42 @@ public final class Messages {
     public Messages from(ClusterNode... senders) {
         Objects.requireNonNull(senders, "senders");
         List<String> names = network.names("senders", Arrays.asList(senders));
-        return new Messages(network, launcher, virtualNetwork, types, Endpoints.of(names), to);
+        return new Messages(network, faults, virtualNetwork, types, Endpoints.of(names), to);
     }
 
     /** Returns a copy that selects only messages to these nodes. */
     public Messages to(ClusterNode... receivers) {
         Objects.requireNonNull(receivers, "receivers");
         List<String> names = network.names("receivers", Arrays.asList(receivers));
-        return new Messages(network, launcher, virtualNetwork, types, from, Endpoints.of(names));
+        return new Messages(network, faults, virtualNetwork, types, from, Endpoints.of(names));
     }
 
     /** Holds the selected messages back until they are released. */
     public HeldMessages hold() {
-        return new HeldMessages(launcher, filter(MessageFilter.Action.HOLD, "hold"));
+        return new HeldMessages(filter(MessageFilter.Action.HOLD, "hold"));
     }
 
     /** Drops the selected messages. */
     public MessageFault drop() {
-        return new DefaultMessageFault(launcher, filter(MessageFilter.Action.DROP, "drop"));
+        return filter(MessageFilter.Action.DROP, "drop");
     }
 
     /** Delivers each selected message twice. */
     public MessageFault duplicate() {
-        return new DefaultMessageFault(launcher, filter(MessageFilter.Action.DUPLICATE, "duplicate"));
+        return filter(MessageFilter.Action.DUPLICATE, "duplicate");
     }
 
-    private MessageFilter filter(MessageFilter.Action action, String verb) {
+    private DefaultMessageFault filter(MessageFilter.Action action, String verb) {
         boolean[] selected = new boolean[BusMessageType.values().length];
         types.forEach(type -> selected[type.ordinal()] = true);
         Predicate<BusMessage> predicate =
                 message -> message.type() >= 0 && message.type() < selected.length && selected[message.type()];
         String names = types.stream().sorted().map(Enum::name).collect(Collectors.joining(","));
         String description = verb + " " + names + " from " + from + " to " + to;
-        return InternalCalls.call(
-                () -> virtualNetwork.filterMessages(Links.between(from, to).oneWay(), predicate, action, description));
+        Links links = Links.between(from, to).oneWay();
+        return faults.inject(
+                Category.MESSAGE,
+                () -> new DefaultMessageFault(
+                        faults, virtualNetwork.filterMessages(links, predicate, action, description)));
     }
 }

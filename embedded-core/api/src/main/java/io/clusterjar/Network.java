@@ -3,6 +3,10 @@ package io.clusterjar;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.NetworkFault;
+import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.internal.timeline.EventKind;
@@ -118,9 +122,8 @@ public final class Network {
 
     private Fault cut(String verb, Links between, Cut cut) {
         Links links = cut.of(between);
-        String description = verb + " " + links + " (" + cut.modeName() + ")";
-        return InternalCalls.call(() ->
-                new DescribedFault(deployment.launcher(), network.apply(links, cut.rule(), description), description));
+        return new Link(deployment, network, links)
+                .inject(cut.rule(), verb + " " + links + " (" + cut.modeName() + ")");
     }
 
     private Links between(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
@@ -144,7 +147,7 @@ public final class Network {
     /** Selects the links between two groups, in both directions and on all planes. */
     public Link links(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
         Objects.requireNonNull(b, "b");
-        return new Link(deployment.launcher(), network, between(a, b));
+        return new Link(deployment, network, between(a, b));
     }
 
     /** Selects the links between a group and all other endpoints. */
@@ -157,13 +160,13 @@ public final class Network {
     public Link linksOf(Collection<? extends Endpoint> group) {
         Objects.requireNonNull(group, "group");
         List<String> names = names("group", group);
-        return new Link(deployment.launcher(), network, Links.between(Endpoints.of(names), Endpoints.allBut(names)));
+        return new Link(deployment, network, Links.between(Endpoints.of(names), Endpoints.allBut(names)));
     }
 
     /** Selects all links. */
     public Link allLinks() {
         checkFaultsSupported();
-        return new Link(deployment.launcher(), network, Links.all());
+        return new Link(deployment, network, Links.all());
     }
 
     /**
@@ -174,7 +177,7 @@ public final class Network {
     public Messages messages(BusMessageType... types) {
         Objects.requireNonNull(types, "types");
         checkFaultsSupported();
-        return new Messages(this, deployment.launcher(), network, types);
+        return new Messages(this, deployment.faultRegistry(), network, types);
     }
 
     /**
@@ -191,7 +194,7 @@ public final class Network {
             throw new IllegalArgumentException("retries=" + retries + " must be between 0 and " + MAX_TCP_RETRIES);
         }
         TcpTimeouts times = TcpTimeouts.LINUX.withRetries(retries);
-        NodeFaultRegistry faults = deployment.nodeFaults();
+        FaultRegistry faults = deployment.faultRegistry();
         String description = "TCP timeout after " + retries + " retries";
         Runnable heal = () -> network.setTimeouts(TcpTimeouts.LINUX);
         return times.equals(TcpTimeouts.LINUX)
@@ -202,20 +205,17 @@ public final class Network {
     /** Heals all network and request faults. Paused and crashed nodes are not affected. */
     public void heal() {
         deployment.checkOpen();
-        InternalCalls.run(() -> network.atomically(() -> {
-            network.heal();
-            deployment.nodeFaults().heal(NodeFault.Kind.TCP_RETRIES);
-        }));
+        InternalCalls.atSafepoint(deployment.launcher(), deployment.faultRegistry()::healNetwork);
     }
 
     /** Returns the descriptions of the active network faults, oldest first. Empty once the deployment is closed. */
     public List<String> faults() {
         List<String> all = new ArrayList<>();
         deployment.launcher().ifOpen(() -> {
-            network.faults().forEach(fault -> all.add(fault.description()));
-            NodeFault retries = deployment.nodeFaults().find(NodeFault.Kind.TCP_RETRIES, null);
-            if (retries != null) {
-                all.add(retries.description());
+            for (FaultRegistry.Entry entry : deployment.faultRegistry().active()) {
+                if (entry.category().isNetwork()) {
+                    all.add(entry.fault().description());
+                }
             }
         });
         return all;
@@ -255,19 +255,19 @@ public final class Network {
      * An immutable selection of links to degrade. Restrict it with {@link #oneWay} or {@link #on}, then inject a fault.
      */
     public static final class Link {
-        private final Launcher launcher;
+        private final RedisDeployment deployment;
         private final VirtualNetwork network;
         private final Links links;
 
-        private Link(Launcher launcher, VirtualNetwork network, Links links) {
-            this.launcher = launcher;
+        private Link(RedisDeployment deployment, VirtualNetwork network, Links links) {
+            this.deployment = deployment;
             this.network = network;
             this.links = links;
         }
 
         /** Returns a copy that selects only the direction from the first side to the second. */
         public Link oneWay() {
-            return new Link(launcher, network, links.oneWay());
+            return new Link(deployment, network, links.oneWay());
         }
 
         /** Returns a copy that selects only the given traffic types. */
@@ -276,7 +276,7 @@ public final class Network {
             Objects.requireNonNull(others, "others");
             Set<Plane> planes = EnumSet.of(first);
             planes.addAll(List.of(others));
-            return new Link(launcher, network, links.on(Plane.internal(planes)));
+            return new Link(deployment, network, links.on(Plane.internal(planes)));
         }
 
         /**
@@ -339,6 +339,7 @@ public final class Network {
 
         /** Resets the connections that are currently open. New connections are unaffected. */
         public void reset() {
+            Launcher launcher = deployment.launcher();
             InternalCalls.atSafepoint(launcher, () -> {
                 network.reset(links);
                 launcher.recorder().record(EventKind.DEPLOYMENT, null, null, "connections reset on " + links);
@@ -346,9 +347,13 @@ public final class Network {
         }
 
         private Fault apply(LinkRule.Factory rule, String effect) {
-            String description = effect + " on " + links;
-            return InternalCalls.call(
-                    () -> new DescribedFault(launcher, network.apply(links, rule, description), description));
+            return inject(rule, effect + " on " + links);
+        }
+
+        private Fault inject(LinkRule.Factory rule, String description) {
+            FaultRegistry faults = deployment.faultRegistry();
+            return faults.inject(
+                    Category.LINK, () -> new NetworkFault(faults, network.apply(links, rule, description)));
         }
     }
 }

@@ -3,6 +3,8 @@ package io.clusterjar;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import java.time.Duration;
 
@@ -10,9 +12,9 @@ import java.time.Duration;
 final class NodeController {
     private final RedisDeployment deployment;
     private final Launcher launcher;
-    private final NodeFaultRegistry faults;
+    private final FaultRegistry faults;
 
-    NodeController(RedisDeployment deployment, Launcher launcher, NodeFaultRegistry faults) {
+    NodeController(RedisDeployment deployment, Launcher launcher, FaultRegistry faults) {
         this.deployment = deployment;
         this.launcher = launcher;
         this.faults = faults;
@@ -72,33 +74,34 @@ final class NodeController {
     }
 
     private Fault newCrash(ServerNode node, CrashMode mode) {
-        String description = (mode == CrashMode.PROCESS ? "crash of " : "power loss of ") + node.name();
-        Runnable restart = () -> start(node, false);
+        NodeFault fault = crashFault(node, mode == CrashMode.PROCESS ? "crash of " : "power loss of ");
         if (node.state() == NodeState.DOWN) {
-            return new NodeFault(faults, NodeFault.Kind.CRASH, node, description, restart); // already down
+            return fault; // already down
         }
-        return faults.inject(
+        return fault.inject(() -> {
+            switch (mode) {
+                case PROCESS -> launcher.lifecycle().crash(node.managedNode());
+                case POWER_LOSS -> launcher.lifecycle().losePower(node.managedNode());
+            }
+            faults.unregister(NodeFault.Kind.PAUSE, node);
+        });
+    }
+
+    /** Creates an inactive fault that restarts the node when it is healed. */
+    private NodeFault crashFault(ServerNode node, String prefix) {
+        return new NodeFault(
+                faults,
                 NodeFault.Kind.CRASH,
                 node,
-                description,
-                () -> {
-                    switch (mode) {
-                        case PROCESS -> launcher.lifecycle().crash(node.managedNode());
-                        case POWER_LOSS -> launcher.lifecycle().losePower(node.managedNode());
-                    }
-                    faults.unregister(NodeFault.Kind.PAUSE, node);
-                },
-                restart);
+                prefix + node.name(),
+                () -> start(node, false),
+                () -> awaitLoaded(node));
     }
 
     /** Registers a crash caused by a request fault. Called on the node's event loop. */
     void onKilled(ServerNode node) {
-        launcher.ifOpen(() -> faults.inject(
-                NodeFault.Kind.CRASH,
-                node,
-                "crash of " + node.name(),
-                () -> faults.unregister(NodeFault.Kind.PAUSE, node),
-                () -> start(node, false)));
+        launcher.ifOpen(
+                () -> crashFault(node, "crash of ").inject(() -> faults.unregister(NodeFault.Kind.PAUSE, node)));
     }
 
     void stop(ServerNode node) {

@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.MachineFaults;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -63,7 +64,7 @@ public final class NodeDisk {
         deployment.requireEmbedded(label);
         Launcher launcher = deployment.launcher();
         return deployment
-                .nodeFaults()
+                .faultRegistry()
                 .inject(
                         kind,
                         node,

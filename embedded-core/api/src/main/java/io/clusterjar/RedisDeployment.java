@@ -4,6 +4,9 @@ import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -45,7 +48,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     private final Network network;
     private final ClusterClock clock;
     private final Timeline timeline;
-    private final NodeFaultRegistry nodeFaults;
+    private final FaultRegistry faultRegistry;
     private final NodeController nodeController;
     private final @Nullable Journal journal;
     private final @Nullable Tls tls;
@@ -54,8 +57,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         this.tls = tls;
         this.launcher = launcher;
         refreshServers();
-        nodeFaults = new NodeFaultRegistry(launcher);
-        nodeController = new NodeController(this, launcher, nodeFaults);
+        faultRegistry = new FaultRegistry(launcher);
+        nodeController = new NodeController(this, launcher, faultRegistry);
         network = new Network(this, launcher.runtime().network());
         clock = new DefaultClusterClock(this, launcher.runtime().time());
         timeline = new Timeline(launcher.recorder());
@@ -416,7 +419,11 @@ public abstract sealed class RedisDeployment implements AutoCloseable
             failures.forEach(first::addSuppressed);
             throw first;
         }
-        healOtherFaults();
+        List<Resharding> migrations = pausedMigrations();
+        if (!migrations.isEmpty()) {
+            await().clusterOk(); // restarted nodes do not accept keys immediately
+            migrations.forEach(Resharding::close);
+        }
     }
 
     private static void runCollectingFailure(Runnable step, List<RuntimeException> failures) {
@@ -427,21 +434,19 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         }
     }
 
-    /** Heals faults that belong to neither the network nor a node. Called while the nodes run. */
-    void healOtherFaults() {}
-
-    /** Discards those faults during a reset. Called at a safepoint. */
-    void discardOtherFaults() {}
-
-    /** Describes those faults for {@link #faults}. Called at a safepoint. */
-    List<String> otherFaults() {
-        return List.of();
+    /** Returns the slot migrations that a test has paused, oldest first. */
+    List<Resharding> pausedMigrations() {
+        List<Resharding> migrations = new ArrayList<>();
+        for (Fault fault : faultRegistry.active(Category.MIGRATION)) {
+            migrations.add((Resharding) fault);
+        }
+        return migrations;
     }
 
     /** Heals all faults except crashes. Called at a safepoint. */
     private void healExceptCrashes() {
         network.heal();
-        nodeFaults.healExceptPausesAndCrashes();
+        faultRegistry.healDisksAndClocks();
         servers.forEach(nodeController::resume);
     }
 
@@ -453,19 +458,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         List<String> all = new ArrayList<>();
         launcher.ifOpen(() -> {
             all.addAll(network.faults());
-            for (NodeFault fault : nodeFaults.active()) {
-                if (!fault.matches(NodeFault.Kind.TCP_RETRIES, null)) {
-                    all.add(fault.description());
-                }
-            }
+            faultRegistry.active(Category.NODE).forEach(fault -> all.add(fault.description()));
             for (ServerNode node : servers) {
                 if (!node.isRunning()
-                        && nodeFaults.find(NodeFault.Kind.PAUSE, node) == null
-                        && nodeFaults.find(NodeFault.Kind.CRASH, node) == null) {
+                        && faultRegistry.find(NodeFault.Kind.PAUSE, node) == null
+                        && faultRegistry.find(NodeFault.Kind.CRASH, node) == null) {
                     all.add(node.name() + " is " + node.stateText());
                 }
             }
-            all.addAll(otherFaults());
+            faultRegistry.active(Category.MIGRATION).forEach(fault -> all.add(fault.description()));
         });
         return all;
     }
@@ -488,8 +489,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return DeploymentReport.of(this);
     }
 
-    NodeFaultRegistry nodeFaults() {
-        return nodeFaults;
+    FaultRegistry faultRegistry() {
+        return faultRegistry;
     }
 
     NodeController nodeController() {
@@ -520,7 +521,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         }
         InternalCalls.atSafepoint(launcher, () -> {
             healExceptCrashes();
-            discardOtherFaults();
+            pausedMigrations().forEach(Resharding::release);
             views.resetPlacements();
             launcher.reset();
             refreshServers();

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.fault.FaultRegistry;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -33,7 +34,7 @@ public final class Resharding implements Fault {
     }
 
     void start(ReshardStep first) {
-        cluster.addPausedMigration(this);
+        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, () -> this);
         try {
             goOn(first);
         } catch (RuntimeException | Error e) {
@@ -154,7 +155,7 @@ public final class Resharding implements Fault {
     void release() {
         active = false;
         mover.close();
-        cluster.removePausedMigration(this);
+        cluster.launcher().ifOpen(() -> cluster.faultRegistry().remove(this));
     }
 
     @Override

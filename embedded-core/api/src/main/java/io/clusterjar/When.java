@@ -5,8 +5,10 @@ import io.clusterjar.engine.intercept.RequestAction;
 import io.clusterjar.engine.intercept.RequestFilter;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.launch.RequestRuleRegistry.InstalledRule;
+import io.clusterjar.internal.fault.DefaultRequestFault;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.launch.RequestRuleRegistry;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;
 import java.time.Duration;
@@ -169,10 +171,11 @@ public final class When {
         Endpoints to = filter.nodes().isEmpty() ? Endpoints.all() : Endpoints.of(filter.nodes());
         Links links = Links.between(from, to).oneWay().on(Plane.internal(Set.of(Plane.CLIENT)));
         String description = label + " for " + pattern;
-        InstalledRule rule = InternalCalls.call(() -> deployment
-                .launcher()
-                .requests()
-                .addRule(filter, pattern.first(), pattern.last(), action, links, description));
-        return new DefaultRequestFault(deployment.launcher(), rule);
+        FaultRegistry faults = deployment.faultRegistry();
+        RequestRuleRegistry rules = deployment.launcher().requests();
+        return faults.inject(
+                Category.REQUEST,
+                () -> new DefaultRequestFault(
+                        faults, rules.addRule(filter, pattern.first(), pattern.last(), action, links, description)));
     }
 }

@@ -13,6 +13,9 @@ import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.fault.DefaultRequestFault;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.settings.SystemSettings;
@@ -44,9 +47,7 @@ public final class Internals {
 
         boolean isSeparated(ServerNode node, @Nullable ClientView view);
 
-        boolean hasCrashFault(ServerNode node);
-
-        boolean hasKilled(RequestFault fault, ClusterNode node);
+        FaultRegistry faults(RedisDeployment deployment);
 
         ClusterjarException failure(String message, @Nullable Throwable cause);
 
@@ -75,6 +76,10 @@ public final class Internals {
 
     public static Launcher launcher(RedisDeployment deployment) {
         return ACCESS.launcher(deployment);
+    }
+
+    public static FaultRegistry faults(RedisDeployment deployment) {
+        return ACCESS.faults(deployment);
     }
 
     public static ManagedNode managedNode(ServerNode node) {
@@ -112,12 +117,12 @@ public final class Internals {
 
     /** Returns true if the node is down and no active crash fault stopped it. */
     public static boolean isDownWithoutFault(ServerNode node) {
-        return node.state() == NodeState.DOWN && !ACCESS.hasCrashFault(node);
+        return node.state() == NodeState.DOWN && faults(node.deployment()).find(NodeFault.Kind.CRASH, node) == null;
     }
 
     /** Returns true if the request fault crashed the node and the node has not been restarted since. */
     public static boolean hasKilled(RequestFault fault, ClusterNode node) {
-        return ACCESS.hasKilled(fault, node);
+        return fault instanceof DefaultRequestFault injected && injected.rule().hasKilled(managedNode(node));
     }
 
     /** Returns the number of network faults injected since the start. A reset does not clear it. */

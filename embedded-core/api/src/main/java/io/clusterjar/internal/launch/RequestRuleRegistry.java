@@ -12,7 +12,7 @@ import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
-import io.clusterjar.runtime.virtualnet.DelegatedFault;
+import io.clusterjar.runtime.virtualnet.InjectedFault;
 import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.Links;
 import java.lang.ref.WeakReference;
@@ -21,14 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a deployment's request faults and journals, and installs them on every incarnation of its nodes. The network
- * lists and heals the faults. Changed at safepoints.
+ * Holds a deployment's request rules and journals, and installs them on every incarnation of its nodes. Changed at safepoints.
  */
 public final class RequestRuleRegistry {
     private static final String PLANE = "client ";
@@ -46,13 +43,54 @@ public final class RequestRuleRegistry {
 
     private Consumer<ManagedNode> killListener = managedNode -> {};
 
-    /**
-     * An installed request rule.
-     *
-     * @param fault removes the rule when closed
-     * @param killed the last incarnation that the rule killed, by node
-     */
-    public record InstalledRule(RequestRule rule, DelegatedFault fault, Map<ManagedNode, Integer> killed) {
+    /** An installed request rule. Closing it removes the rule, and must be done at a safepoint. */
+    public final class InstalledRule implements InjectedFault {
+        private final RequestRule rule;
+        private final String description;
+        /** The last incarnation that the rule killed, by node. Never iterated. */
+        private final Map<ManagedNode, Integer> killed = new ConcurrentHashMap<>();
+
+        private volatile boolean active = true;
+
+        private InstalledRule(RequestFilter filter, long first, long last, RequestAction action, String description) {
+            this.description = description;
+            this.rule = new RequestRule(filter, first, last, action, request -> onTriggered(request, action));
+        }
+
+        private void onTriggered(RequestView request, RequestAction action) {
+            LinkId link = new LinkId(request.endpoint(), request.node(), StreamPlane.CLIENT);
+            launcher.recorder().onStopped(this, link, text(request), true);
+            if (action instanceof RequestAction.Crash) {
+                launcher.nodes().stream()
+                        .filter(managedNode -> managedNode.name().equals(request.node()))
+                        .forEach(managedNode -> killed.put(managedNode, managedNode.incarnation()));
+            }
+        }
+
+        public RequestRule rule() {
+            return rule;
+        }
+
+        @Override
+        public void close() {
+            if (active) {
+                active = false;
+                rules.remove(rule);
+                installOnAll();
+                launcher.recorder().onFaultEnded(this);
+            }
+        }
+
+        @Override
+        public boolean isActive() {
+            return active && !launcher.runtime().network().isShutDown();
+        }
+
+        @Override
+        public String description() {
+            return description;
+        }
+
         /** Returns true if the node is down because of this rule. */
         public boolean hasKilled(ManagedNode managedNode) {
             return managedNode.isDown() && killed.getOrDefault(managedNode, 0) == managedNode.incarnation();
@@ -85,39 +123,15 @@ public final class RequestRuleRegistry {
 
     /**
      * Installs a rule that applies {@code action} to the matching requests numbered {@code first} to {@code last},
-     * counting from 1.
+     * counting from 1. Must be called at a safepoint.
      */
     public InstalledRule addRule(
             RequestFilter filter, long first, long last, RequestAction action, Links links, String description) {
-        InstalledRule[] installed = new InstalledRule[1];
-        launcher.atSafepoint(() -> {
-            @Nullable DelegatedFault[] fault = new DelegatedFault[1];
-            Map<ManagedNode, Integer> killed = new ConcurrentHashMap<>(); // never iterated
-            RequestRule rule = new RequestRule(filter, first, last, action, request -> {
-                Objects.requireNonNull(fault[0])
-                        .reportTriggered(
-                                new LinkId(request.endpoint(), request.node(), StreamPlane.CLIENT), text(request));
-                if (action instanceof RequestAction.Crash) {
-                    launcher.nodes().stream()
-                            .filter(managedNode -> managedNode.name().equals(request.node()))
-                            .forEach(managedNode -> killed.put(managedNode, managedNode.incarnation()));
-                }
-            });
-            DelegatedFault delegated = launcher.runtime()
-                    .network()
-                    .delegate(
-                            links,
-                            () -> {
-                                rules.remove(rule);
-                                installOnAll();
-                            },
-                            description);
-            fault[0] = delegated;
-            rules.add(rule);
-            installOnAll();
-            installed[0] = new InstalledRule(rule, delegated, killed);
-        });
-        return installed[0];
+        InstalledRule installed = new InstalledRule(filter, first, last, action, description);
+        launcher.recorder().onFaultStarted(installed, links);
+        rules.add(installed.rule);
+        installOnAll();
+        return installed;
     }
 
     private static String text(RequestView request) {

@@ -73,11 +73,6 @@ public final class NetworkRecorder implements NetworkObserver {
         }
     }
 
-    @Override
-    public void onTriggered(InjectedFault fault, LinkId link, String description) {
-        recorder.onStopped(fault, link, description, true);
-    }
-
     static String label(int type) {
         return type < BusType.ALL.size() ? BusType.ALL.get(type).label() : "type-" + type;
     }

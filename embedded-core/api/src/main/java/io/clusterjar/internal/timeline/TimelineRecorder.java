@@ -201,7 +201,7 @@ public final class TimelineRecorder {
 
     // ---- network
 
-    synchronized void onFaultStarted(InjectedFault fault, Links links) {
+    public synchronized void onFaultStarted(InjectedFault fault, Links links) {
         FaultCounter info = new FaultCounter(++faultNumber, fault.description(), links, nowNs.getAsLong() - startNs);
         evictFaults();
         faults.put(info.number, info);
@@ -223,7 +223,7 @@ public final class TimelineRecorder {
         return faultNumber;
     }
 
-    synchronized void onFaultEnded(InjectedFault fault) {
+    public synchronized void onFaultEnded(InjectedFault fault) {
         FaultCounter info = activeFaults.remove(fault);
         if (info != null) {
             info.endNs = nowNs.getAsLong() - startNs;
@@ -232,7 +232,7 @@ public final class TimelineRecorder {
     }
 
     /** Counts stopped traffic. Records an event if it is significant or the link's count is a power of two. */
-    synchronized void onStopped(InjectedFault fault, LinkId link, String description, boolean significant) {
+    public synchronized void onStopped(InjectedFault fault, LinkId link, String description, boolean significant) {
         FaultCounter info = activeFaults.get(fault);
         if (info == null) {
             return;

@@ -24,11 +24,4 @@ public interface NetworkObserver {
      * @param lengthBytes 0 for a segment that opens or closes a stream
      */
     void onBlocked(InjectedFault fault, LinkId link, byte[] bytes, int lengthBytes);
-
-    /**
-     * Called when a {@link DelegatedFault} affects traffic.
-     *
-     * @param detail a description that starts with the plane
-     */
-    void onTriggered(InjectedFault fault, LinkId link, String detail);
 }

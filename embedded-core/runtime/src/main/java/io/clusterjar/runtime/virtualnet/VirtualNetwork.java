@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network faults of one runtime, and the resulting conditions of each link. Any thread may change faults. A change
+ * The link rules and message filters of one runtime, and the resulting conditions of each link. Any thread may change them. A change
  * runs at a safepoint and applies to all links, including data in flight, when the call returns.
  */
 public final class VirtualNetwork {
@@ -26,7 +26,6 @@ public final class VirtualNetwork {
     private final RandomSource random;
     private final List<LinkFault> faults = new ArrayList<>();
     private final List<MessageFilter> filters = new ArrayList<>();
-    private final List<DelegatedFault> delegated = new ArrayList<>();
     private final List<PowerOutage> outages = new ArrayList<>();
     private final Map<String, String> colocations = new HashMap<>();
     /**
@@ -106,11 +105,6 @@ public final class VirtualNetwork {
         return cut(Links.between(Endpoints.of(endpoint), Endpoints.allBut(Set.of(endpoint))), mode);
     }
 
-    /** Applies several changes at one safepoint. */
-    public void atomically(Runnable changes) {
-        atSafepoint(changes);
-    }
-
     public InjectedFault cut(Links links, LinkCut mode) {
         return apply(links, LinkRules.cut(mode), mode + " of " + links);
     }
@@ -144,25 +138,9 @@ public final class VirtualNetwork {
         return filter;
     }
 
-    /**
-     * Registers a fault that another component applies.
-     *
-     * @param links the affected links, for reporting only
-     * @param onEnd called at a safepoint when the fault is healed, but not when the network shuts down
-     */
-    public DelegatedFault delegate(Links links, Runnable onEnd, String description) {
-        DelegatedFault fault = new DelegatedFault(this, links, onEnd, description);
-        atSafepoint(() -> {
-            delegated.add(fault);
-            notifyInjected(fault, links);
-        });
-        return fault;
-    }
-
     /** Heals all faults except power outages. */
     public void heal() {
         atSafepoint(() -> {
-            List.copyOf(delegated).forEach(this::remove);
             List<LinkFault> healedFaults = new ArrayList<>(faults);
             healedFaults.forEach(RegisteredFault::onHealed);
             faults.clear();
@@ -179,12 +157,14 @@ public final class VirtualNetwork {
     public void shutdown() {
         faults.forEach(RegisteredFault::abandon);
         filters.forEach(MessageFilter::abandon);
-        delegated.forEach(DelegatedFault::abandon);
         closed = true;
         faults.clear();
         filters.clear();
-        delegated.clear();
         outages.clear();
+    }
+
+    public boolean isShutDown() {
+        return closed;
     }
 
     /**
@@ -210,13 +190,12 @@ public final class VirtualNetwork {
         }
     }
 
-    /** Returns the active link faults, filters and delegated faults, each oldest first. */
+    /** Returns the active link rules, then the filters, each oldest first. */
     public List<InjectedFault> faults() {
         List<InjectedFault> all = new ArrayList<>();
         atSafepoint(() -> {
             all.addAll(faults);
             all.addAll(filters);
-            all.addAll(delegated);
         });
         return all;
     }
@@ -294,25 +273,6 @@ public final class VirtualNetwork {
                 notifyHealed(filter);
             }
         });
-    }
-
-    void remove(DelegatedFault fault) {
-        if (closed) {
-            return;
-        }
-        atSafepoint(() -> {
-            if (delegated.remove(fault)) {
-                fault.onHealed();
-                notifyHealed(fault);
-            }
-        });
-    }
-
-    void notifyTriggered(DelegatedFault fault, LinkId link, String detail) {
-        NetworkObserver current = observer;
-        if (current != null) {
-            current.onTriggered(fault, link, detail);
-        }
     }
 
     /** Applies a rule to the links until the fault is closed. */

@@ -1,0 +1,122 @@
+package io.clusterjar.internal.fault;
+
+import io.clusterjar.Fault;
+import io.clusterjar.NodeState;
+import io.clusterjar.ServerNode;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.launch.ManagedNode;
+import org.jspecify.annotations.Nullable;
+
+/** A process, disk, clock or kernel fault, registered in {@link FaultRegistry}. */
+public final class NodeFault implements Fault {
+    /** At most one fault of each kind is active per node. */
+    public enum Kind {
+        PAUSE,
+        CRASH,
+        FSYNC,
+        FULL_DISK,
+        SLOW_DISK,
+        SKEW,
+        DRIFT,
+        SPEED,
+        FREEZE,
+        TCP_RETRIES
+    }
+
+    private final FaultRegistry registry;
+    private final Kind kind;
+    private final @Nullable ServerNode node;
+    private final String description;
+    private final Runnable heal;
+    private final @Nullable Runnable awaitHealed;
+    private volatile boolean active;
+
+    /**
+     * Creates an inactive fault.
+     *
+     * @param node the target, or null for the whole deployment
+     * @param heal reverts the fault at a safepoint
+     * @param awaitHealed runs after each {@link #close}, outside the safepoint
+     */
+    public NodeFault(
+            FaultRegistry registry,
+            Kind kind,
+            @Nullable ServerNode node,
+            String description,
+            Runnable heal,
+            @Nullable Runnable awaitHealed) {
+        this.registry = registry;
+        this.kind = kind;
+        this.node = node;
+        this.description = description;
+        this.heal = heal;
+        this.awaitHealed = awaitHealed;
+    }
+
+    /**
+     * Activates this fault, which replaces the one with the same kind and node.
+     *
+     * @param action injects the fault; must change nothing if it throws
+     */
+    public Fault inject(Runnable action) {
+        return registry.inject(kind == Kind.TCP_RETRIES ? Category.TCP : Category.NODE, () -> {
+            action.run();
+            registry.unregister(kind, node);
+            active = true;
+            return this;
+        });
+    }
+
+    /** Ends the fault without reverting it. Must be called at a safepoint. */
+    void unregister() {
+        active = false;
+        registry.remove(this);
+    }
+
+    boolean matches(Kind otherKind, @Nullable ServerNode otherNode) {
+        return kind == otherKind && node == otherNode;
+    }
+
+    /** Returns whether this is a pause or a crash. */
+    boolean isPauseOrCrash() {
+        return kind == Kind.PAUSE || kind == Kind.CRASH;
+    }
+
+    /** Also checks the node's state, because a node can exit on its own while it is paused. */
+    @Override
+    public boolean isActive() {
+        return active
+                && !registry.launcher().isClosed()
+                && (node == null
+                        || switch (kind) {
+                            case PAUSE ->
+                                Internals.managedNode(node).state() == ManagedNode.State.PAUSED; // excludes DEBUG SLEEP
+                            case CRASH -> node.state() == NodeState.DOWN;
+                            default -> true;
+                        });
+    }
+
+    @Override
+    public void close() {
+        registry.launcher().ifOpen(() -> {
+            if (isActive()) {
+                heal.run();
+            }
+            unregister();
+        });
+        if (awaitHealed != null) {
+            awaitHealed.run();
+        }
+    }
+
+    @Override
+    public String description() {
+        return description;
+    }
+
+    @Override
+    public String toString() {
+        return description;
+    }
+}

@@ -1,0 +1,110 @@
+package io.clusterjar.internal.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.Fault;
+import io.clusterjar.RequestPattern;
+import io.clusterjar.ReshardStep;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.FaultRegistry.Entry;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class FaultRegistryTest {
+    private final EmbeddedCluster cluster =
+            EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1);
+    private final FaultRegistry registry = Internals.faults(cluster);
+    private final ClusterNode replica = cluster.replicas().get(0);
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    /** Injects one fault of each category, in the reverse of the listing order. */
+    private List<Fault> injectOneOfEach() {
+        ClusterNode target = cluster.masters().stream()
+                .filter(master -> master != cluster.masterOf("k"))
+                .findFirst()
+                .orElseThrow();
+        return List.of(
+                cluster.reshard("k").to(target, ReshardStep.OPENED),
+                replica.crash(),
+                cluster.network().tcpRetries(5),
+                cluster.when(RequestPattern.command("GET")).delay(Duration.ofMillis(1)),
+                cluster.network().messages().to(replica).hold(),
+                cluster.network().isolate(replica));
+    }
+
+    private List<Long> ids() {
+        return registry.active().stream().map(Entry::id).toList();
+    }
+
+    @Test
+    void shouldListByCategoryWhenFaultsWereInjectedInAnotherOrder() {
+        injectOneOfEach();
+
+        assertThat(registry.active()).extracting(Entry::category).containsExactly(Category.values());
+        assertThat(ids()).containsExactly(6L, 5L, 4L, 3L, 2L, 1L);
+        assertThat(registry.active())
+                .extracting(entry -> entry.fault().description())
+                .isEqualTo(cluster.faults());
+    }
+
+    @Test
+    void shouldHealOnlyThatFaultWhenGivenItsId() {
+        List<Fault> faults = injectOneOfEach();
+
+        for (int id = faults.size(); id >= 1; id--) {
+            assertThat(registry.heal(id)).isTrue();
+            assertThat(faults.get(id - 1).isActive()).isFalse();
+            assertThat(cluster.faults()).hasSize(id - 1);
+            assertThat(registry.heal(id)).isFalse();
+        }
+        assertThat(replica.isRunning()).isTrue();
+    }
+
+    @Test
+    void shouldKeepNodeFaultsAndMigrationsWhenNetworkIsHealed() {
+        injectOneOfEach();
+
+        cluster.network().heal();
+
+        assertThat(ids()).containsExactly(2L, 1L);
+    }
+
+    @Test
+    void shouldNotReuseIdsWhenDeploymentIsReset() {
+        injectOneOfEach();
+
+        cluster.reset();
+        cluster.network().isolate(replica);
+
+        assertThat(ids()).containsExactly(7L);
+    }
+
+    @Test
+    void shouldAssignNewIdWhenNodeFaultIsReplaced() {
+        replica.clock().skew(Duration.ofSeconds(1));
+        replica.clock().skew(Duration.ofSeconds(2));
+
+        assertThat(ids()).containsExactly(2L);
+        assertThat(registry.heal(1)).isFalse();
+        assertThat(replica.clock().skew()).isEqualTo(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void shouldListNothingWhenDeploymentIsClosed() {
+        injectOneOfEach();
+
+        cluster.close();
+
+        assertThat(registry.active()).isEmpty();
+        assertThat(registry.heal(1)).isFalse();
+    }
+}
