@@ -1,6 +1,5 @@
 package io.clusterjar.engine.node;
 
-import io.clusterjar.engine.admin.ServerHost;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
@@ -17,7 +16,7 @@ record NodeServerHost(
         AppendOnlyFile aof,
         @Nullable ClusterAgent cluster,
         Disk disk)
-        implements ServerHost {
+        implements ProcessHost {
     @Override
     public void crash() {
         process.crash();
@@ -48,38 +47,6 @@ record NodeServerHost(
     }
 
     @Override
-    public boolean isProcess() {
-        return process.isProcess();
-    }
-
-    @Override
-    public byte @Nullable [] readFile(String name) {
-        byte[] own = process.isProcess() ? null : disk.read(name);
-        return own != null ? own : process.readFile(name);
-    }
-
-    @Override
-    public void writeFile(String name, byte[] content) {
-        if (process.isProcess()) {
-            process.writeFile(name, content);
-        } else {
-            disk.replace(name, content);
-        }
-    }
-
-    @Override
-    public void deletePrivateFile(String name) {
-        if (disk.isInMemory()) {
-            disk.delete(name);
-        }
-    }
-
-    @Override
-    public long processId() {
-        return process.processId();
-    }
-
-    @Override
     public void dropPackets(int type) {
         if (cluster != null) {
             cluster.links().dropPackets(type);
@@ -89,7 +56,7 @@ record NodeServerHost(
     @Override
     public void killLinks(String nodeId, String direction) {
         if (cluster == null) {
-            ServerHost.super.killLinks(nodeId, direction);
+            ProcessHost.super.killLinks(nodeId, direction);
         } else {
             cluster.links().kill(nodeId, direction);
         }
