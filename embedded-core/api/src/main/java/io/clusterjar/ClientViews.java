@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.RedirectTarget;
 import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.runtime.ViewPorts;

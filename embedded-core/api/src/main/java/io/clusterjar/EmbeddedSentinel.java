@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;

@@ -1,5 +1,7 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.SentinelGroupSpec;
+import io.clusterjar.internal.settings.ConfigValues;
 import io.clusterjar.engine.config.CommandRename;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.RedirectTarget;
 import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.intercept.ReplyFormatter;
 import io.clusterjar.engine.port.time.Durations;

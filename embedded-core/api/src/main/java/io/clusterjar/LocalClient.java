@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.RedirectTarget;
 import io.clusterjar.engine.client.EvalArgs;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;

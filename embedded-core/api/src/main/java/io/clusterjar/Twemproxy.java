@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.launch.TwemproxyFactory;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.proxy.twemproxy.NutcrackerFile;
 import io.clusterjar.engine.proxy.twemproxy.PoolConfig;

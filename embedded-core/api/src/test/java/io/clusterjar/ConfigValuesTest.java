@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.ConfigValues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,4 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.sentinel.SentinelEnvironment;
@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param ports the port of each sentinel, or 0 for a free port
  * @param runsScripts whether scripts run as processes
  */
-record SentinelGroupSpec(SentinelLayout shape, ServerConfig config, List<Integer> ports, boolean runsScripts) {
+public record SentinelGroupSpec(SentinelLayout shape, ServerConfig config, List<Integer> ports, boolean runsScripts) {
     private static final String DOWN_AFTER = "down-after-milliseconds";
     private static final String FAILOVER_TIMEOUT = "failover-timeout";
 
     /** Returns the server definitions. In virtual time, sentinels have no access to the host. */
-    List<NodeDefinition> definitions(boolean realTime) {
+    public List<NodeDefinition> definitions(boolean realTime) {
         SentinelEnvironment environment =
                 realTime ? new SystemSentinelEnvironment(runsScripts) : SentinelEnvironment.NONE;
         List<NodeDefinition> definitions = new ArrayList<>();
@@ -33,11 +33,11 @@ record SentinelGroupSpec(SentinelLayout shape, ServerConfig config, List<Integer
         return definitions;
     }
 
-    Duration downAfter() {
+    public Duration downAfter() {
         return option(DOWN_AFTER, Duration.ofSeconds(30));
     }
 
-    Duration failoverTimeout() {
+    public Duration failoverTimeout() {
         return option(FAILOVER_TIMEOUT, Duration.ofMinutes(3));
     }
 
@@ -51,7 +51,7 @@ record SentinelGroupSpec(SentinelLayout shape, ServerConfig config, List<Integer
     }
 
     /** Returns a copy for the first {@code masters} names, with the given number of replicas, on free ports. */
-    SentinelGroupSpec resized(int masters, int replicas) {
+    public SentinelGroupSpec resized(int masters, int replicas) {
         List<String> names = shape.names();
         if (masters > names.size()) {
             throw new IllegalArgumentException("masters=" + masters + " exceeds the number of master names " + names);

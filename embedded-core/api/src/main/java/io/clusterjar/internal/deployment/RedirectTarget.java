@@ -1,4 +1,4 @@
-package io.clusterjar;
+package io.clusterjar.internal.deployment;
 
 import io.clusterjar.engine.util.IpLiterals;
 
@@ -7,8 +7,8 @@ import io.clusterjar.engine.util.IpLiterals;
  *
  * @param endpoint the endpoint in the reply
  */
-record RedirectTarget(String endpoint) {
-    static RedirectTarget of(String reply) {
+public record RedirectTarget(String endpoint) {
+    public static RedirectTarget of(String reply) {
         return new RedirectTarget(reply.substring(reply.lastIndexOf(' ') + 1));
     }
 
@@ -16,7 +16,7 @@ record RedirectTarget(String endpoint) {
      * Returns whether the redirect points to {@code address}. Depending on {@code cluster-preferred-endpoint-type}, the
      * host can be a name or empty. Then only the port is compared, because all nodes share one loopback address.
      */
-    boolean pointsTo(String address) {
+    public boolean pointsTo(String address) {
         int colon = endpoint.lastIndexOf(':');
         boolean isHostname = colon >= 0 && !IpLiterals.isLiteral(endpoint.substring(0, colon));
         return isHostname ? address.endsWith(endpoint.substring(colon)) : address.equals(endpoint);

@@ -1,4 +1,4 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ConfigNames;
 import io.clusterjar.engine.config.ConfigSource;
@@ -8,13 +8,13 @@ import io.clusterjar.engine.protocol.RespProtocolException;
 import java.util.stream.Collectors;
 
 /** Applies builder parameters that may have been copied from {@code redis.conf}. */
-final class ConfigValues {
+public final class ConfigValues {
     private static final String EMPTY = "\"\"";
 
     private ConfigValues() {}
 
     /** Sets a parameter to its unquoted value. Ignores the deprecated directives that Redis ignores. */
-    static void apply(ServerConfig config, String name, String value) {
+    public static void apply(ServerConfig config, String name, String value) {
         if (!ConfigNames.isDeprecated(name)) {
             config.set(name, unquote(name, value));
         }
@@ -24,7 +24,7 @@ final class ConfigValues {
      * Returns the value that Redis reads from the line {@code name value}. Credentials can contain any character, so
      * they are literal, except that {@code ""} is empty. ACL rules have their own parser.
      */
-    static String unquote(String name, String value) {
+    public static String unquote(String name, String value) {
         if (name.equalsIgnoreCase("user")) {
             return value;
         }

@@ -1,4 +1,4 @@
-package io.clusterjar;
+package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.NodePorts;
@@ -7,18 +7,16 @@ import io.clusterjar.engine.node.ServerInstance;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.proxy.twemproxy.PoolConfig;
 import io.clusterjar.engine.proxy.twemproxy.TwemproxyServer;
-import io.clusterjar.internal.launch.InstanceTrace;
-import io.clusterjar.internal.launch.NodeDefinition;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Creates each incarnation of a twemproxy on the ports chosen for the first. Called at safepoints. */
-final class TwemproxyFactory implements NodeDefinition.InstanceFactory {
+public final class TwemproxyFactory implements NodeDefinition.InstanceFactory {
     private final String name;
     private List<PoolConfig> pools;
     private Address stats;
 
-    TwemproxyFactory(String name, List<PoolConfig> pools, Address stats) {
+    public TwemproxyFactory(String name, List<PoolConfig> pools, Address stats) {
         this.name = name;
         this.pools = pools;
         this.stats = stats;
