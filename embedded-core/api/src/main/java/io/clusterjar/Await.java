@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.ConditionEvaluator;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.InternalCalls;
@@ -173,7 +174,12 @@ public final class Await {
             requireMet("until " + description, InternalCalls.call(() -> runtime()
                     .poll(evaluator, timeout, fastForwardLimit())));
         } catch (AwaitTimeoutException e) {
-            throw evaluator.withLastFailure(e);
+            Throwable last = evaluator.lastFailure();
+            if (last == null) {
+                throw e;
+            }
+            String text = last instanceof AssertionError ? last.getMessage() : last.toString();
+            throw new AwaitTimeoutException(text + "\n" + e.getMessage(), last);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.clusterjar;
 
+import io.clusterjar.engine.node.TlsConfigurer;
+import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
@@ -159,14 +161,14 @@ public final class DeploymentSpec {
             return startRedisServers();
         }
         Long seed = launch.seed();
-        KeyRing ring = needsCertificates() ? KeyRing.generate(hosts()) : null;
+        KeyRing ring = needsCertificates() ? Certificates.generate(config()) : null;
         try {
             LaunchSpec all = launchWithSentinels(true);
             if (ring != null) {
                 StartChecks.requireNoCertificateFiles(all);
             }
             LaunchSpec resolved =
-                    all.with(ring == null ? this::shareCertificates : config -> applyCertificates(ring, config));
+                    all.with(ring == null ? this::shareCertificates : config -> Certificates.apply(ring, config));
             RedisDeployment deployment = start(
                     resolved,
                     formation(),
@@ -239,32 +241,13 @@ public final class DeploymentSpec {
     private void shareCertificates(ServerConfig nodeConfig) {
         if (nodeConfig.number(ConfigKey.PORT) == 0
                 && nodeConfig.text(ConfigKey.TLS_CERT_FILE).isEmpty()) {
-            Tls.CERTIFICATE_KEYS.forEach(key -> nodeConfig.set(key, config().text(key)));
+            TlsConfigurer.CERTIFICATE_KEYS.forEach(key -> nodeConfig.set(key, config().text(key)));
         }
     }
 
     private boolean needsCertificates() {
         return config().number(ConfigKey.PORT) == 0
                 && config().text(ConfigKey.TLS_CERT_FILE).isEmpty();
-    }
-
-    /** Returns the host names and addresses for the generated server certificate. */
-    private Set<String> hosts() {
-        Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
-        hosts.add(config().text(ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME));
-        hosts.add(config().text(ConfigKey.CLUSTER_ANNOUNCE_IP));
-        hosts.add(config().text(ConfigKey.REPLICA_ANNOUNCE_IP));
-        for (String bound : config().text(ConfigKey.BIND).split(" ")) {
-            hosts.add(bound.startsWith("-") ? bound.substring(1) : bound);
-        }
-        hosts.removeIf(host -> host.isEmpty() || host.contains("*"));
-        return hosts;
-    }
-
-    private static void applyCertificates(KeyRing ring, ServerConfig config) {
-        config.set(ConfigKey.TLS_CERT_FILE, ring.serverFile().toString());
-        config.set(ConfigKey.TLS_KEY_FILE, ring.serverKeyFile().toString());
-        config.set(ConfigKey.TLS_CA_CERT_FILE, ring.authorityFile().toString());
     }
 
     /**

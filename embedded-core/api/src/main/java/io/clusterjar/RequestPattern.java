@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.CommandNames;
 import io.clusterjar.engine.intercept.RequestFilter;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
@@ -89,7 +90,7 @@ final class StartChecks {
                     // The cluster bus verifies client certificates regardless of tls-auth-clients.
                     boolean verifiesClient =
                             usesBus || !server.text(ConfigKey.TLS_AUTH_CLIENTS).equals("no");
-                    links.add(new PeerLink(Tls.certificatesOf(client), Tls.certificatesOf(server), verifiesClient));
+                    links.add(new PeerLink(Certificates.of(client), Certificates.of(server), verifiesClient));
                 }
             }
         }

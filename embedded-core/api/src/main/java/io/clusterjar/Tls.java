@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
@@ -28,17 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class Tls {
-    /** The parameters that name the user's own certificates. */
-    static final List<ConfigKey> CERTIFICATE_KEYS = List.of(
-            ConfigKey.TLS_CERT_FILE,
-            ConfigKey.TLS_KEY_FILE,
-            ConfigKey.TLS_KEY_FILE_PASS,
-            ConfigKey.TLS_CLIENT_CERT_FILE,
-            ConfigKey.TLS_CLIENT_KEY_FILE,
-            ConfigKey.TLS_CLIENT_KEY_FILE_PASS,
-            ConfigKey.TLS_CA_CERT_FILE,
-            ConfigKey.TLS_CA_CERT_DIR);
-
     private final @Nullable UserCertificates userCertificates;
     private final LazyKeyRing ring;
     private volatile @Nullable SSLContext context;
@@ -50,22 +40,8 @@ public final class Tls {
 
     /** Uses the certificates that {@code config} names. */
     Tls(ServerConfig config) {
-        userCertificates = certificatesOf(config);
+        userCertificates = Certificates.of(config);
         ring = new LazyKeyRing(userCertificates);
-    }
-
-    static UserCertificates certificatesOf(ServerConfig config) {
-        return new UserCertificates(
-                new KeyFiles(
-                        config.text(ConfigKey.TLS_CERT_FILE),
-                        config.text(ConfigKey.TLS_KEY_FILE),
-                        config.text(ConfigKey.TLS_KEY_FILE_PASS)),
-                new KeyFiles(
-                        config.text(ConfigKey.TLS_CLIENT_CERT_FILE),
-                        config.text(ConfigKey.TLS_CLIENT_KEY_FILE),
-                        config.text(ConfigKey.TLS_CLIENT_KEY_FILE_PASS)),
-                config.text(ConfigKey.TLS_CA_CERT_FILE),
-                config.text(ConfigKey.TLS_CA_CERT_DIR));
     }
 
     private KeyRing clientRing() {

@@ -14,9 +14,8 @@ import java.util.List;
  * enables TLS. Confined to the node's thread.
  */
 public final class TlsConfigurer {
-    private static final List<ConfigKey> TLS_PARAMETERS = List.of(
-            ConfigKey.TLS_REPLICATION,
-            ConfigKey.TLS_CLUSTER,
+    /** The parameters that name certificates and their keys. */
+    public static final List<ConfigKey> CERTIFICATE_KEYS = List.of(
             ConfigKey.TLS_CERT_FILE,
             ConfigKey.TLS_KEY_FILE,
             ConfigKey.TLS_KEY_FILE_PASS,
@@ -24,7 +23,11 @@ public final class TlsConfigurer {
             ConfigKey.TLS_CLIENT_KEY_FILE,
             ConfigKey.TLS_CLIENT_KEY_FILE_PASS,
             ConfigKey.TLS_CA_CERT_FILE,
-            ConfigKey.TLS_CA_CERT_DIR,
+            ConfigKey.TLS_CA_CERT_DIR);
+
+    private static final List<ConfigKey> OTHER_KEYS = List.of(
+            ConfigKey.TLS_REPLICATION,
+            ConfigKey.TLS_CLUSTER,
             ConfigKey.TLS_AUTH_CLIENTS,
             ConfigKey.TLS_PROTOCOLS,
             ConfigKey.TLS_CIPHERS,
@@ -56,7 +59,10 @@ public final class TlsConfigurer {
         configurer.apply(false);
         config.onChange(ConfigKey.TLS_PORT, () -> configurer.onChange(false));
         Runnable reload = () -> configurer.onChange(true);
-        for (ConfigKey key : TLS_PARAMETERS) {
+        for (ConfigKey key : CERTIFICATE_KEYS) {
+            config.onChange(key, reload);
+        }
+        for (ConfigKey key : OTHER_KEYS) {
             config.onChange(key, reload);
         }
     }

@@ -1,5 +1,10 @@
-package io.clusterjar;
+package io.clusterjar.internal.deployment;
 
+import java.util.HashSet;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerNode;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.util.Spelling;
 import java.util.ArrayList;
@@ -10,7 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** Validates the command names of a request pattern, so that a typo fails instead of never matching. */
-final class CommandNames {
+public final class CommandNames {
     /** Commands of Redis 7.4 and 8 and of Valkey 8 and 9. Clients may send them, and tests may stub them. */
     private static final Set<String> NEWER_COMMANDS = Set.of(
             "client|capa",
@@ -67,7 +72,7 @@ final class CommandNames {
     private CommandNames() {}
 
     /** Rejects unknown lower-case names. Names with a dot belong to modules and are always accepted. */
-    static void check(Set<String> names, RedisDeployment deployment) {
+    public static void check(Set<String> names, RedisDeployment deployment) {
         if (NEWER_COMMANDS.containsAll(names)) {
             return;
         }
@@ -85,11 +90,11 @@ final class CommandNames {
     /** Returns the commands of the running servers, or an empty set if none is running. */
     private static Set<String> knownCommands(RedisDeployment deployment) {
         List<Supplier<List<CommandSpec>>> tables = new ArrayList<>();
-        deployment.queryEvenIfClosed(() -> {
-            Set<Class<?>> seenTypes = new java.util.HashSet<>();
+        Internals.launcher(deployment).query(() -> {
+            Set<Class<?>> seenTypes = new HashSet<>();
             for (ServerNode server : deployment.servers()) {
                 if (server.isRunning() && !(server instanceof ProxyNode) && seenTypes.add(server.getClass())) {
-                    tables.add(server.managedNode().commands());
+                    tables.add(Internals.managedNode(server).commands());
                 }
             }
             return tables;

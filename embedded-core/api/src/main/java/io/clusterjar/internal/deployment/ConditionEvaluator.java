@@ -1,14 +1,17 @@
-package io.clusterjar;
+package io.clusterjar.internal.deployment;
 
+import io.clusterjar.Await;
+import io.clusterjar.AwaitTimeoutException;
+import io.clusterjar.DeploymentClosedException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a user's condition. An exception counts as false, because clients throw during a failover. */
-final class ConditionEvaluator implements BooleanSupplier {
+public final class ConditionEvaluator implements BooleanSupplier {
     private final Await.Condition condition;
     private @Nullable Throwable lastFailure;
 
-    ConditionEvaluator(Await.Condition condition) {
+    public ConditionEvaluator(Await.Condition condition) {
         this.condition = condition;
     }
 
@@ -28,12 +31,8 @@ final class ConditionEvaluator implements BooleanSupplier {
         }
     }
 
-    /** Adds the failure of the last attempt, if any, to the timeout exception. */
-    AwaitTimeoutException withLastFailure(AwaitTimeoutException timeout) {
-        if (lastFailure == null) {
-            return timeout;
-        }
-        String text = lastFailure instanceof AssertionError ? lastFailure.getMessage() : lastFailure.toString();
-        return new AwaitTimeoutException(text + "\n" + timeout.getMessage(), lastFailure);
+    /** Returns the exception of the last attempt, or null if it threw none. */
+    public @Nullable Throwable lastFailure() {
+        return lastFailure;
     }
 }
