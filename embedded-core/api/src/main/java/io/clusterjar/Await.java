@@ -1,9 +1,9 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.ConditionEvaluator;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.deployment.ConditionEvaluator;
 import io.clusterjar.runtime.NodeRuntime;
 import java.time.Duration;
 import java.util.Objects;

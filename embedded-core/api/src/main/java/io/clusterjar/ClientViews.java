@@ -1,8 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.RedirectTarget;
 import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.deployment.RedirectTarget;
 import io.clusterjar.runtime.ViewPorts;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.settings.ConfigValues;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.internal.settings.ConfigValues;
 import io.clusterjar.internal.settings.EngineOptions;
 import java.nio.file.Path;
 import java.util.Arrays;

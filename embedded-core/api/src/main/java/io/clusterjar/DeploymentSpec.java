@@ -1,10 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.node.TlsConfigurer;
-import io.clusterjar.internal.settings.Certificates;
-import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.DeploymentLayout;
@@ -14,7 +12,9 @@ import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.StandaloneLayout;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
+import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.runtime.DiskFactory;
 import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.RealTimeRuntime;
@@ -23,12 +23,9 @@ import io.clusterjar.runtime.tls.KeyRing;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.settings.SentinelGroupSpec;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;

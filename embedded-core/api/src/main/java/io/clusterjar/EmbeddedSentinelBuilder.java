@@ -1,7 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.settings.SentinelGroupSpec;
-import io.clusterjar.internal.settings.ConfigValues;
 import io.clusterjar.engine.config.CommandRename;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
@@ -12,6 +10,8 @@ import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.SentinelLayout;
+import io.clusterjar.internal.settings.ConfigValues;
+import io.clusterjar.internal.settings.SentinelGroupSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.RedirectTarget;
 import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.intercept.ReplyFormatter;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.deployment.RedirectTarget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

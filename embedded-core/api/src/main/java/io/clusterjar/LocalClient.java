@@ -1,6 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.RedirectTarget;
 import io.clusterjar.engine.client.EvalArgs;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
@@ -8,6 +7,7 @@ import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.deployment.RedirectTarget;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.RequestClassifier;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.CommandNames;
 import io.clusterjar.engine.intercept.RequestFilter;
+import io.clusterjar.internal.deployment.CommandNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

@@ -1,6 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
@@ -8,6 +7,7 @@ import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.launch.HostFiles;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.runtime.tls.PeerLink;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;

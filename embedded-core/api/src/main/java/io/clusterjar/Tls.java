@@ -1,14 +1,11 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.settings.Certificates;
-import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
+import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.runtime.tls.KeyRing;
 import io.clusterjar.runtime.tls.LazyKeyRing;
 import io.clusterjar.runtime.tls.UserCertificates;
 import java.nio.file.Path;
-import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 

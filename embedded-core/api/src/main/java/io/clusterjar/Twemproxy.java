@@ -1,10 +1,10 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.launch.TwemproxyFactory;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.proxy.twemproxy.NutcrackerFile;
 import io.clusterjar.engine.proxy.twemproxy.PoolConfig;
 import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.internal.launch.TwemproxyFactory;
 import io.clusterjar.runtime.os.ConfigFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.clusterjar.internal.deployment;
 
-import java.util.HashSet;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.util.Spelling;
+import io.clusterjar.internal.Internals;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

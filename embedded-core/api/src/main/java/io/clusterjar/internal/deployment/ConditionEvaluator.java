@@ -1,7 +1,6 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.Await;
-import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.DeploymentClosedException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,14 @@
 package io.clusterjar.internal.settings;
 
-import java.util.Set;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
+import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.runtime.tls.UserCertificates;
 import java.util.LinkedHashSet;
 import java.util.List;
-import io.clusterjar.runtime.tls.UserCertificates;
-import io.clusterjar.runtime.tls.KeyRing;
-import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
-import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.config.ConfigKey;
+import java.util.Set;
+
 /** Converts between TLS parameters and certificates. Loaded only by deployments that use TLS. */
 public final class Certificates {
     private Certificates() {}

@@ -1,7 +1,10 @@
-package io.clusterjar;
+package io.clusterjar.api.bugs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.check.LossContract;
@@ -66,7 +69,7 @@ class InjectedBugsTest {
                     Duration.ofSeconds(10),
                     Duration.ZERO,
                     NODE_TIMEOUT.multipliedBy(2)))); // Allows for clock drift and slow disks.
-            return Simulation.of(bug == null ? spec : spec.injectBug(bug))
+            return Simulation.of(bug == null ? spec : TestHooks.injectBug(spec, bug))
                     .faults(source())
                     .workload(new WritesBesideNodes())
                     .invariants(invariants)

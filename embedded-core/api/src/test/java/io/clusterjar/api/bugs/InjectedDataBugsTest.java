@@ -1,7 +1,10 @@
-package io.clusterjar;
+package io.clusterjar.api.bugs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.simulation.SeedResult;
@@ -24,7 +27,7 @@ class InjectedDataBugsTest {
     })
     void shouldDetectTheBugPromptlyWhenOnlyDataChanges(InjectedBug bug, String invariant, String faults) {
         SeedResult result = simulation(faults)
-                .apply(EmbeddedCluster.builder().masters(3).replicas(1).injectBug(bug))
+                .apply(TestHooks.injectBug(EmbeddedCluster.builder().masters(3).replicas(1), bug))
                 .runSeed(1);
 
         assertThat(result.violation())

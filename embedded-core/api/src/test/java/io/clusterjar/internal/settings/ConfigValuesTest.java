@@ -1,9 +1,10 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
-import io.clusterjar.internal.settings.ConfigValues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,19 @@
-package io.clusterjar;
+package io.clusterjar.api.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.clusterjar.Await;
+import io.clusterjar.BusMessageType;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.CrashMode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.Fault;
+import io.clusterjar.HeldMessages;
+import io.clusterjar.LocalClient;
+import io.clusterjar.NodeState;
+import io.clusterjar.internal.Internals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -108,12 +119,12 @@ class ConcurrentApiUseTest {
             try {
                 CALLS.get(random.nextInt(CALLS.size())).make(cluster, random);
             } catch (ClusterjarException e) {
-                rejections += cluster.launcher().isClosed() ? 1 : 0; // Expected: closed, down or unassigned.
+                rejections += Internals.launcher(cluster).isClosed() ? 1 : 0; // Expected: closed, down or unassigned.
             } catch (RuntimeException | Error e) {
                 failures.add(e);
                 return;
             }
-            if (cluster.launcher().isClosed()) {
+            if (Internals.launcher(cluster).isClosed()) {
                 rejections++;
             }
         }
@@ -211,7 +222,7 @@ class ConcurrentApiUseTest {
             (cluster, random) -> await(cluster, random).until("nothing hangs", () -> {
                 cluster.describe();
                 cluster.faults();
-                return cluster.launcher().isClosed();
+                return Internals.launcher(cluster).isClosed();
             }),
             (cluster, random) -> {
                 Fault cut = cluster.network().isolate(node(cluster, random));

@@ -1,8 +1,18 @@
-package io.clusterjar;
+package io.clusterjar.api.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedRedisBuilder;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.EngineLimitException;
+import io.clusterjar.Network;
+import io.clusterjar.NodeEngine;
+import io.clusterjar.api.support.TestHooks;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
@@ -61,9 +71,9 @@ class OverriddenSettingsTest {
                 .tls()
                 .sentinelConfig("tls-auth-clients", "yes")
                 .startStepped(1)) {
-            assertThat(redis.sentinel(0).managedNode().initialParameter("tls-auth-clients"))
+            assertThat(Internals.managedNode(redis.sentinel(0)).initialParameter("tls-auth-clients"))
                     .isEqualTo("yes");
-            assertThat(redis.node(0).managedNode().initialParameter("tls-auth-clients"))
+            assertThat(Internals.managedNode(redis.node(0)).initialParameter("tls-auth-clients"))
                     .isEqualTo("optional");
         }
     }
@@ -82,7 +92,7 @@ class OverriddenSettingsTest {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().masters(2).engine(NodeEngine.PROCESS).start()) {
             Network network = redis.network();
-            network.isLocalAddress = "127.0.0.1"::equals;
+            TestHooks.setLocalAddresses(network, "127.0.0.1"::equals);
 
             assertThatThrownBy(() -> network.partition(redis.node(0), redis.node(1)))
                     .isInstanceOf(EngineLimitException.class)

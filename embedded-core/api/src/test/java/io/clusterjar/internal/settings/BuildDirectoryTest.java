@@ -1,8 +1,7 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.internal.settings.BuildDirectory;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,14 @@
-package io.clusterjar;
+package io.clusterjar.api.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.BusMessageType;
+import io.clusterjar.Cut;
+import io.clusterjar.CutMode;
+import io.clusterjar.Moment;
+import io.clusterjar.Plane;
+import io.clusterjar.RequestSource;
+import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.engine.cluster.gossip.BusType;
 import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.port.net.LinkCut;
@@ -16,13 +23,15 @@ import org.junit.jupiter.api.Test;
 class PublicEnumMappingTest {
     @Test
     void shouldMapPlanes() {
-        assertThat(Plane.internal(EnumSet.allOf(Plane.class))).containsExactly(StreamPlane.values());
+        assertThat(TestHooks.internal(EnumSet.allOf(Plane.class))).containsExactly(StreamPlane.values());
         assertThat(Plane.values()).extracting(Enum::name).isEqualTo(names(StreamPlane.values()));
     }
 
     @Test
     void shouldMapCutModes() {
-        assertThat(CutMode.values()).extracting(CutMode::internal).containsExactly(LinkCut.values());
+        assertThat(CutMode.values())
+                .extracting(constant -> TestHooks.internal(constant))
+                .containsExactly((Object[]) LinkCut.values());
         assertThat(CutMode.values()).extracting(Enum::name).isEqualTo(names(LinkCut.values()));
         for (CutMode mode : CutMode.values()) {
             assertThat(Cut.of(mode))
@@ -40,8 +49,8 @@ class PublicEnumMappingTest {
     @Test
     void shouldMapMomentsAndRequestSources() {
         assertThat(Moment.values())
-                .extracting(Moment::internal)
-                .containsExactly(io.clusterjar.engine.intercept.RequestPhase.values());
+                .extracting(constant -> TestHooks.internal(constant))
+                .containsExactly((Object[]) io.clusterjar.engine.intercept.RequestPhase.values());
         assertThat(Moment.values())
                 .extracting(Enum::name)
                 .isEqualTo(names(io.clusterjar.engine.intercept.RequestPhase.values()));

@@ -1,8 +1,12 @@
-package io.clusterjar;
+package io.clusterjar.api.await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.Await;
+import io.clusterjar.AwaitTimeoutException;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.NodeRuntime;
 import java.time.Duration;
@@ -43,7 +47,7 @@ class AwaitDeadlineTest {
     @Test
     void shouldTimeOutWithinOneMomentWhenANodeNeverBecomesIdle() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            NodeRuntime runtime = redis.launcher().runtime();
+            NodeRuntime runtime = Internals.launcher(redis).runtime();
             redis.clock().freeze();
             Instant start = redis.clock().now();
             NodeHost host = runtime.createHost("spinning");

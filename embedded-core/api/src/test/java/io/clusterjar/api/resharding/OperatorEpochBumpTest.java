@@ -1,7 +1,10 @@
-package io.clusterjar;
+package io.clusterjar.api.resharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.check.LossContract;
@@ -49,7 +52,7 @@ class OperatorEpochBumpTest {
                 @10500+30000 cut node-4 rest
                 """;
 
-        assertThat(simulation(EmbeddedCluster.builder().injectBug(InjectedBug.SENDS_NO_UPDATE), faults)
+        assertThat(simulation(TestHooks.injectBug(EmbeddedCluster.builder(), InjectedBug.SENDS_NO_UPDATE), faults)
                         .runSeed(1)
                         .violation()
                         .map(InvariantViolation::invariant))

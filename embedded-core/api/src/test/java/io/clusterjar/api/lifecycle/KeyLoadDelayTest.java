@@ -1,8 +1,16 @@
-package io.clusterjar;
+package io.clusterjar.api.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.DeploymentSpec;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedRedisBuilder;
+import io.clusterjar.Fault;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.Internals;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -131,12 +139,13 @@ class KeyLoadDelayTest {
         DeploymentSpec spec = builder().replicas(1).directory(directory).spec();
         long emptyStartMs;
         try (RedisDeployment redis = spec.startStepped(1)) {
-            emptyStartMs = redis.launcher().runtime().time().nowMs();
+            emptyStartMs = Internals.launcher(redis).runtime().time().nowMs();
             populate(redis.node(0));
             redis.await().replicated();
         }
         try (RedisDeployment redis = spec.startStepped(1)) {
-            assertThat(redis.launcher().runtime().time().nowMs() - emptyStartMs).isBetween(9_000L, 12_000L);
+            assertThat(Internals.launcher(redis).runtime().time().nowMs() - emptyStartMs)
+                    .isBetween(9_000L, 12_000L);
             assertThat(redis.node(0).execute("DBSIZE")).isEqualTo((long) KEYS);
         }
     }

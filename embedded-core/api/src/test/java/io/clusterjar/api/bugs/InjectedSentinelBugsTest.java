@@ -1,7 +1,10 @@
-package io.clusterjar;
+package io.clusterjar.api.bugs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.EmbeddedSentinelBuilder;
+import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.simulation.SeedResult;
@@ -108,7 +111,7 @@ class InjectedSentinelBugsTest {
     @EnumSource(value = InjectedBug.class, names = "SENTINEL_.*", mode = EnumSource.Mode.MATCH_ALL)
     void shouldDetectAndShrinkAnInjectedBug(InjectedBug bug) {
         Scenario scenario = scenario(bug);
-        Simulation simulation = simulation(EmbeddedSentinel.builder().injectBug(bug), 3, scenario.faults());
+        Simulation simulation = simulation(TestHooks.injectBug(EmbeddedSentinel.builder(), bug), 3, scenario.faults());
 
         List<SeedResult> failures =
                 simulation.seedRange(1, scenario.seeds()).run().failures();

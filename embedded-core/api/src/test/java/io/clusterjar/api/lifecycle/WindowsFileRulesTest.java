@@ -1,7 +1,10 @@
-package io.clusterjar;
+package io.clusterjar.api.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.api.support.WindowsDisk;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.runtime.DiskFactory;
@@ -48,7 +51,7 @@ class WindowsFileRulesTest {
         });
         return EmbeddedRedis.builder()
                 .replicas(1)
-                .storage(new Storage(windows))
+                .storage(TestHooks.storage(windows))
                 .config("appendonly", "yes")
                 .config("rdbcompression", "no")
                 .startStepped(1);

@@ -1,9 +1,14 @@
-package io.clusterjar;
+package io.clusterjar.api.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.clusterjar.ClientView;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.LocalClient;
 import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.internal.Internals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -118,7 +123,7 @@ class VirtualTimeClusterTest {
 
     private static RedisNode[] runningInstances(EmbeddedCluster cluster) {
         return cluster.nodes().stream()
-                .map(node -> node.managedNode().redisNode())
+                .map(node -> Internals.managedNode(node).redisNode())
                 .toArray(RedisNode[]::new);
     }
 

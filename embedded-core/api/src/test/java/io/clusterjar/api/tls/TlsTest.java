@@ -1,10 +1,18 @@
-package io.clusterjar;
+package io.clusterjar.api.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.Fault;
+import io.clusterjar.LocalClient;
 import io.clusterjar.engine.port.net.Ports;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.tls.KeyRing;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
@@ -386,7 +394,7 @@ class TlsTest {
     @Test
     void shouldLeaveNoFileBehindWhenCloseFails() {
         IllegalStateException failure = new IllegalStateException("as if");
-        redis.launcher().runtime().onClose(() -> {
+        Internals.launcher(redis).runtime().onClose(() -> {
             throw failure;
         });
         assertThatThrownBy(redis::close).hasRootCause(failure);

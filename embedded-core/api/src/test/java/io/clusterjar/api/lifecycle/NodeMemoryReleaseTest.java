@@ -1,7 +1,15 @@
-package io.clusterjar;
+package io.clusterjar.api.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.CrashMode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.Fault;
+import io.clusterjar.LocalClient;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -114,7 +122,7 @@ class NodeMemoryReleaseTest {
     }
 
     private static WeakReference<Object> incarnationOf(ClusterNode node) {
-        return new WeakReference<>(node.managedNode().redisNode());
+        return new WeakReference<>(Internals.managedNode(node).redisNode());
     }
 
     private static void assertCollected(List<WeakReference<Object>> incarnations) {

@@ -1,4 +1,4 @@
-package io.clusterjar;
+package io.clusterjar.api.clients;
 
 import static io.clusterjar.RequestPattern.anyRequest;
 import static io.clusterjar.RequestPattern.command;
@@ -6,6 +6,14 @@ import static io.clusterjar.RequestPattern.reads;
 import static io.clusterjar.RequestPattern.writes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.Journal;
+import io.clusterjar.JournalEntry;
+import io.clusterjar.LocalClient;
+import io.clusterjar.ReplyKind;
+import io.clusterjar.RequestSource;
 import io.clusterjar.engine.intercept.JournalBuffer;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.VirtualTimeRuntime;
@@ -285,7 +293,7 @@ class JournalTest {
     @Test
     void shouldStopRecordingAfterResetWhenUnreferenced() {
         JournalBuffer log = new JournalBuffer();
-        cluster.launcher().requests().startJournal(log, new Object());
+        Internals.launcher(cluster).requests().startJournal(log, new Object());
         cluster.faults(); // Replaces the last safepoint action, which the nodes still reference.
         Allocated.inUseBytes(); // Forces a garbage collection.
         cluster.reset();

@@ -1,10 +1,22 @@
-package io.clusterjar;
+package io.clusterjar.api.external;
 
 import static io.clusterjar.RequestPattern.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.Cut;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EngineLimitException;
+import io.clusterjar.ExternalData;
+import io.clusterjar.Fault;
+import io.clusterjar.LocalClient;
+import io.clusterjar.NodeEngine;
+import io.clusterjar.Plane;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
