@@ -4,7 +4,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.InvalidRenameException;
-import io.clusterjar.engine.util.RedisVersion;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.runtime.os.ConfigFiles;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class Main {
+    private static final ServerProfile PROFILE = ServerProfile.REDIS_7_2;
+
     private static final String HELP = """
             Usage: java -jar clusterjar-server.jar [/path/to/redis.conf ...] [options] [-]
                    java -jar clusterjar-server.jar - (read config from stdin)
@@ -75,7 +77,7 @@ public final class Main {
         if (!args.isEmpty()) {
             switch (args.get(0)) {
                 case "-v", "--version" -> {
-                    out.println("Redis server v=" + RedisVersion.TEXT + " sha=00000000:0 malloc=jvm bits=64 build=0");
+                    out.println("Redis server v=" + PROFILE.version() + " sha=00000000:0 malloc=jvm bits=64 build=0");
                     return 0;
                 }
                 case "-h", "--help" -> {
@@ -93,7 +95,7 @@ public final class Main {
         try {
             all.addAll(read(ServerCommandLine.parse(args), args.contains(ServerCommandLine.SENTINEL)));
         } catch (FatalConfigException e) {
-            err.print(e.report(RedisVersion.TEXT));
+            err.print(e.report(PROFILE.version()));
             return 1;
         } catch (IllegalArgumentException e) {
             err.println("Fatal error, " + e.getMessage());
@@ -142,7 +144,7 @@ public final class Main {
 
     private static NodeOptions parseOptions(
             Path workingDirectory, @Nullable Path file, List<ConfigSource> overrides, boolean sentinel) {
-        ServerConfig config = ServerConfig.redisDefaults().copy();
+        ServerConfig config = ServerConfig.redisDefaults(PROFILE);
         config.setLenient(true);
         if (sentinel) {
             SentinelRunner.applyDefaults(config);
@@ -198,7 +200,7 @@ public final class Main {
         }
         log.setMinLevel(config.integer(ConfigKey.LOGLEVEL));
         log.notice("oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
-        log.notice("Redis version=" + RedisVersion.TEXT + ", bits=64, commit=00000000, modified=0, pid="
+        log.notice("Redis version=" + PROFILE.version() + ", bits=64, commit=00000000, modified=0, pid="
                 + ProcessHandle.current().pid() + ", just started");
         String path = config.filePath();
         if (path == null && options.sentinel()) {
@@ -220,10 +222,10 @@ public final class Main {
                             : RedisRunner.start(config, options.directory(), log));
         } catch (InvalidRenameException e) {
             int index = config.commandRenames().indexOf(e.renaming());
-            err.print(options.renameLines().get(index).error(e.reason()).report(RedisVersion.TEXT));
+            err.print(options.renameLines().get(index).error(e.reason()).report(PROFILE.version()));
             throw e;
         } catch (FatalConfigException e) {
-            err.print(e.report(RedisVersion.TEXT));
+            err.print(e.report(PROFILE.version()));
             throw e;
         }
     }

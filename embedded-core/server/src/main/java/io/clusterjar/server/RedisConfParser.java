@@ -156,7 +156,7 @@ final class RedisConfParser {
         List<String> args = split(line.text());
         String name = args.get(0).toLowerCase(Locale.ROOT);
         List<String> values = args.subList(1, args.size());
-        ConfigKey key = ConfigNames.find(name);
+        ConfigKey key = config.find(name);
         if (key != null) {
             parameter(key, name, values);
         } else if (name.equals("sentinel")) {

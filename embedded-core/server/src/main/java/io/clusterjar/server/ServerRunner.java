@@ -248,7 +248,7 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
 
     @Override
     public void crash() {
-        log.warning("Redis " + io.clusterjar.engine.util.RedisVersion.TEXT + " crashed by signal: 11 (DEBUG SEGFAULT)");
+        log.warning("Redis " + config.profile().version() + " crashed by signal: 11 (DEBUG SEGFAULT)");
         exitLater(CRASHED);
     }
 

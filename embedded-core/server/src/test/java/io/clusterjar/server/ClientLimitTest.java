@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,7 +22,7 @@ import redis.clients.jedis.Jedis;
 class ClientLimitTest {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final ServerLog log = new ServerLog(1, new PrintStream(output, true, StandardCharsets.UTF_8));
-    private final ServerConfig config = ServerConfig.redisDefaults().copy();
+    private final ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
 
     @Test
     void shouldLowerMaxclientsWhenFewFilesMayBeOpen() {

@@ -2,6 +2,7 @@ package io.clusterjar.server;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ record InProcessServer(ServerRunner server, int port, ByteArrayOutputStream outp
     }
 
     private static InProcessServer start(Path file, boolean sentinel) {
-        ServerConfig config = ServerConfig.redisDefaults();
+        ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
         config.setLenient(true);
         config.set(ConfigKey.BIND, "127.0.0.1");
         RedisConfParser directives = new RedisConfParser(config, file.resolveSibling(""), sentinel);

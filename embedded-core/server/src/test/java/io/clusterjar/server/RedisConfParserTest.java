@@ -7,6 +7,7 @@ import io.clusterjar.engine.acl.AclSyntax;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ class RedisConfParserTest {
     @TempDir
     private Path directory;
 
-    private final ServerConfig config = ServerConfig.redisDefaults();
+    private final ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
 
     private RedisConfParser parser() {
         config.setLenient(true);

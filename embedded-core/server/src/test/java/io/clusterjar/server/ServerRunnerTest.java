@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,7 +26,7 @@ class ServerRunnerTest {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     private RedisRunner start(int port) {
-        ServerConfig config = ServerConfig.redisDefaults().copy();
+        ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
         config.set(ConfigKey.PORT, port);
         RedisRunner server = RedisRunner.start(
                 config, directory, new ServerLog(1, new PrintStream(output, true, StandardCharsets.UTF_8)));

@@ -8,7 +8,6 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigRewriter;
 import io.clusterjar.engine.config.ConfigSource;
-import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.DatasetLoader;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.port.disk.Disk;
@@ -39,7 +38,7 @@ final class ConfigCommands {
             throw CommandError.syntax();
         }
         List<String> namesAndValues = textArgs(call, 2);
-        if (EngineCall.of(call).engine().isLoading() && ServerConfig.isDeniedWhileLoading(namesAndValues)) {
+        if (EngineCall.of(call).engine().isLoading() && call.config().isDeniedWhileLoading(namesAndValues)) {
             throw new CommandError(DatasetLoader.LOADING_ERROR);
         }
         boolean allowProtected = EngineCall.of(call).isAllowedBy(ConfigKey.ENABLE_PROTECTED_CONFIGS);

@@ -193,7 +193,8 @@ final class DebugValues {
     static CallOutcome object(EngineCall call) {
         KeyEntry entry = stored(call);
         boolean compress = call.config().flag(ConfigKey.RDBCOMPRESSION);
-        int lengthBytes = DumpPayload.encode(entry.value(), compress, bytes -> true).length - DUMP_FRAME_BYTES;
+        int lengthBytes = DumpPayload.encode(call.profile().rdbDialect(), entry.value(), compress, bytes -> true).length
+                - DUMP_FRAME_BYTES;
         long nowSeconds = call.nowMs() / 1000;
         long idleSeconds = Math.max(0, nowSeconds - (entry.access() & 0xFFFFFFFFL));
         return call.reply()

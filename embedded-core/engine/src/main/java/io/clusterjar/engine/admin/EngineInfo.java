@@ -12,7 +12,6 @@ import io.clusterjar.engine.core.Stats;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.engine.util.RedisVersion;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
@@ -69,7 +68,7 @@ final class EngineInfo {
         ServerConfig config = engine.config();
         boolean plain = config.number(ConfigKey.PORT) != 0;
         long uptimeSeconds = (engine.monotonicMs() - startedMs) / 1000;
-        out.add("redis_version", RedisVersion.TEXT)
+        out.add("redis_version", config.profile().version())
                 .add("redis_git_sha1", "00000000")
                 .add("redis_git_dirty", 0)
                 .add("redis_build_id", "0")

@@ -10,7 +10,6 @@ import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.EngineCall;
-import io.clusterjar.engine.util.RedisVersion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -99,6 +98,6 @@ final class ServerCommands implements CommandGroup {
         if (call.args().count() >= 3 && call.args().is(1, "version")) {
             NumericArgs.parseLong(call.args(), 2);
         }
-        return call.reply().verbatim("Redis ver. " + RedisVersion.TEXT + "\n");
+        return call.reply().verbatim("Redis ver. " + call.profile().version() + "\n");
     }
 }

@@ -125,7 +125,7 @@ final class KeyMigrator {
         }
         boolean select = socket.database != migration.options.database();
         socket.lastUsedMs = clock.nowMs();
-        DumpWriter writer = payload == null ? new DumpWriter() : payload;
+        DumpWriter writer = payload == null ? new DumpWriter(owner.config().profile()) : payload;
         payload = writer;
         writer.compress(owner.config().flag(ConfigKey.RDBCOMPRESSION));
         try {

@@ -2,6 +2,7 @@ package io.clusterjar.engine.command;
 
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
@@ -33,6 +34,11 @@ public interface Call {
     RandomSource random();
 
     ServerConfig config();
+
+    /** Returns the server version that this node emulates. */
+    default ServerProfile profile() {
+        return config().profile();
+    }
 
     boolean clusterEnabled();
 

@@ -29,7 +29,8 @@ import static io.clusterjar.engine.config.ConfigKind.TEXT;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every Redis 7.2 parameter with its {@code redis-server} default. {@link EmbeddedDefaults} overrides a few defaults.
+ * Every parameter with its Redis 7.2 default. A profile can omit parameters and change defaults, and
+ * {@link EmbeddedDefaults} overrides a few more.
  *
  * <p>The columns are name, alias, kind, flags and default, followed by the range of a number or the choices of an enum.
  */
@@ -313,7 +314,7 @@ public enum ConfigKey {
         return kind;
     }
 
-    /** Returns the {@code redis-server} default. */
+    /** Returns the Redis 7.2 default. */
     public String defaultValue() {
         return defaultValue;
     }

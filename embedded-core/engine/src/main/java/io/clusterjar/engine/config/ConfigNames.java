@@ -1,7 +1,6 @@
 package io.clusterjar.engine.config;
 
 import io.clusterjar.engine.util.Spelling;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up parameters by name. */
+/** Looks up the parameters of all versions by name. */
 public final class ConfigNames {
     private static final Map<String, ConfigKey> BY_NAME = byName();
 
@@ -42,14 +41,13 @@ public final class ConfigNames {
     }
 
     /** Returns the error message for an unknown parameter, with a spelling suggestion if there is one. */
-    static String unknownMessage(String input) {
+    static String unknownMessage(String input, List<ConfigKey> known) {
         String lower = input.toLowerCase(Locale.ROOT);
         String reason = unsupportedReason(lower);
         if (reason != null) {
             return input + " is not supported: " + reason;
         }
-        List<String> names =
-                Arrays.stream(ConfigKey.values()).map(ConfigKey::configName).toList();
+        List<String> names = known.stream().map(ConfigKey::configName).toList();
         String suggestion = Spelling.nearest(lower, names);
         return "Unknown parameter " + input + (suggestion == null ? "" : "; did you mean " + suggestion + "?");
     }

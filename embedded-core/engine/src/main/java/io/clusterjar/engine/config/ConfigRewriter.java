@@ -15,7 +15,7 @@ public final class ConfigRewriter {
 
     private ConfigRewriter() {}
 
-    /** Returns {@code text} updated with the current values and the given {@code user} lines. */
+    /** Returns {@code text} updated with the current values and the given user directives. */
     public static String rewrite(ServerConfig config, String text, List<String> users) {
         return rewrite(config, text, users, false);
     }
@@ -26,7 +26,7 @@ public final class ConfigRewriter {
     }
 
     private static String rewrite(ServerConfig config, String text, List<String> users, boolean all) {
-        ServerConfig defaults = ServerConfig.redisDefaults();
+        ParameterSet parameters = config.parameters();
         StringBuilder rewritten = new StringBuilder(text.length() + 256);
         List<ConfigKey> written = new ArrayList<>();
         boolean signed = false;
@@ -36,7 +36,7 @@ public final class ConfigRewriter {
             if (nameOf(trimmed).equalsIgnoreCase(ServerConfig.USER)) {
                 continue;
             }
-            ConfigKey key = trimmed.isEmpty() || trimmed.startsWith("#") ? null : ConfigNames.find(nameOf(trimmed));
+            ConfigKey key = trimmed.isEmpty() || trimmed.startsWith("#") ? null : parameters.find(nameOf(trimmed));
             if (key == null) {
                 rewritten.append(line).append('\n');
             } else if (!written.contains(key)) {
@@ -44,10 +44,10 @@ public final class ConfigRewriter {
                 append(rewritten, config, key);
             }
         }
-        for (ConfigKey key : ConfigKey.values()) {
+        for (ConfigKey key : parameters.keys()) {
             if (!written.contains(key)
                     && !isOmitted(config, key)
-                    && (all || !config.text(key).equals(defaults.text(key)))) {
+                    && (all || !config.text(key).equals(parameters.defaultText(key)))) {
                 if (!signed) {
                     rewritten.append(SIGNATURE).append('\n');
                     signed = true;

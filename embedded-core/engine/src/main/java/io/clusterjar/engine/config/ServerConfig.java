@@ -1,5 +1,6 @@
 package io.clusterjar.engine.config;
 
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Glob;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +17,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameter values of one node, and their change listeners. Used on the node's thread; copies are independent.
+ * The profile and parameter values of one node. Used on the node's thread; copies are independent.
  *
- * <p>A read is one array access, so commands need not cache values. A new instance has the Redis 7.2 defaults,
+ * <p>A read is one array access, so commands need not cache values. A new instance has its profile's defaults,
  * overridden by {@link EmbeddedDefaults}.
  */
 public final class ServerConfig {
-    private static final ConfigKey[] KEYS = ConfigKey.values();
     static final String USER = "user";
     static final String RENAME = "rename-command";
 
@@ -40,6 +40,7 @@ public final class ServerConfig {
     /** Smaller values of {@code repl-backlog-size} are raised to this. */
     private static final long MIN_BACKLOG_BYTES = 16 * 1024;
 
+    private final ParameterSet parameters;
     private final long[] numbers;
     private final @Nullable String[] texts;
     private final List<Listener> listeners = new ArrayList<>(8);
@@ -56,12 +57,19 @@ public final class ServerConfig {
 
     private int changeIndex; // index of the parameter being changed, for the error reply
 
-    /** Creates a configuration with the embedded defaults. */
+    /** Creates a configuration for Redis 7.2 with the embedded defaults. */
     public ServerConfig() {
         this(Defaults.EMBEDDED);
     }
 
+    /** Creates a configuration for a profile with the embedded defaults. */
+    public ServerConfig(ServerProfile profile) {
+        this(new ParameterSet(profile));
+        EmbeddedDefaults.apply(this);
+    }
+
     private ServerConfig(ServerConfig other) {
+        parameters = other.parameters;
         numbers = other.numbers.clone();
         texts = other.texts.clone();
         users = other.users;
@@ -73,24 +81,28 @@ public final class ServerConfig {
         lenient = other.lenient;
     }
 
-    private ServerConfig(boolean embedded) {
-        numbers = new long[KEYS.length];
-        texts = new String[KEYS.length];
-        for (ConfigKey key : KEYS) {
-            if (key.kind().numeric()) {
-                numbers[key.ordinal()] = ConfigValueCodec.parseNumber(key, key.defaultValue());
-            } else {
-                texts[key.ordinal()] = key.defaultValue();
-            }
-        }
-        if (embedded) {
-            EmbeddedDefaults.apply(this);
-        }
+    private ServerConfig(ParameterSet parameters) {
+        this.parameters = parameters;
+        numbers = parameters.copyNumbers();
+        texts = parameters.copyTexts();
     }
 
-    /** Returns a configuration with the unmodified {@code redis-server} defaults. */
-    public static ServerConfig redisDefaults() {
-        return new ServerConfig(Defaults.REDIS);
+    /** Returns a configuration with the profile's unmodified {@code redis-server} defaults. */
+    public static ServerConfig redisDefaults(ServerProfile profile) {
+        return new ServerConfig(new ParameterSet(profile));
+    }
+
+    public ServerProfile profile() {
+        return parameters.profile();
+    }
+
+    ParameterSet parameters() {
+        return parameters;
+    }
+
+    /** Returns the profile's parameter with this name or alias, ignoring case, or null. */
+    public @Nullable ConfigKey find(String name) {
+        return parameters.find(name);
     }
 
     /** Returns a copy without listeners. */
@@ -100,7 +112,8 @@ public final class ServerConfig {
 
     /** Returns true if all values equal those of {@code other}. */
     public boolean hasSameValues(ServerConfig other) {
-        return Arrays.equals(numbers, other.numbers)
+        return Objects.equals(profile(), other.profile())
+                && Arrays.equals(numbers, other.numbers)
                 && Arrays.equals(texts, other.texts)
                 && users.equals(other.users)
                 && commandRenames.equals(other.commandRenames)
@@ -191,7 +204,7 @@ public final class ServerConfig {
 
     /** Returns the decoded value of the named parameter, or an empty string if the name is unknown. */
     public String decodedText(String name) {
-        ConfigKey key = ConfigNames.find(name);
+        ConfigKey key = find(name);
         return key == null ? "" : decodedText(key);
     }
 
@@ -240,13 +253,13 @@ public final class ServerConfig {
         for (String pattern : patterns) {
             byte[] glob = isGlob(pattern) ? pattern.getBytes(StandardCharsets.ISO_8859_1) : NO_GLOB;
             if (glob == NO_GLOB) {
-                ConfigKey key = ConfigNames.find(pattern);
+                ConfigKey key = find(pattern);
                 if (key != null) {
                     emit(key, pattern, emitted, consumer);
                 }
                 continue;
             }
-            for (ConfigKey key : KEYS) {
+            for (ConfigKey key : parameters.keys()) {
                 if (!key.hidden()) {
                     emitIfMatching(key, key.configName(), glob, emitted, consumer);
                     String alias = key.alias();
@@ -312,9 +325,9 @@ public final class ServerConfig {
             commandRenames = List.copyOf(more);
             return;
         }
-        ConfigKey key = ConfigNames.find(name);
+        ConfigKey key = find(name);
         if (key == null) {
-            throw new IllegalArgumentException(ConfigNames.unknownMessage(name));
+            throw new IllegalArgumentException(ConfigNames.unknownMessage(name, parameters.keys()));
         }
         set(key, fromBytes(key, value));
     }
@@ -392,7 +405,7 @@ public final class ServerConfig {
         String error = null;
         for (int i = 0; i < count; i++) {
             String name = namesAndValues.get(2 * i);
-            ConfigKey key = ConfigNames.find(name);
+            ConfigKey key = find(name);
             if (key == null) {
                 error = error != null
                         ? error
@@ -419,9 +432,9 @@ public final class ServerConfig {
     }
 
     /** Returns true if a parameter that cannot change during loading precedes any unknown or immutable one. */
-    public static boolean isDeniedWhileLoading(List<String> namesAndValues) {
+    public boolean isDeniedWhileLoading(List<String> namesAndValues) {
         for (int i = 0; i < namesAndValues.size(); i += 2) {
-            ConfigKey key = ConfigNames.find(namesAndValues.get(i));
+            ConfigKey key = find(namesAndValues.get(i));
             if (key == null || key.immutable()) {
                 return false;
             }
@@ -504,12 +517,12 @@ public final class ServerConfig {
         if (!key.kind().numeric()) {
             boolean anyPath = key == ConfigKey.ACLFILE && lenient; // a redis-server process can use any local path
             String text = anyPath ? value : ConfigValueCodec.normalize(key, value, text(key));
-            requireSupported(key, text.equals(key.defaultValue()));
+            requireSupported(key, text.equals(parameters.defaultText(key)));
             texts[key.ordinal()] = text;
             return;
         }
         long number = ConfigValueCodec.parseNumber(key, value);
-        requireSupported(key, number == ConfigValueCodec.parseNumber(key, key.defaultValue()));
+        requireSupported(key, number == parameters.defaultNumber(key));
         if (key == ConfigKey.HZ) {
             number = Math.max(1, Math.min(500, number));
         } else if (key == ConfigKey.REPL_BACKLOG_SIZE) {
@@ -532,10 +545,10 @@ public final class ServerConfig {
      */
     public Map<String, String> ignoredParameters() {
         Map<String, String> reasons = new LinkedHashMap<>();
-        for (ConfigKey key : KEYS) {
+        for (ConfigKey key : parameters.keys()) {
             String unsupported = UnsupportedParameters.rejectionReason(key);
             String reason = unsupported == null ? UnsupportedParameters.ignoreReason(key) : unsupported;
-            if (reason != null && !text(key).equals(Defaults.REDIS.text(key))) {
+            if (reason != null && !text(key).equals(parameters.defaultText(key))) {
                 reasons.put(key.configName(), reason);
             }
         }
@@ -595,7 +608,6 @@ public final class ServerConfig {
 
     /** Parsed once, so that creating a configuration only copies two arrays. */
     private static final class Defaults {
-        static final ServerConfig REDIS = new ServerConfig(false);
-        static final ServerConfig EMBEDDED = new ServerConfig(true);
+        static final ServerConfig EMBEDDED = new ServerConfig(ServerProfile.REDIS_7_2);
     }
 }

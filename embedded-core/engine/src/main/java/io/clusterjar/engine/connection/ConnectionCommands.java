@@ -17,7 +17,6 @@ import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.ServerMode;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.pubsub.PubSub;
-import io.clusterjar.engine.util.RedisVersion;
 
 /**
  * The handlers of {@code PING}, {@code ECHO}, {@code SELECT}, {@code QUIT}, {@code RESET}, {@code HELLO} and
@@ -153,9 +152,9 @@ public final class ConnectionCommands implements CommandGroup {
         boolean hasRole = call.engine().mode() != ServerMode.SENTINEL;
         reply.map(hasRole ? 7 : 6);
         reply.bulk("server");
-        reply.bulk("redis");
+        reply.bulk(call.profile().serverName());
         reply.bulk("version");
-        reply.bulk(RedisVersion.TEXT);
+        reply.bulk(call.profile().version());
         reply.bulk("proto");
         reply.integer(client.protocolVersion());
         reply.bulk("id");

@@ -134,7 +134,8 @@ public final class NodeInspector {
             return new byte[0][];
         }
         long ttlMs = entry.expireAtMs() == KeyEntry.NEVER ? 0 : Math.max(1, entry.expireAtMs() - engine.nowMs());
-        return new byte[][] {RESTORE, key, Bytes.latin1(Long.toString(ttlMs)), DumpPayload.encode(entry.value())};
+        byte[] payload = DumpPayload.encode(engine.config().profile().rdbDialect(), entry.value());
+        return new byte[][] {RESTORE, key, Bytes.latin1(Long.toString(ttlMs)), payload};
     }
 
     /** Returns the number of slots that the node with that ID owns, in this node's view. */

@@ -6,6 +6,7 @@ import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.RdbDialect;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,14 +26,14 @@ final class FullResyncs {
     /** A snapshot in progress and the replicas that wait for it. */
     private static final class PendingSnapshot {
         private final RdbSpool rdb;
-        private final boolean redis70Format;
+        private final RdbDialect dialect;
         private final long offset;
         private final List<ReplicaLink> links;
         private boolean announced;
 
-        PendingSnapshot(RdbSpool rdb, boolean redis70Format, long offset, List<ReplicaLink> links) {
+        PendingSnapshot(RdbSpool rdb, RdbDialect dialect, long offset, List<ReplicaLink> links) {
             this.rdb = rdb;
-            this.redis70Format = redis70Format;
+            this.dialect = dialect;
             this.offset = offset;
             this.links = links;
         }
@@ -65,10 +66,10 @@ final class FullResyncs {
         withKeys.removeIf(this::tryAttach);
         if (!withKeys.isEmpty()
                 && snapshotWriter.task() == null) { // otherwise they wait until the snapshot writer is free
-            boolean redis70Format = replication.replicas().needsRedis70Format(withKeys.get(0));
-            withKeys.removeIf(link -> replication.replicas().needsRedis70Format(link) != redis70Format);
+            RdbDialect dialect = replication.replicas().rdbDialect(withKeys.get(0));
+            withKeys.removeIf(link -> replication.replicas().rdbDialect(link) != dialect);
             startBuffering(withKeys);
-            write(withKeys, redis70Format);
+            write(withKeys, dialect);
         }
     }
 
@@ -90,14 +91,14 @@ final class FullResyncs {
         }
     }
 
-    private void write(List<ReplicaLink> to, boolean redis70Format) {
+    private void write(List<ReplicaLink> to, RdbDialect dialect) {
         RdbSpool rdb = replication.snapshots().newSpool();
-        PendingSnapshot started = new PendingSnapshot(rdb, redis70Format, replication.offset(), to);
+        PendingSnapshot started = new PendingSnapshot(rdb, dialect, replication.offset(), to);
         pending = started;
         snapshotWriter.start(
                 SnapshotWriter.Task.FULL_SYNC,
                 replication.snapshots().info(),
-                redis70Format,
+                dialect,
                 rdb,
                 failure -> onSnapshotWritten(started, failure));
         if (pending == started) {
@@ -119,7 +120,7 @@ final class FullResyncs {
      */
     private boolean tryAttach(ReplicaLink link) {
         PendingSnapshot current = pending;
-        if (current == null || replication.replicas().needsRedis70Format(link) != current.redis70Format) {
+        if (current == null || replication.replicas().rdbDialect(link) != current.dialect) {
             return false;
         }
         for (ReplicaLink other : current.links) {

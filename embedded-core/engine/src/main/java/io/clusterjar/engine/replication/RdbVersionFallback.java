@@ -1,12 +1,14 @@
 package io.clusterjar.engine.replication;
 
+import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.profile.ServerProfile;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * Counts, per replica address, consecutive disconnections after receiving an RDB. Redis 7.0 behaves this way: it
- * rejects the 7.2 format and reports that only in its own log. After two failures the replica gets the 7.0 format, and
- * then the formats alternate.
+ * rejects the 7.2 format and reports that only in its own log. After two failures the replica gets the profile's
+ * fallback dialect, and then the dialects alternate.
  */
 final class RdbVersionFallback {
     private static final int MAX_REPLICAS = 1000;
@@ -25,9 +27,9 @@ final class RdbVersionFallback {
         }
     }
 
-    /** Returns true if the next RDB for this replica should have the Redis 7.0 format. */
-    boolean needsRedis70Format(String replica) {
+    /** Returns the dialect of the next RDB for this replica. */
+    RdbDialect dialect(String replica, ServerProfile profile) {
         int count = failures.getOrDefault(replica, 0);
-        return count > 0 && count % 2 == 0;
+        return count > 0 && count % 2 == 0 ? profile.fallbackRdbDialect() : profile.rdbDialect();
     }
 }

@@ -8,6 +8,7 @@ import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.NodeLog;
 import java.util.ArrayList;
@@ -152,8 +153,8 @@ final class Replicas {
 
     // ---- synchronisation
 
-    boolean needsRedis70Format(ReplicaLink link) {
-        return versionFallback.needsRedis70Format(link.address());
+    RdbDialect rdbDialect(ReplicaLink link) {
+        return versionFallback.dialect(link.address(), replication.config().profile());
     }
 
     /** Handles {@code PSYNC}: continues from the backlog if possible, otherwise starts a full resync. */

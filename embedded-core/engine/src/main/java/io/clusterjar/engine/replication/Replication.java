@@ -20,7 +20,6 @@ import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
-import io.clusterjar.engine.util.RedisVersion;
 import io.clusterjar.engine.util.SafeLog;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -350,10 +349,11 @@ public final class Replication implements Replicator, PropagationSink {
 
     /** Returns the metadata for a persisted file, including the replication ID if it allows a partial resync. */
     public RdbInfo rdbInfo() {
+        String version = config().profile().version();
         boolean known = isReplica() ? replicaRole.canPartialResync() : replState.backlog() != null;
         return known
-                ? new RdbInfo(RedisVersion.TEXT, nowMs(), 0, streamDb(), replState.id(), offset(), false)
-                : RdbInfo.of(RedisVersion.TEXT, nowMs(), 0);
+                ? new RdbInfo(version, nowMs(), 0, streamDb(), replState.id(), offset(), false)
+                : RdbInfo.of(version, nowMs(), 0);
     }
 
     /**

@@ -6,7 +6,6 @@ import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.persistence.rdb.RdbSpool;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.store.Keyspace;
-import io.clusterjar.engine.util.RedisVersion;
 import java.io.UncheckedIOException;
 
 /** The RDB metadata and temporary storage for full resyncs. */
@@ -37,7 +36,7 @@ final class SyncSnapshots {
     /** Returns the metadata for a snapshot taken now. */
     RdbInfo info() {
         return new RdbInfo(
-                RedisVersion.TEXT,
+                replication.config().profile().version(),
                 replication.nowMs(),
                 0,
                 replication.streamDb(),

@@ -130,6 +130,7 @@ final class FunctionCommands implements CommandGroup {
 
     private CallOutcome dump(Call call) {
         byte[] payload = FunctionsPayload.encode(
+                call.profile().rdbDialect(),
                 functions.libraries().stream().map(FunctionLibrary::source).toList(),
                 call.config().flag(ConfigKey.RDBCOMPRESSION),
                 call::hasMemoryFor);
@@ -143,7 +144,7 @@ final class FunctionCommands implements CommandGroup {
         }
         RestorePolicy policy = args.count() == 4 ? parsePolicy(args, 3) : RestorePolicy.APPEND;
         byte[] payload = args.copy(2);
-        if (!DumpPayload.verify(payload)) {
+        if (!DumpPayload.verify(call.profile().rdbDialect(), payload)) {
             throw error("DUMP payload version or checksum are wrong");
         }
         try {

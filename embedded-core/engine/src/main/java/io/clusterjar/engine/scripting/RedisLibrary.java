@@ -3,12 +3,12 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.Numbers;
-import io.clusterjar.engine.util.RedisVersion;
 import io.clusterjar.lua.value.JavaFunction;
 import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
@@ -84,9 +84,10 @@ final class RedisLibrary {
         for (int i = 0; i < levels.length; i++) {
             table.set(levels[i], (double) i);
         }
-        table.set("REDIS_VERSION", LuaString.of(RedisVersion.TEXT));
+        String version = engine.config().profile().version();
+        table.set("REDIS_VERSION", LuaString.of(version));
         int number = 0;
-        for (String part : RedisVersion.TEXT.split("\\.")) {
+        for (String part : version.split("\\.")) {
             number = number << 8 | Integer.parseInt(part);
         }
         table.set("REDIS_VERSION_NUM", (double) number);
@@ -179,9 +180,9 @@ final class RedisLibrary {
 
     private @Nullable String checkCommand(ScriptRun run, @Nullable Command command) {
         if (command == null) {
-            return "ERR Unknown Redis command called from script";
+            return engine.config().profile().text(VersionedError.UNKNOWN_COMMAND_IN_SCRIPT);
         } else if (!command.spec().acceptsArgCount(args.count())) {
-            return "ERR Wrong number of args calling Redis command from script";
+            return engine.config().profile().text(VersionedError.WRONG_ARITY_IN_SCRIPT);
         }
         return run.rules.check(command, args);
     }
@@ -325,7 +326,7 @@ final class RedisLibrary {
         }
         int level = LuaNumbers.toInt(levelArg);
         if (level < 0 || level >= LEVELS.length) {
-            throw error("Invalid debug level.");
+            throw error(engine.config().profile().text(VersionedError.INVALID_LOG_LEVEL));
         }
         StringBuilder line = new StringBuilder();
         for (int i = 2; i <= call.count(); i++) {

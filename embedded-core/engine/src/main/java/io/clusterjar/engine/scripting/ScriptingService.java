@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.lua.library.MathLibrary;
 import io.clusterjar.lua.value.LuaError;
@@ -118,7 +119,7 @@ public final class ScriptingService {
     CallOutcome eval(EngineCall call, boolean bySha, boolean readOnly) {
         call.feedMonitors();
         if (bySha && call.args().length(1) != ScriptCache.HEX_DIGITS) {
-            throw noScript();
+            throw noScript(call);
         }
         if (debugger.isEnabledFor(call.connection())) {
             if (bySha) {
@@ -130,7 +131,7 @@ public final class ScriptingService {
         CompiledScript script = bySha ? cache.findBySha(call.args(), 1) : cache.findRecent(call.args(), 1);
         if (script == null) {
             if (bySha) {
-                throw noScript();
+                throw noScript(call);
             }
             script = load(call.args(), 1);
         }
@@ -139,8 +140,8 @@ public final class ScriptingService {
         return runner.run(call, vm, script, true, readOnly);
     }
 
-    private static CommandError noScript() {
-        return new CommandError("NOSCRIPT No matching script. Please use EVAL.");
+    private static CommandError noScript(EngineCall call) {
+        return new CommandError(call.profile().text(VersionedError.NO_SCRIPT));
     }
 
     /** Sets the {@code KEYS} and {@code ARGV} globals. */

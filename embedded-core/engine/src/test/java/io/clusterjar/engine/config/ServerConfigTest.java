@@ -3,6 +3,7 @@ package io.clusterjar.engine.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerConfigTest {
-    private final ServerConfig config = ServerConfig.redisDefaults();
+    private final ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
 
     @Test
     void shouldHaveTheDefaultsOfRedis() {
@@ -199,7 +200,7 @@ class ServerConfigTest {
         String sent = Bytes.text(Bytes.utf8("\u017c\u00f3\u0142w"));
         assertThat(get(name)).containsEntry(name, sent);
 
-        ServerConfig other = ServerConfig.redisDefaults();
+        ServerConfig other = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
         assertThat(other.setAll(List.of(name, sent), true)).isNull();
         assertThat(other.hasSameValues(config)).isTrue();
     }

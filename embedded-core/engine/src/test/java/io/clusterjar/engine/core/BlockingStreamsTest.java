@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.engine.command.generic.GenericCommands;
 import io.clusterjar.engine.command.stream.StreamCommands;
 import io.clusterjar.engine.core.EngineFixture.Client;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.Keyspace;
-import io.clusterjar.engine.util.RedisVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,7 +94,7 @@ class BlockingStreamsTest {
         fixture.advance(1);
         assertThat(second.replies()).isEqualTo("*-1\\r\\n");
         assertThat(fixture.engine().blockedClients().blockingKeys()).isZero();
-        assertThat(RedisVersion.TEXT)
+        assertThat(ServerProfile.REDIS_7_2.version())
                 .as("up to 7.2.4 it would begin to wait anew")
                 .isNotIn("7.2.0", "7.2.1", "7.2.2", "7.2.3", "7.2.4");
     }

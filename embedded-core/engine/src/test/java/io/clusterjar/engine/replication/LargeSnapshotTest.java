@@ -14,6 +14,7 @@ import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.DirectStream;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.StringValue;
@@ -139,7 +140,7 @@ class LargeSnapshotTest {
         for (int i = 0; i < KEYS; i++) {
             keyspace.db(0).put(new byte[] {'k', (byte) ('A' + i)}, value, false);
         }
-        ServerConfig config = ServerConfig.redisDefaults();
+        ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
         config.set(ConfigKey.RDBCOMPRESSION, false);
         SingleFileDisk file = new SingleFileDisk(true);
         long length = RdbSnapshots.write(

@@ -21,6 +21,8 @@ import io.clusterjar.engine.persistence.rdb.RdbReader;
 import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.RequestParser;
 import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.protocol.RespReader;
@@ -106,7 +108,7 @@ class DecodersFuzzTest {
             void read(byte[] bytes) {
                 Value value = decoded(bytes);
                 if (value != null) {
-                    Value again = decoded(DumpPayload.encode(value));
+                    Value again = decoded(DumpPayload.encode(RdbDialect.REDIS_7_2, value));
                     assertThat(again).isNotNull();
                     assertThat(again.encoding()).isEqualTo(value.encoding());
                     assertThat(value.copy().memoryBytes()).isPositive();
@@ -212,7 +214,7 @@ class DecodersFuzzTest {
         }
         Bytes.putShortLe(payload, end - 2, 11);
         Bytes.putLongLe(payload, end, Crc64.update(0, payload, 0, end));
-        return DumpPayload.verify(payload);
+        return DumpPayload.verify(RdbDialect.REDIS_7_2, payload);
     }
 
     @BeforeAll
@@ -255,7 +257,13 @@ class DecodersFuzzTest {
             }
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             RdbInfo info = RdbInfo.of("7.2.4", NOW_MS, 1);
-            RdbSnapshots.write(keyspace, List.of(), info, ServerConfig.redisDefaults(), Memory.UNLIMITED, file::write);
+            RdbSnapshots.write(
+                    keyspace,
+                    List.of(),
+                    info,
+                    ServerConfig.redisDefaults(ServerProfile.REDIS_7_2),
+                    Memory.UNLIMITED,
+                    file::write);
             RDBS.add(file.toByteArray());
         }
         try (EmbeddedCluster cluster =

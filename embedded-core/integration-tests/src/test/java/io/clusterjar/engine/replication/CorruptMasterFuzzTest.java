@@ -11,6 +11,7 @@ import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.replication.ReplicationFixture.Node;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.StringValue;
@@ -41,7 +42,13 @@ class CorruptMasterFuzzTest {
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         RdbInfo info = new RdbInfo("7.2.4", 1, 1, 0, "a".repeat(40), 100, false);
-        RdbSnapshots.write(keyspace, List.of(), info, ServerConfig.redisDefaults(), Memory.UNLIMITED, bytes::write);
+        RdbSnapshots.write(
+                keyspace,
+                List.of(),
+                info,
+                ServerConfig.redisDefaults(ServerProfile.REDIS_7_2),
+                Memory.UNLIMITED,
+                bytes::write);
         return bytes.toByteArray();
     }
 

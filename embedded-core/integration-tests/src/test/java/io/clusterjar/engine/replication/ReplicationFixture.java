@@ -10,6 +10,7 @@ import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.disk.MemoryDisk;
@@ -19,13 +20,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** Fully assembled standalone nodes in virtual time, with raw client connections. */
-final class ReplicationFixture implements AutoCloseable {
+public final class ReplicationFixture implements AutoCloseable {
     final VirtualTimeRuntime runtime = new VirtualTimeRuntime(7);
     private final NodeHost clientHost = runtime.createHost("outside");
 
     /** Starts a master. Each setting has the form {@code name=value}. */
     Node node(String name, String... settings) {
-        return new Node(name, settings);
+        return new Node(name, new ServerConfig(), settings);
+    }
+
+    public Node node(String name, ServerProfile profile) {
+        return new Node(name, new ServerConfig(profile));
     }
 
     void advance(long ms) {
@@ -37,15 +42,14 @@ final class ReplicationFixture implements AutoCloseable {
         runtime.close();
     }
 
-    final class Node {
+    public final class Node {
         final NodeHost host;
         final RedisNode node;
         final Address address;
         final RecordedLog log = new RecordedLog();
 
-        private Node(String name, String... settings) {
+        private Node(String name, ServerConfig config, String... settings) {
             host = runtime.createHost(name);
-            ServerConfig config = new ServerConfig();
             config.set("cluster-enabled", "no");
             config.set("repl-diskless-sync-delay", "0");
             for (String setting : settings) {
@@ -82,7 +86,7 @@ final class ReplicationFixture implements AutoCloseable {
         }
 
         /** Sends {@code REPLICAOF} and advances time far enough for the initial synchronisation. */
-        Node replicateFrom(Node master) {
+        public Node replicateFrom(Node master) {
             call("REPLICAOF 127.0.0.1 " + master.address.port());
             advance(1200);
             return this;
@@ -93,11 +97,11 @@ final class ReplicationFixture implements AutoCloseable {
         }
 
         /** Sends a request on a new connection and returns the reply received so far. */
-        String call(String line) {
+        public String call(String line) {
             return client().call(line);
         }
 
-        String info(String field) {
+        public String info(String field) {
             for (String line : call("INFO ALL").split("\r\n")) {
                 if (line.startsWith(field + ":")) {
                     return line.substring(field.length() + 1);

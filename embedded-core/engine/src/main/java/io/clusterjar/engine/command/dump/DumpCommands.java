@@ -32,8 +32,11 @@ public final class DumpCommands implements CommandGroup {
         }
         byte[] payload;
         try {
-            payload =
-                    DumpPayload.encode(entry.value(), call.config().flag(ConfigKey.RDBCOMPRESSION), call::hasMemoryFor);
+            payload = DumpPayload.encode(
+                    call.profile().rdbDialect(),
+                    entry.value(),
+                    call.config().flag(ConfigKey.RDBCOMPRESSION),
+                    call::hasMemoryFor);
         } catch (UncheckedIOException e) { // Reported to the client, so not logged.
             throw CommandError.outOfMemory();
         }

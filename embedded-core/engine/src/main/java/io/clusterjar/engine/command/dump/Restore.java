@@ -100,7 +100,7 @@ final class Restore {
     }
 
     private static Value decode(byte[] payload, Call call) {
-        if (!DumpPayload.verify(payload)) {
+        if (!DumpPayload.verify(call.profile().rdbDialect(), payload)) {
             throw new CommandError("ERR DUMP payload version or checksum are wrong");
         }
         @Nullable Value value;

@@ -9,7 +9,6 @@ import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.persistence.snapshot.IncrementalFsyncSink;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
-import io.clusterjar.engine.util.RedisVersion;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +91,7 @@ final class AofBaseWriter {
     }
 
     private RdbInfo info() {
-        return new RdbInfo(RedisVersion.TEXT, startMs, 0, -1, null, 0, true);
+        return new RdbInfo(engine.config().profile().version(), startMs, 0, -1, null, 0, true);
     }
 
     /** Writes the timestamp and function libraries, and returns the writer for the keys. */

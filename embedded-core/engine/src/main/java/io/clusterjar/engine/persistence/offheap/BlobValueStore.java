@@ -10,6 +10,7 @@ import io.clusterjar.engine.persistence.rdb.RdbValueWriter;
 import io.clusterjar.engine.port.disk.BlobStore;
 import io.clusterjar.engine.port.disk.BlobStore.CorruptBlobStoreException;
 import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.OffHeapStore;
 import io.clusterjar.engine.store.StringValue;
@@ -80,8 +81,8 @@ public final class BlobValueStore implements OffHeapStore {
             });
         } else {
             RdbOutput out = new RdbOutput(sink, false, bytes -> false);
-            out.raw(RdbValueWriter.type(value, false));
-            RdbValueWriter.write(out, value, false);
+            out.raw(RdbValueWriter.type(value, RdbDialect.REDIS_7_2));
+            RdbValueWriter.write(out, value, RdbDialect.REDIS_7_2);
             out.flush();
         }
     }

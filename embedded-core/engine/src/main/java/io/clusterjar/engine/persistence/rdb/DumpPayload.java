@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
@@ -18,8 +19,8 @@ public final class DumpPayload {
     private DumpPayload() {}
 
     /** Encodes a value with compression and no memory limit. */
-    public static byte[] encode(Value value) {
-        return encode(value, true, bytes -> true);
+    public static byte[] encode(RdbDialect dialect, Value value) {
+        return encode(dialect, value, true, bytes -> true);
     }
 
     /**
@@ -27,31 +28,27 @@ public final class DumpPayload {
      *
      * @throws java.io.UncheckedIOException if there is not enough memory
      */
-    public static byte[] encode(Value value, boolean compress, LongPredicate canAllocate) {
+    public static byte[] encode(RdbDialect dialect, Value value, boolean compress, LongPredicate canAllocate) {
         RdbOutput out = new RdbOutput(null, compress, canAllocate);
-        out.raw(RdbValueWriter.type(value, false));
-        RdbValueWriter.write(out, value, false);
-        return end(out);
-    }
-
-    /** Appends the footer and returns the payload. */
-    static byte[] end(RdbOutput out) {
-        end(out, RdbFormat.VERSION);
+        out.raw(RdbValueWriter.type(value, dialect));
+        RdbValueWriter.write(out, value, dialect);
+        end(out, dialect);
         return out.toBytes();
     }
 
-    static void end(RdbOutput out, int version) {
-        out.shortLe(version);
+    /** Appends the footer. */
+    static void end(RdbOutput out, RdbDialect dialect) {
+        out.shortLe(dialect.version());
         out.longLe(out.crc());
     }
 
-    /** Returns true if the version is supported and the checksum matches. Must be checked before decoding. */
-    public static boolean verify(byte[] payload) {
+    /** Returns true if the version is at most the dialect's and the checksum matches. Call it before decoding. */
+    public static boolean verify(RdbDialect dialect, byte[] payload) {
         if (payload.length < FOOTER_BYTES) {
             return false;
         }
         int footer = payload.length - FOOTER_BYTES;
-        if (Bytes.shortLe(payload, footer) > RdbFormat.VERSION) {
+        if (Bytes.shortLe(payload, footer) > dialect.version()) {
             return false;
         }
         return Bytes.longLe(payload, footer + 2) == Crc64.update(0, payload, 0, footer + 2);

@@ -1,17 +1,22 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.StreamValue;
 import io.clusterjar.engine.store.Value;
 
 /**
  * Encodes many {@code DUMP} payloads into one reused buffer, because allocation would dominate for short values. The
- * payloads are compatible with Redis 7.0, except for streams with consumer groups, whose active times need 7.2. Not
+ * payloads have the profile's fallback dialect, so that older servers accept them, unless that would lose data. Not
  * thread-safe.
  */
 public final class DumpWriter {
     private final RdbOutput out = new RdbOutput(null, true, bytes -> true);
+    private final ServerProfile profile;
 
-    public DumpWriter() {}
+    public DumpWriter(ServerProfile profile) {
+        this.profile = profile;
+    }
 
     /** Enables or disables the compression of long strings. It is enabled by default. */
     public void compress(boolean on) {
@@ -20,12 +25,14 @@ public final class DumpWriter {
 
     /** Encodes a value, replacing the previous payload. */
     public void write(Value value) {
-        boolean redis70Format =
-                !(value instanceof StreamValue stream) || stream.groups().isEmpty();
+        boolean hasGroups =
+                value instanceof StreamValue stream && !stream.groups().isEmpty();
+        RdbDialect fallback = profile.fallbackRdbDialect();
+        RdbDialect dialect = hasGroups && !fallback.hasConsumerActiveTimes() ? profile.rdbDialect() : fallback;
         clear();
-        out.raw(RdbValueWriter.type(value, redis70Format));
-        RdbValueWriter.write(out, value, redis70Format);
-        DumpPayload.end(out, redis70Format ? RdbFormat.VERSION_OF_7_0 : RdbFormat.VERSION);
+        out.raw(RdbValueWriter.type(value, dialect));
+        RdbValueWriter.write(out, value, dialect);
+        DumpPayload.end(out, dialect);
     }
 
     /** Discards the payload, and releases the buffer if it is large. */

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.profile.RdbDialect;
 import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -13,13 +14,15 @@ public final class FunctionsPayload {
     private FunctionsPayload() {}
 
     /** Encodes library sources. Each large allocation needs the approval of {@code canAllocate}. */
-    public static byte[] encode(Collection<byte[]> sources, boolean compress, LongPredicate canAllocate) {
+    public static byte[] encode(
+            RdbDialect dialect, Collection<byte[]> sources, boolean compress, LongPredicate canAllocate) {
         RdbOutput out = new RdbOutput(null, compress, canAllocate);
         for (byte[] source : sources) {
             out.raw(RdbFormat.OPCODE_FUNCTION2);
             out.string(source);
         }
-        return DumpPayload.end(out);
+        DumpPayload.end(out, dialect);
+        return out.toBytes();
     }
 
     /**

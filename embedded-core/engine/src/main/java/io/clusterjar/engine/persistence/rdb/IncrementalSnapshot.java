@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Keyspace;
@@ -35,7 +36,6 @@ public final class IncrementalSnapshot {
      * Starts an RDB, with parameters as for {@link RdbSnapshots#write}. No other snapshot of {@code keyspace} may be in
      * progress.
      *
-     * @param redis70Format as in {@link RdbWriter#redis70Format}
      * @throws UncheckedIOException if the sink fails
      */
     public IncrementalSnapshot(
@@ -45,13 +45,8 @@ public final class IncrementalSnapshot {
             ServerConfig config,
             Memory memory,
             RdbSink sink,
-            boolean redis70Format) {
-        this(
-                keyspace,
-                writeHeader(
-                        functions,
-                        info,
-                        new RdbWriter(sink, config, memory, info.createdMs()).redis70Format(redis70Format)));
+            RdbDialect dialect) {
+        this(keyspace, writeHeader(functions, info, new RdbWriter(sink, dialect, config, memory, info.createdMs())));
     }
 
     private static KeyspaceWriter writeHeader(Collection<byte[]> functions, RdbInfo info, RdbWriter writer) {

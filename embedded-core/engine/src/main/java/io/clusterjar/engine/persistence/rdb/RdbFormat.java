@@ -2,14 +2,8 @@ package io.clusterjar.engine.persistence.rdb;
 
 /** The constants of RDB version 11 and the known parts of version 12, under Redis' names. */
 public final class RdbFormat {
-    /** The version that is written. */
-    static final int VERSION = 11;
-    /** The version of Redis 7.0 and Valkey 7. */
-    static final int VERSION_OF_7_0 = 10;
     /** The version of Redis 7.4 and 8.0. It is readable unless the file uses unsupported features. */
     static final int NEWEST_VERSION = 12;
-    /** The start of a file, before the two-digit version. */
-    static final String MAGIC = "REDIS00";
 
     static final int HEADER_BYTES = 9;
     static final int CHECKSUM_BYTES = 8;

@@ -16,7 +16,7 @@ public final class RdbSnapshots {
     private RdbSnapshots() {}
 
     /**
-     * Writes an RDB and returns its length.
+     * Writes an RDB in the dialect of the profile and returns its length.
      *
      * @param functions the sources of the function libraries
      * @param memory limits temporary buffers
@@ -28,7 +28,7 @@ public final class RdbSnapshots {
             ServerConfig config,
             Memory memory,
             RdbSink sink) {
-        RdbWriter writer = new RdbWriter(sink, config, memory, info.createdMs());
+        RdbWriter writer = new RdbWriter(sink, config.profile().rdbDialect(), config, memory, info.createdMs());
         writer.begin(info.auxiliary());
         functions.forEach(writer::function);
         write(keyspace, writer);

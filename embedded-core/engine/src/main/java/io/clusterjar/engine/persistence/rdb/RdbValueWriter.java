@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.Intset;
 import io.clusterjar.engine.store.ListValue;
@@ -10,14 +11,11 @@ import io.clusterjar.engine.store.StreamValue;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.store.Value;
 
-/**
- * Writes the type byte and the body of RDB values. In the Redis 7.0 format, listpack sets are written as plain sets,
- * and streams without the consumers' active times.
- */
+/** Writes the type byte and the body of RDB values in a given dialect. */
 public final class RdbValueWriter {
     private RdbValueWriter() {}
 
-    public static int type(Value value, boolean redis70Format) {
+    public static int type(Value value, RdbDialect dialect) {
         if (value instanceof StringValue) {
             return RdbFormat.TYPE_STRING;
         }
@@ -31,16 +29,18 @@ public final class RdbValueWriter {
             return sorted.listpack() != null ? RdbFormat.TYPE_ZSET_LISTPACK : RdbFormat.TYPE_ZSET_2;
         }
         if (value instanceof StreamValue) {
-            return redis70Format ? RdbFormat.TYPE_STREAM_LISTPACKS_2 : RdbFormat.TYPE_STREAM_LISTPACKS_3;
+            return dialect.hasConsumerActiveTimes()
+                    ? RdbFormat.TYPE_STREAM_LISTPACKS_3
+                    : RdbFormat.TYPE_STREAM_LISTPACKS_2;
         }
         SetValue set = (SetValue) value;
         if (set.intset() != null) {
             return RdbFormat.TYPE_SET_INTSET;
         }
-        return set.listpack() != null && !redis70Format ? RdbFormat.TYPE_SET_LISTPACK : RdbFormat.TYPE_SET;
+        return set.listpack() != null && dialect.hasListpackSets() ? RdbFormat.TYPE_SET_LISTPACK : RdbFormat.TYPE_SET;
     }
 
-    public static void write(RdbOutput out, Value value, boolean redis70Format) {
+    public static void write(RdbOutput out, Value value, RdbDialect dialect) {
         if (value instanceof StringValue text) {
             writeString(out, text);
         } else if (value instanceof ListValue list) {
@@ -50,9 +50,9 @@ public final class RdbValueWriter {
         } else if (value instanceof SortedSetValue sorted) {
             writeSortedSet(out, sorted);
         } else if (value instanceof StreamValue stream) {
-            RdbStreamCodec.write(out, stream, !redis70Format);
+            RdbStreamCodec.write(out, stream, dialect.hasConsumerActiveTimes());
         } else {
-            writeSet(out, (SetValue) value, redis70Format);
+            writeSet(out, (SetValue) value, dialect);
         }
     }
 
@@ -92,12 +92,12 @@ public final class RdbValueWriter {
         }
     }
 
-    private static void writeSet(RdbOutput out, SetValue set, boolean redis70Format) {
+    private static void writeSet(RdbOutput out, SetValue set, RdbDialect dialect) {
         Intset integers = set.intset();
         Listpack pack = set.listpack();
         if (integers != null) {
             out.string(integers.bytes());
-        } else if (pack != null && !redis70Format) {
+        } else if (pack != null && dialect.hasListpackSets()) {
             writePack(out, pack);
         } else {
             out.length(set.size());

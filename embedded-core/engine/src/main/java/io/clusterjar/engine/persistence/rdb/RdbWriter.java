@@ -3,6 +3,7 @@ package io.clusterjar.engine.persistence.rdb;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.LfuCounter;
 import io.clusterjar.engine.store.Value;
@@ -10,7 +11,7 @@ import io.clusterjar.engine.util.Bytes;
 import java.util.Map;
 
 /**
- * Writes an RDB of version 11, or 10 for Redis 7.0, to a sink in chunks of about 16 KiB. Call {@link #begin}, then
+ * Writes an RDB to a sink in chunks of about 16 KiB. Call {@link #begin}, then
  * write the functions and each database with its entries, then call {@link #end}. Not thread-safe.
  */
 public final class RdbWriter implements KeyspaceWriter {
@@ -23,7 +24,7 @@ public final class RdbWriter implements KeyspaceWriter {
     private final boolean frequencies;
     private final int decayMinutes;
     private final long nowMs;
-    private boolean redis70Format;
+    private final RdbDialect dialect;
 
     /**
      * Creates a writer. The configuration selects compression, the checksum, and LRU or LFU metadata according to
@@ -32,24 +33,19 @@ public final class RdbWriter implements KeyspaceWriter {
      * @param memory limits the buffers for compression
      * @param atMs the current time in Unix milliseconds
      */
-    public RdbWriter(RdbSink sink, ServerConfig config, Memory memory, long atMs) {
+    public RdbWriter(RdbSink sink, RdbDialect dialect, ServerConfig config, Memory memory, long atMs) {
         out = new RdbOutput(sink, config.flag(ConfigKey.RDBCOMPRESSION), memory::canAllocate);
         checksum = config.flag(ConfigKey.RDBCHECKSUM);
         idleTimes = config.text(ConfigKey.MAXMEMORY_POLICY).endsWith(LRU_SUFFIX);
         frequencies = config.isLfu();
         decayMinutes = config.integer(ConfigKey.LFU_DECAY_TIME);
         nowMs = atMs;
-    }
-
-    /** Selects the format of Redis 7.0, which loses only the active times of stream consumers. */
-    public RdbWriter redis70Format(boolean on) {
-        redis70Format = on;
-        return this;
+        this.dialect = dialect;
     }
 
     /** Writes the file header and the auxiliary fields, in map order. */
     public void begin(Map<String, String> auxiliary) {
-        byte[] magic = Bytes.latin1(RdbFormat.MAGIC + (redis70Format ? RdbFormat.VERSION_OF_7_0 : RdbFormat.VERSION));
+        byte[] magic = Bytes.latin1(dialect.magic());
         out.raw(magic, 0, magic.length);
         auxiliary.forEach((name, value) -> {
             out.raw(RdbFormat.OPCODE_AUX);
@@ -92,9 +88,9 @@ public final class RdbWriter implements KeyspaceWriter {
             out.raw(LfuCounter.counter(entry.access(), nowMs, decayMinutes));
         }
         Value value = entry.value();
-        out.raw(RdbValueWriter.type(value, redis70Format));
+        out.raw(RdbValueWriter.type(value, dialect));
         out.string(entry.key());
-        RdbValueWriter.write(out, value, redis70Format);
+        RdbValueWriter.write(out, value, dialect);
     }
 
     @Override

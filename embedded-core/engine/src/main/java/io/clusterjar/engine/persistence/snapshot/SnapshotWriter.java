@@ -7,6 +7,7 @@ import io.clusterjar.engine.persistence.rdb.KeyspaceWriter;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.RdbDialect;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,21 +79,15 @@ public final class SnapshotWriter {
      * @throws IllegalStateException if a snapshot is in progress
      */
     public void start(Task newTask, RdbInfo info, RdbSink sink, Callback onWritten) {
-        start(newTask, info, false, sink, onWritten);
+        start(newTask, info, config.profile().rdbDialect(), sink, onWritten);
     }
 
-    /** Like {@link #start(Task, RdbInfo, RdbSink, Callback)}, optionally in the format of Redis 7.0. */
-    public void start(Task newTask, RdbInfo info, boolean redis70Format, RdbSink sink, Callback onWritten) {
+    /** Like {@link #start(Task, RdbInfo, RdbSink, Callback)}, in the given dialect. */
+    public void start(Task newTask, RdbInfo info, RdbDialect dialect, RdbSink sink, Callback onWritten) {
         start(
                 newTask,
                 () -> new IncrementalSnapshot(
-                        engine.databases(),
-                        engine.libraries().sources(),
-                        info,
-                        config,
-                        engine.memory(),
-                        sink,
-                        redis70Format),
+                        engine.databases(), engine.libraries().sources(), info, config, engine.memory(), sink, dialect),
                 onWritten);
     }
 

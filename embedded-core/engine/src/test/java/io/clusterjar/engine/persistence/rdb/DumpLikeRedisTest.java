@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
@@ -42,11 +43,11 @@ class DumpLikeRedisTest {
     /** Decodes the server's payload of {@code k}, checks its encoding, and restores the re-encoded payload there. */
     private Value roundTrip(String encoding) {
         byte[] payload = RedisDumps.dump(client, "k");
-        assertThat(DumpPayload.verify(payload)).isTrue();
+        assertThat(DumpPayload.verify(RdbDialect.REDIS_7_2, payload)).isTrue();
         Value value = DumpPayload.decode(payload, EncodingLimits.DEFAULT);
         assertThat(value).isNotNull();
         assertThat(value.encoding()).isEqualTo(encoding);
-        byte[] embedded = DumpPayload.encode(value);
+        byte[] embedded = DumpPayload.encode(RdbDialect.REDIS_7_2, value);
         if (embedded[0] == RdbFormat.TYPE_SET_LISTPACK) {
             return value; // Redis 7.0 does not support this type
         }
@@ -57,7 +58,8 @@ class DumpLikeRedisTest {
 
     private void assertSameDump(String encoding) {
         Value value = roundTrip(encoding);
-        assertThat(Bytes.hex(DumpPayload.encode(value))).isEqualTo(Bytes.hex(RedisDumps.dump(client, "k")));
+        assertThat(Bytes.hex(DumpPayload.encode(RdbDialect.REDIS_7_2, value)))
+                .isEqualTo(Bytes.hex(RedisDumps.dump(client, "k")));
     }
 
     @ParameterizedTest
@@ -139,7 +141,8 @@ class DumpLikeRedisTest {
         SplittableRandom random = new SplittableRandom(3);
         client.call("RPUSH", "k", "a", "1", "-5000", "", "x".repeat(100));
         Value small = roundTrip("listpack");
-        assertThat(Bytes.hex(DumpPayload.encode(small))).isEqualTo(Bytes.hex(RedisDumps.dump(client, "k")));
+        assertThat(Bytes.hex(DumpPayload.encode(RdbDialect.REDIS_7_2, small)))
+                .isEqualTo(Bytes.hex(RedisDumps.dump(client, "k")));
         for (int i = 0; i < 2000; i++) {
             client.call(random.nextBoolean() ? "RPUSH" : "LPUSH", "k", "v".repeat(random.nextInt(30)) + i);
         }
@@ -176,12 +179,12 @@ class DumpLikeRedisTest {
         for (String member : new String[] {"5", "a", "b"}) {
             set.add(Bytes.latin1(member), 0, member.length(), EncodingLimits.DEFAULT);
         }
-        byte[] payload = DumpPayload.encode(set);
+        byte[] payload = DumpPayload.encode(RdbDialect.REDIS_7_2, set);
         assertThat(payload[0]).isEqualTo((byte) 20);
         Value back = DumpPayload.decode(payload, EncodingLimits.DEFAULT);
         assertThat(back).isNotNull();
         assertThat(back.encoding()).isEqualTo("listpack");
-        assertThat(DumpPayload.encode(back)).isEqualTo(payload);
+        assertThat(DumpPayload.encode(RdbDialect.REDIS_7_2, back)).isEqualTo(payload);
     }
 
     @Test

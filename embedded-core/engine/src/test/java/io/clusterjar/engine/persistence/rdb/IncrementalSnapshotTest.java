@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.util.Bytes;
@@ -26,7 +27,7 @@ class IncrementalSnapshotTest {
                 new ServerConfig(),
                 Memory.UNLIMITED,
                 (b, o, n) -> {},
-                false);
+                RdbDialect.REDIS_7_2);
         boolean done = false;
         for (long written = 0; !done; written = snapshot.keysWritten()) {
             done = snapshot.write(Integer.MAX_VALUE / 2, () -> true);

@@ -3,6 +3,7 @@ package io.clusterjar.engine.persistence.rdb;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.Keyspace;
 import java.io.ByteArrayOutputStream;
 import java.util.Collection;
@@ -16,7 +17,7 @@ final class RdbBytes {
     private RdbBytes() {}
 
     static byte[] of(Keyspace keyspace) {
-        return of(keyspace, List.of(), ServerConfig.redisDefaults());
+        return of(keyspace, List.of(), ServerConfig.redisDefaults(ServerProfile.REDIS_7_2));
     }
 
     static byte[] of(Keyspace keyspace, Collection<byte[]> functions, ServerConfig config) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.HashValue;
@@ -44,7 +45,8 @@ class RdbReaderTest {
     }
 
     private static byte[] file() {
-        return RdbBytes.of(filled(), List.of(Bytes.latin1("#!lua name=x\n")), ServerConfig.redisDefaults());
+        return RdbBytes.of(
+                filled(), List.of(Bytes.latin1("#!lua name=x\n")), ServerConfig.redisDefaults(ServerProfile.REDIS_7_2));
     }
 
     private static RdbLoader loader(Keyspace keyspace, long nowMs, boolean keepExpired) {

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.RespClient;
 import java.util.Arrays;
@@ -20,7 +21,7 @@ final class RedisDumps {
         while (reply[start] != '\n') {
             start++;
         }
-        return withVersion(Arrays.copyOfRange(reply, start + 1, reply.length - 2), RdbFormat.VERSION);
+        return withVersion(Arrays.copyOfRange(reply, start + 1, reply.length - 2), RdbDialect.REDIS_7_2.version());
     }
 
     /** Restores an embedded node's payload and returns the server's reply. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.engine.command.CallFixture;
 import io.clusterjar.engine.command.stream.StreamCommands;
 import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.KeyEntry;
@@ -80,7 +81,7 @@ class StreamDumpLikeRedisTest {
                 out.write(payload[at++]);
             }
         }
-        return RedisDumps.withVersion(out.toByteArray(), RdbFormat.VERSION);
+        return RedisDumps.withVersion(out.toByteArray(), RdbDialect.REDIS_7_2.version());
     }
 
     private static boolean isRecent(byte[] bytes, int at) {
@@ -97,11 +98,11 @@ class StreamDumpLikeRedisTest {
                 .isEqualTo((byte) (isRedis70 ? RdbFormat.TYPE_STREAM_LISTPACKS_2 : RdbFormat.TYPE_STREAM_LISTPACKS_3));
         Value value = DumpPayload.decode(real, EncodingLimits.DEFAULT);
         assertThat(value).isInstanceOf(StreamValue.class);
-        byte[] embedded = DumpPayload.encode(value);
+        byte[] embedded = DumpPayload.encode(RdbDialect.REDIS_7_2, value);
         assertThat(Bytes.hex(toServerFormat(embedded))).isEqualTo(Bytes.hex(real));
-        assertThat(DumpPayload.encode(DumpPayload.decode(embedded, EncodingLimits.DEFAULT)))
+        assertThat(DumpPayload.encode(RdbDialect.REDIS_7_2, DumpPayload.decode(embedded, EncodingLimits.DEFAULT)))
                 .isEqualTo(embedded);
-        assertThat(DumpPayload.encode(value.copy())).isEqualTo(embedded);
+        assertThat(DumpPayload.encode(RdbDialect.REDIS_7_2, value.copy())).isEqualTo(embedded);
         return (StreamValue) value;
     }
 
@@ -144,7 +145,7 @@ class StreamDumpLikeRedisTest {
         embedded.run("XREADGROUP GROUP g d COUNT 2 STREAMS k >");
         embedded.run("XGROUP CREATECONSUMER k g idle");
         embedded.run("XCLAIM k g d 0 8-1 9-1 IDLE 5000 RETRYCOUNT 9");
-        byte[] payload = toServerFormat(DumpPayload.encode(valueOf(embedded)));
+        byte[] payload = toServerFormat(DumpPayload.encode(RdbDialect.REDIS_7_2, valueOf(embedded)));
         assertThat(RedisDumps.restore(client, "k", payload)).isEqualTo("+OK\r\n");
         for (String line : new String[] {
             "XRANGE k - +", "XREVRANGE k + -", "XINFO STREAM k", "XINFO GROUPS k", "XPENDING k g", "XPENDING k h"
@@ -220,7 +221,7 @@ class StreamDumpLikeRedisTest {
         Keyspace embedded = load(again);
         KeyEntry entry = embedded.db(0).find(Bytes.latin1("k"));
         assertThat(entry).isNotNull();
-        assertThat(Bytes.hex(toServerFormat(DumpPayload.encode(entry.value()))))
+        assertThat(Bytes.hex(toServerFormat(DumpPayload.encode(RdbDialect.REDIS_7_2, entry.value()))))
                 .isEqualTo(Bytes.hex(RedisDumps.dump(client, "k")));
     }
 
@@ -242,7 +243,7 @@ class StreamDumpLikeRedisTest {
         embedded.run("XDEL k 4-4");
         embedded.run("XGROUP CREATE k g 0");
         embedded.run("XREADGROUP GROUP g c STREAMS k >");
-        byte[] payload = DumpPayload.encode(valueOf(embedded));
+        byte[] payload = DumpPayload.encode(RdbDialect.REDIS_7_2, valueOf(embedded));
         SplittableRandom random = new SplittableRandom(7);
         int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
@@ -273,7 +274,7 @@ class StreamDumpLikeRedisTest {
                 }
             }
         }
-        DumpPayload.encode(read);
+        DumpPayload.encode(RdbDialect.REDIS_7_2, read);
         read.radixTreeNodes();
         read.trimToLength(1, false, 0);
     }

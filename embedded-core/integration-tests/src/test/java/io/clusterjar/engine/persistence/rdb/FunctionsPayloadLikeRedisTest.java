@@ -3,6 +3,7 @@ package io.clusterjar.engine.persistence.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.EmbeddedRedisParameter;
@@ -73,7 +74,8 @@ class FunctionsPayloadLikeRedisTest {
     }
 
     private static byte[] payload(String... sources) {
-        return FunctionsPayload.encode(Arrays.stream(sources).map(Bytes::latin1).toList(), true, bytes -> true);
+        return FunctionsPayload.encode(
+                RdbDialect.REDIS_7_2, Arrays.stream(sources).map(Bytes::latin1).toList(), true, bytes -> true);
     }
 
     /** Restores the payload on both servers and compares the resulting libraries. */
@@ -132,7 +134,7 @@ class FunctionsPayloadLikeRedisTest {
         restore(payload(LONG, "#!lua name=broken\nreturn 1"));
         restore(payload(LONG, "return 1"));
         restore(payload(LONG, "#!other name=broken\nreturn 1"));
-        restore(DumpPayload.encode(io.clusterjar.engine.store.StringValue.of(5)));
+        restore(DumpPayload.encode(RdbDialect.REDIS_7_2, io.clusterjar.engine.store.StringValue.of(5)));
         for (int type : new int[] {0, 246, 250, 255}) {
             if (type == 246 && isRedis70) {
                 continue; // 7.0 still reads the format of its release candidates

@@ -6,6 +6,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.KeyEntry;
@@ -47,7 +48,8 @@ class RdbLikeRedisTest {
         assertThat(loader.auxiliary()).containsKeys("redis-ver", "redis-bits", "ctime", "used-mem", "aof-base");
         assertThat(libraries.sources()).hasSize(1);
 
-        byte[] embedded = RdbBytes.of(keyspace, libraries.sources(), ServerConfig.redisDefaults());
+        byte[] embedded =
+                RdbBytes.of(keyspace, libraries.sources(), ServerConfig.redisDefaults(ServerProfile.REDIS_7_2));
         Files.write(directory.resolve("ours.rdb"), RedisDumps.downgradeFile(embedded));
         try (RealRedis redis = RealRedis.start(
                         "--enable-debug-command", "yes", "--dir", directory.toString(), "--dbfilename", "ours.rdb");
@@ -61,7 +63,7 @@ class RdbLikeRedisTest {
     @ParameterizedTest
     @CsvSource({"allkeys-lfu, FREQ", "allkeys-lru, IDLETIME"})
     void shouldPreserveLruAndLfuDataWhenPolicyUsesIt(String policy, String use) throws IOException {
-        ServerConfig config = ServerConfig.redisDefaults();
+        ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
         config.set(ConfigKey.MAXMEMORY_POLICY, policy);
         byte[] real;
         try (RealRedis redis = RealRedis.start("--maxmemory-policy", policy, "--lfu-decay-time", "0");
