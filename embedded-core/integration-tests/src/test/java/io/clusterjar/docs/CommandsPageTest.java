@@ -78,7 +78,7 @@ class CommandsPageTest {
             case "hyperloglog" -> "HyperLogLog";
             case "pubsub" -> "Pub/Sub";
             default ->
-                Character.toUpperCase(group.charAt(0)) + group.substring(1).replace('_', ' ');
+                Character.toUpperCase(group.charAt(0)) + group.substring(1).replace('-', ' ');
         };
     }
 

@@ -47,20 +47,34 @@ final class ClusterCommands implements CommandGroup {
                 EngineCall.of(call).session().setReadOnly(false);
                 yield reply.ok();
             }
-            case CLUSTER, HELP -> Help.reply(call, "CLUSTER");
-            case SLOTS, SHARDS, NODES, LINKS, INFO, REPLICAS, SLAVES, MYID, MYSHARDID, COUNT_FAILURE_REPORTS ->
-                new ClusterInfoCommands(cluster, call).reply(command);
-            case ADDSLOTS,
-                    ADDSLOTSRANGE,
-                    DELSLOTS,
-                    DELSLOTSRANGE,
-                    FLUSHSLOTS,
-                    SETSLOT,
-                    COUNTKEYSINSLOT,
-                    GETKEYSINSLOT,
-                    KEYSLOT -> new ClusterSlotCommands(cluster, call).run(command);
-            case BUMPEPOCH, FAILOVER, FORGET, MEET, REPLICATE, RESET, SAVECONFIG, SET_CONFIG_EPOCH ->
-                new ClusterNodeCommands(cluster, call).run(command);
+            case CLUSTER, CLUSTER_HELP -> Help.reply(call, "CLUSTER");
+            case CLUSTER_SLOTS,
+                    CLUSTER_SHARDS,
+                    CLUSTER_NODES,
+                    CLUSTER_LINKS,
+                    CLUSTER_INFO,
+                    CLUSTER_REPLICAS,
+                    CLUSTER_SLAVES,
+                    CLUSTER_MYID,
+                    CLUSTER_MYSHARDID,
+                    CLUSTER_COUNT_FAILURE_REPORTS -> new ClusterInfoCommands(cluster, call).reply(command);
+            case CLUSTER_ADDSLOTS,
+                    CLUSTER_ADDSLOTSRANGE,
+                    CLUSTER_DELSLOTS,
+                    CLUSTER_DELSLOTSRANGE,
+                    CLUSTER_FLUSHSLOTS,
+                    CLUSTER_SETSLOT,
+                    CLUSTER_COUNTKEYSINSLOT,
+                    CLUSTER_GETKEYSINSLOT,
+                    CLUSTER_KEYSLOT -> new ClusterSlotCommands(cluster, call).run(command);
+            case CLUSTER_BUMPEPOCH,
+                    CLUSTER_FAILOVER,
+                    CLUSTER_FORGET,
+                    CLUSTER_MEET,
+                    CLUSTER_REPLICATE,
+                    CLUSTER_RESET,
+                    CLUSTER_SAVECONFIG,
+                    CLUSTER_SET_CONFIG_EPOCH -> new ClusterNodeCommands(cluster, call).run(command);
         };
     }
 }

@@ -48,15 +48,15 @@ final class ClusterInfoCommands {
 
     CallOutcome reply(ClusterCommand command) {
         return switch (command) {
-            case SLOTS -> slots();
-            case SHARDS -> shards();
-            case NODES -> nodes();
-            case LINKS -> links();
-            case INFO -> reply.verbatim(info());
-            case REPLICAS, SLAVES -> replicas();
-            case MYID -> reply.bulk(state.myself().id());
-            case MYSHARDID -> reply.bulk(state.myself().shardId());
-            case COUNT_FAILURE_REPORTS ->
+            case CLUSTER_SLOTS -> slots();
+            case CLUSTER_SHARDS -> shards();
+            case CLUSTER_NODES -> nodes();
+            case CLUSTER_LINKS -> links();
+            case CLUSTER_INFO -> reply.verbatim(info());
+            case CLUSTER_REPLICAS, CLUSTER_SLAVES -> replicas();
+            case CLUSTER_MYID -> reply.bulk(state.myself().id());
+            case CLUSTER_MYSHARDID -> reply.bulk(state.myself().shardId());
+            case CLUSTER_COUNT_FAILURE_REPORTS ->
                 reply.integer(node(2).countFailureReports(call.nowMs(), 2 * agent.nodeTimeoutMs()));
             default -> throw new AssertionError(command);
         };

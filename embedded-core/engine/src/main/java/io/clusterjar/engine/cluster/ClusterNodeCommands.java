@@ -33,14 +33,14 @@ final class ClusterNodeCommands {
 
     CallOutcome run(ClusterCommand command) {
         return switch (command) {
-            case BUMPEPOCH -> bumpEpoch();
-            case FAILOVER -> failOver();
-            case FORGET -> forget();
-            case MEET -> meet();
-            case REPLICATE -> replicate();
-            case RESET -> reset();
-            case SAVECONFIG -> saveConfig();
-            case SET_CONFIG_EPOCH -> setConfigEpoch();
+            case CLUSTER_BUMPEPOCH -> bumpEpoch();
+            case CLUSTER_FAILOVER -> failOver();
+            case CLUSTER_FORGET -> forget();
+            case CLUSTER_MEET -> meet();
+            case CLUSTER_REPLICATE -> replicate();
+            case CLUSTER_RESET -> reset();
+            case CLUSTER_SAVECONFIG -> saveConfig();
+            case CLUSTER_SET_CONFIG_EPOCH -> setConfigEpoch();
             default -> throw new AssertionError(command);
         };
     }

@@ -38,15 +38,15 @@ final class ClusterSlotCommands {
 
     CallOutcome run(ClusterCommand command) {
         return switch (command) {
-            case ADDSLOTS -> updateSlots(parseSlots(false), false);
-            case DELSLOTS -> updateSlots(parseSlots(true), true);
-            case ADDSLOTSRANGE -> updateSlots(parseRanges("addslotsrange", false), false);
-            case DELSLOTSRANGE -> updateSlots(parseRanges("delslotsrange", true), true);
-            case FLUSHSLOTS -> flush();
-            case SETSLOT -> setSlot();
-            case KEYSLOT -> reply.integer(Slots.slotOf(args.buffer(), args.offset(2), args.length(2)));
-            case COUNTKEYSINSLOT -> countKeys();
-            case GETKEYSINSLOT -> keys();
+            case CLUSTER_ADDSLOTS -> updateSlots(parseSlots(false), false);
+            case CLUSTER_DELSLOTS -> updateSlots(parseSlots(true), true);
+            case CLUSTER_ADDSLOTSRANGE -> updateSlots(parseRanges("addslotsrange", false), false);
+            case CLUSTER_DELSLOTSRANGE -> updateSlots(parseRanges("delslotsrange", true), true);
+            case CLUSTER_FLUSHSLOTS -> flush();
+            case CLUSTER_SETSLOT -> setSlot();
+            case CLUSTER_KEYSLOT -> reply.integer(Slots.slotOf(args.buffer(), args.offset(2), args.length(2)));
+            case CLUSTER_COUNTKEYSINSLOT -> countKeys();
+            case CLUSTER_GETKEYSINSLOT -> keys();
             default -> throw new AssertionError(command);
         };
     }

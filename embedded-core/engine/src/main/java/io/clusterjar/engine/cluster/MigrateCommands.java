@@ -1,16 +1,10 @@
 package io.clusterjar.engine.cluster;
 
-import io.clusterjar.engine.command.AclCategory;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandGroup;
-import io.clusterjar.engine.command.CommandSpec;
-import io.clusterjar.engine.command.KeyFinder;
-import io.clusterjar.engine.command.KeyFlag;
-import io.clusterjar.engine.command.KeySpec;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Redaction;
 import io.clusterjar.engine.core.Engine;
@@ -37,49 +31,12 @@ final class MigrateCommands implements CommandGroup {
         return new MigrateCommands(new KeyMigrator(net, engine.timers(), engine.clock()), engine);
     }
 
-    enum Row implements CommandDefinition {
+    enum Handler implements CommandDefinition {
         MIGRATE;
-
-        private final CommandSpec spec = CommandSpec.of(
-                "migrate",
-                -6,
-                CommandFlag.WRITE | CommandFlag.MOVABLEKEYS | CommandFlag.MOVES_KEYS,
-                AclCategory.KEYSPACE | AclCategory.DANGEROUS,
-                new KeySpec.Custom(KeySpec.key(3, Flags.KEY), Row::findKeys),
-                new KeySpec.Custom(
-                        new KeySpec.Keyword("KEYS", -2, -1, 1, 0, Flags.KEY | KeyFlag.INCOMPLETE),
-                        (finder, args, keySpec, used) -> {} /* the first spec finds all keys */));
-
-        /** A holder class, because an enum cannot read its own static constants while its values are constructed. */
-        private static final class Flags {
-            static final int KEY = KeyFlag.RW | KeyFlag.ACCESS | KeyFlag.DELETE;
-        }
-
-        @Override
-        public CommandSpec spec() {
-            return spec;
-        }
-
-        /** Finds the key after the port, or the keys after {@code KEYS}. The handler rejects a request with both. */
-        private static void findKeys(KeyFinder finder, Args args, KeySpec keySpec, boolean used) {
-            for (int index = 6; index < args.count(); index++) {
-                if (args.is(index, "auth")) {
-                    index++;
-                } else if (args.is(index, "auth2")) {
-                    index += 2;
-                } else if (args.is(index, "keys")) {
-                    for (int key = index + 1; key < args.count() && args.length(3) == 0; key++) {
-                        finder.add(key, keySpec.flags());
-                    }
-                    return;
-                }
-            }
-            finder.add(3, keySpec.flags());
-        }
 
         @Override
         public Redaction redaction() {
-            return Row::markPassword;
+            return Handler::markPassword;
         }
 
         private static void markPassword(Args args, BitSet secretIndexes) {
@@ -99,7 +56,7 @@ final class MigrateCommands implements CommandGroup {
 
     @Override
     public CommandDefinition[] definitions() {
-        return Row.values();
+        return Handler.values();
     }
 
     @Override

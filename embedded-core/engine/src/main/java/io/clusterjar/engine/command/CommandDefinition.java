@@ -1,8 +1,19 @@
 package io.clusterjar.engine.command;
 
-/** An entry of the command table. Each command group declares its entries as an enum. */
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ID of a command handler. Each command group declares its IDs as an enum, in the order in which {@code COMMAND}
+ * lists them. The metadata is in the {@link CommandCatalogue}.
+ */
 public interface CommandDefinition {
-    CommandSpec spec();
+    /** Returns the command name in upper case, with {@code _} in place of {@code |} and {@code -}. */
+    String name();
+
+    /** Returns the command's metadata, or null if the catalogue's server version does not have the command. */
+    default @Nullable CommandSpec spec(CommandCatalogue catalogue) {
+        return catalogue.find(name());
+    }
 
     default CommandTrait trait() {
         return CommandTrait.NONE;

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.command;
 
+import java.util.List;
+
 /** Command flags as bits. Flags that {@code COMMAND} reports have their Redis names. */
 public final class CommandFlag {
     public static final int WRITE = 1;
@@ -57,6 +59,38 @@ public final class CommandFlag {
     /** Ends the one-reply-per-request exchange on its connection. */
     public static final int STREAMS = 1 << 28;
     // The remaining bits are reserved for the command checks.
+
+    /** Flag names, indexed by bit position. */
+    public static final List<String> NAMES = List.of(
+            "write",
+            "readonly",
+            "denyoom",
+            "admin",
+            "pubsub",
+            "noscript",
+            "blocking",
+            "loading",
+            "stale",
+            "fast",
+            "movablekeys",
+            "no_auth",
+            "no_multi",
+            "allow_busy",
+            "asking",
+            "skip_monitor",
+            "skip_slowlog",
+            "no_async_loading",
+            "no_mandatory_keys",
+            "protected",
+            "may_replicate",
+            "sentinel",
+            "touches_arbitrary_keys",
+            "null_string",
+            "always_touches",
+            "shard_channels",
+            "moves_keys",
+            "modules",
+            "streams");
 
     private CommandFlag() {}
 }

@@ -1,8 +1,9 @@
 package io.clusterjar.engine.command;
 
+import java.util.ArrayList;
 import java.util.List;
 
-/** The metadata of one command: the single source for {@code COMMAND}, ACL rules, redirects and command checks. */
+/** The metadata of one command: an entry of the {@link CommandCatalogue}. Immutable. */
 public final class CommandSpec {
     private final String name;
     private final int arity;
@@ -11,18 +12,32 @@ public final class CommandSpec {
     private final List<KeySpec> keys;
     private final int singleKeyIndex;
 
-    private CommandSpec(String name, int arity, int flags, int categories, List<KeySpec> keys) {
+    /** The catalogue file, in which the documentation lines start at {@link #documentationOffset}. */
+    private final String file;
+
+    private final int documentationOffset;
+
+    CommandSpec(
+            String name,
+            int arity,
+            int flags,
+            int categories,
+            List<KeySpec> keys,
+            String file,
+            int documentationOffset) {
         this.name = name;
         this.arity = arity;
         this.flags = flags;
-        this.categories = categories;
+        this.categories = AclCategory.withImplicit(flags, categories);
         this.keys = keys;
+        this.file = file;
+        this.documentationOffset = documentationOffset;
         singleKeyIndex = has(CommandFlag.MOVABLEKEYS) ? 0 : findSingleKeyIndex(keys);
     }
 
-    /** Creates a specification. As in Redis, the flags imply further ACL categories. */
+    /** Creates an undocumented specification. As in Redis, the flags imply further ACL categories. */
     public static CommandSpec of(String name, int arity, int flags, int categories, KeySpec... keys) {
-        return new CommandSpec(name, arity, flags, AclCategory.withImplicit(flags, categories), List.of(keys));
+        return new CommandSpec(name, arity, flags, categories, List.of(keys), "", 0);
     }
 
     private static int findSingleKeyIndex(List<KeySpec> keys) {
@@ -76,6 +91,18 @@ public final class CommandSpec {
     /** Returns true if all bits of {@code flag} are set. */
     public boolean has(int flag) {
         return (flags & flag) == flag;
+    }
+
+    /** Returns the {@code field: value} lines of the catalogue entry, without indentation. */
+    public List<String> documentation() {
+        List<String> lines = new ArrayList<>();
+        int end = file.indexOf('\n', documentationOffset);
+        while (end >= 0 && file.startsWith(" ", end + 1)) {
+            int start = end + 1;
+            end = file.indexOf('\n', start);
+            lines.add(file.substring(start, end < 0 ? file.length() : end).strip());
+        }
+        return lines;
     }
 
     @Override

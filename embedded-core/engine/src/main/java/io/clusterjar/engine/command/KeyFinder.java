@@ -96,7 +96,7 @@ public final class KeyFinder {
     }
 
     /** Adds the keys of a range, counted or keyword specification. */
-    public void findBySpec(KeySpec spec, Args args) {
+    void findBySpec(KeySpec spec, Args args) {
         if (spec instanceof KeySpec.Range range) {
             range(args, range.index(), range.last(), range.step(), range.limit(), range.flags());
         } else if (spec instanceof KeySpec.Counted counted) {
@@ -125,7 +125,7 @@ public final class KeyFinder {
         if ((flags[i] & KeyFlag.VARIABLE_FLAGS) != 0) {
             for (KeySpec spec : command.keys()) {
                 if (spec instanceof KeySpec.Varying varying) {
-                    return varying.flagsOf().applyAsInt(args);
+                    return varying.rule().flags(args);
                 }
             }
         }
@@ -189,8 +189,8 @@ public final class KeyFinder {
         }
     }
 
-    /** Adds a key. Called by {@link KeyRule} implementations. */
-    public void add(int argIndex, int keyFlags) {
+    /** Adds a key. */
+    void add(int argIndex, int keyFlags) {
         if (count == argIndexes.length) {
             argIndexes = Arrays.copyOf(argIndexes, count * 2);
             flags = Arrays.copyOf(flags, count * 2);

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.command;
 
+import java.util.List;
+
 /** Key specification flags as bits, named as in {@code COMMAND INFO}. */
 public final class KeyFlag {
     /** Reads the value only. */
@@ -24,6 +26,10 @@ public final class KeyFlag {
     public static final int INCOMPLETE = 1 << 9;
     /** The actual flags depend on the arguments and can be narrower. */
     public static final int VARIABLE_FLAGS = 1 << 10;
+
+    /** Flag names, indexed by bit position. */
+    public static final List<String> NAMES = List.of(
+            "RO", "RW", "OW", "RM", "access", "update", "insert", "delete", "not_key", "incomplete", "variable_flags");
 
     private KeyFlag() {}
 }

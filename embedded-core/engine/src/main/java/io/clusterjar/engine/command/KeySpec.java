@@ -1,8 +1,5 @@
 package io.clusterjar.engine.command;
 
-import io.clusterjar.engine.protocol.Args;
-import java.util.function.ToIntFunction;
-
 /** The positions of a command's keys, modelled on the key specifications of {@code COMMAND INFO}. */
 public sealed interface KeySpec {
     /** Returns the {@link KeyFlag} bits. */
@@ -41,7 +38,7 @@ public sealed interface KeySpec {
     }
 
     /** A standard specification whose flags depend on the arguments. */
-    record Varying(KeySpec reported, ToIntFunction<Args> flagsOf) implements KeySpec {
+    record Varying(KeySpec reported, KeyRule rule) implements KeySpec {
         @Override
         public int flags() {
             return reported.flags();
@@ -54,13 +51,5 @@ public sealed interface KeySpec {
 
     static KeySpec keys(int index, int last, int flags) {
         return new Range(index, last, 1, 0, flags);
-    }
-
-    static KeySpec keys(int index, int last, int step, int flags) {
-        return new Range(index, last, step, 0, flags);
-    }
-
-    static KeySpec counted(int index, int flags) {
-        return new Counted(index, flags);
     }
 }

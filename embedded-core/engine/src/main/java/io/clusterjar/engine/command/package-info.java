@@ -1,6 +1,6 @@
 /**
- * The command model. A handler receives a {@link Call} and writes a {@link Reply}; {@link CommandSpec} and
- * {@link KeySpec} hold the metadata. Each subpackage implements one {@link CommandGroup}. Must not depend on
+ * The command model. A handler receives a {@link Call} and writes a {@link Reply}; the {@link CommandCatalogue}
+ * holds the metadata. Each subpackage implements one {@link CommandGroup}. Must not depend on
  * connections or the engine core.
  */
 @NullMarked

@@ -1,42 +1,20 @@
 package io.clusterjar.engine.connection;
 
-import static io.clusterjar.engine.command.CommandFlag.ALLOW_BUSY;
-import static io.clusterjar.engine.command.CommandFlag.FAST;
-import static io.clusterjar.engine.command.CommandFlag.LOADING;
-import static io.clusterjar.engine.command.CommandFlag.NOSCRIPT;
-import static io.clusterjar.engine.command.CommandFlag.NO_AUTH;
-import static io.clusterjar.engine.command.CommandFlag.SENTINEL;
-import static io.clusterjar.engine.command.CommandFlag.STALE;
-
-import io.clusterjar.engine.command.AclCategory;
 import io.clusterjar.engine.command.CommandDefinition;
-import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.command.CommandTrait;
-import io.clusterjar.engine.command.KeySpec;
 import io.clusterjar.engine.command.Redaction;
 import io.clusterjar.engine.protocol.Args;
 import java.util.BitSet;
 
-/** The definitions of the connection commands. */
+/** Handler IDs of the connection commands. */
 enum ConnectionCommand implements CommandDefinition {
-    PING("ping", -1, FAST | SENTINEL, AclCategory.CONNECTION),
-    ECHO("echo", 2, LOADING | STALE | FAST, AclCategory.CONNECTION),
-    SELECT("select", 2, LOADING | STALE | FAST, AclCategory.CONNECTION),
-    QUIT("quit", -1, NOSCRIPT | LOADING | STALE | FAST | NO_AUTH | ALLOW_BUSY, AclCategory.CONNECTION),
-    RESET("reset", 1, NOSCRIPT | LOADING | STALE | FAST | NO_AUTH | ALLOW_BUSY, AclCategory.CONNECTION),
-    HELLO("hello", -1, NOSCRIPT | LOADING | STALE | FAST | NO_AUTH | ALLOW_BUSY | SENTINEL, AclCategory.CONNECTION),
-    AUTH("auth", -2, NOSCRIPT | LOADING | STALE | FAST | NO_AUTH | ALLOW_BUSY | SENTINEL, AclCategory.CONNECTION);
-
-    private final CommandSpec spec;
-
-    ConnectionCommand(String name, int arity, int flags, int categories, KeySpec... keys) {
-        spec = CommandSpec.of(name, arity, flags, categories, keys);
-    }
-
-    @Override
-    public CommandSpec spec() {
-        return spec;
-    }
+    PING,
+    ECHO,
+    SELECT,
+    QUIT,
+    RESET,
+    HELLO,
+    AUTH;
 
     @Override
     public CommandTrait trait() {

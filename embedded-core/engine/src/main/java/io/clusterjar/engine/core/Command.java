@@ -9,6 +9,7 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.command.CommandTrait;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.NameTable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -20,16 +21,13 @@ import org.jspecify.annotations.Nullable;
  * Redis' {@code redisCommand}.
  */
 public final class Command implements AclTarget {
-    /** Initial table size, sufficient for the subcommands of most containers. */
-    private static final int SUBCOMMAND_SLOTS = 32;
-
     private final CommandGroup group;
     private final CommandDefinition definition;
     private final CommandSpec spec;
     private final @Nullable Command parent;
     private final int number;
     private final List<Command> children = new ArrayList<>();
-    private @Nullable CommandTable childTable;
+    private @Nullable NameTable<Command> childTable;
 
     final CommandTrait trait;
     final int flags;
@@ -41,10 +39,10 @@ public final class Command implements AclTarget {
     long rejected;
     long failed;
 
-    Command(CommandGroup group, CommandDefinition definition, @Nullable Command parent, int number) {
+    Command(CommandGroup group, CommandDefinition definition, CommandSpec spec, @Nullable Command parent, int number) {
         this.group = group;
         this.definition = definition;
-        this.spec = definition.spec();
+        this.spec = spec;
         this.parent = parent;
         this.number = number;
         hasKeys = spec.hasKeys();
@@ -160,7 +158,7 @@ public final class Command implements AclTarget {
     void addChild(Command child) {
         children.add(child);
         if (childTable == null) {
-            childTable = new CommandTable(SUBCOMMAND_SLOTS);
+            childTable = new NameTable<>();
         }
         childTable.put(child.name().substring(child.name().indexOf('|') + 1), child);
     }

@@ -2,6 +2,7 @@ package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.acl.AclTarget;
 import io.clusterjar.engine.acl.AclTargets;
+import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.CommandSpec;
@@ -33,14 +34,11 @@ public final class CommandTable {
     /** Commands without these flags are not registered. */
     private final int requiredFlags;
 
-    /** Creates a table that holds {@code slots / 2} commands before it grows. {@code slots} must be a power of two. */
-    CommandTable(int slots) {
-        this(slots, 0);
-    }
-
     /**
      * Creates a table that registers only commands with all the required flags. If any are required, the first
      * registration of a name wins.
+     *
+     * @param slots a power of two; the table holds {@code slots / 2} commands before it grows
      */
     CommandTable(int slots, int requiredFlags) {
         byOriginalName = new NameTable<>(slots);
@@ -48,28 +46,28 @@ public final class CommandTable {
         this.requiredFlags = requiredFlags;
     }
 
-    /** Registers a group. Each subcommand must follow its container. */
+    /** Registers the commands of a group that the catalogue has. Each subcommand must follow its container. */
     void add(CommandGroup group) {
         for (CommandDefinition definition : group.definitions()) {
-            add(group, definition);
+            CommandSpec spec = definition.spec(CommandCatalogue.REDIS_7_2);
+            if (spec != null) {
+                add(group, definition, spec);
+            }
         }
     }
 
-    private void add(CommandGroup group, CommandDefinition definition) {
-        if (requiredFlags != 0
-                && (!definition.spec().has(requiredFlags)
-                        || find(definition.spec().name()) != null)) {
+    private void add(CommandGroup group, CommandDefinition definition, CommandSpec spec) {
+        if (requiredFlags != 0 && (!spec.has(requiredFlags) || find(spec.name()) != null)) {
             return;
         }
         if (count == AclTarget.LIMIT) {
-            throw new IllegalStateException(
-                    definition.spec().name() + " does not fit in the command table: limit=" + count);
+            throw new IllegalStateException(spec.name() + " does not fit in the command table: limit=" + count);
         }
-        String name = definition.spec().name();
+        String name = spec.name();
         int bar = name.indexOf('|');
         if (bar < 0) {
-            Command command = new Command(group, definition, null, count++);
-            put(name, command);
+            Command command = new Command(group, definition, spec, null, count++);
+            byName.put(name, command);
             commands.add(command);
             return;
         }
@@ -77,7 +75,7 @@ public final class CommandTable {
         if (parent == null) {
             throw new IllegalArgumentException("name=" + name + " is registered before its parent command");
         }
-        parent.addChild(new Command(group, definition, parent, count++));
+        parent.addChild(new Command(group, definition, spec, parent, count++));
     }
 
     /**
@@ -214,9 +212,5 @@ public final class CommandTable {
     @Nullable
     Command find(byte[] buffer, int offset, int length) {
         return byName.find(buffer, offset, length);
-    }
-
-    void put(String name, Command command) {
-        byName.put(name, command);
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the {@code COMMAND INFO} and {@code COMMAND DOCS} entries of a command. */
 public final class CommandDescription {
+    /** The flags that {@code COMMAND INFO} reports, in its order. */
     private static final int[] FLAGS = {
         CommandFlag.WRITE,
         CommandFlag.READONLY,
@@ -36,30 +37,6 @@ public final class CommandDescription {
         CommandFlag.NO_MANDATORY_KEYS,
         CommandFlag.MOVABLEKEYS
     };
-    private static final String[] FLAG_NAMES = {
-        "write",
-        "readonly",
-        "denyoom",
-        "admin",
-        "pubsub",
-        "noscript",
-        "blocking",
-        "loading",
-        "stale",
-        "skip_monitor",
-        "skip_slowlog",
-        "asking",
-        "fast",
-        "no_auth",
-        "no_async_loading",
-        "no_multi",
-        "allow_busy",
-        "no_mandatory_keys",
-        "movablekeys"
-    };
-    /** Names of the {@link KeyFlag} bits, indexed by bit position. */
-    private static final List<String> KEY_FLAGS = List.of(
-            "RO", "RW", "OW", "RM", "access", "update", "insert", "delete", "not_key", "incomplete", "variable_flags");
 
     private final CommandDocs commandDocs;
     private final Reply reply;
@@ -82,7 +59,7 @@ public final class CommandDescription {
         List<String> categories = names(spec.categories(), AclCategory.NAMES);
         reply.set(categories.size());
         categories.forEach(category -> reply.status("@" + category));
-        CommandDocs.Doc doc = commandDocs.of(spec.name());
+        CommandDocs.Doc doc = commandDocs.of(spec);
         List<String> tips = doc.tips();
         reply.set(tips.size());
         tips.forEach(reply::bulk);
@@ -101,9 +78,9 @@ public final class CommandDescription {
 
     private void flags(int flags) {
         List<String> names = new ArrayList<>();
-        for (int i = 0; i < FLAGS.length; i++) {
-            if ((flags & FLAGS[i]) != 0) {
-                names.add(FLAG_NAMES[i]);
+        for (int flag : FLAGS) {
+            if ((flags & flag) != 0) {
+                names.add(CommandFlag.NAMES.get(Integer.numberOfTrailingZeros(flag)));
             }
         }
         reply.set(names.size());
@@ -122,12 +99,7 @@ public final class CommandDescription {
 
     /** Writes key flags with Redis' names and order. */
     void keyFlags(int flags) {
-        List<String> names = new ArrayList<>();
-        for (int i = 0; i < KEY_FLAGS.size(); i++) {
-            if ((flags >> i & 1) != 0) {
-                names.add(KEY_FLAGS.get(i));
-            }
-        }
+        List<String> names = names(flags, KeyFlag.NAMES);
         reply.set(names.size());
         names.forEach(reply::status);
     }
@@ -192,7 +164,7 @@ public final class CommandDescription {
     }
 
     CallOutcome docs(Command command) {
-        CommandDocs.Doc doc = commandDocs.of(command.name());
+        CommandDocs.Doc doc = commandDocs.of(command.spec());
         List<CommandArgument> arguments = doc.arguments();
         String[] texts = {
             "summary", doc.summary(), "since", doc.since(), "group", doc.group(), "complexity", doc.complexity()
@@ -209,7 +181,7 @@ public final class CommandDescription {
         if (!doc.docFlags().isEmpty()) {
             reply.bulk("doc_flags");
             reply.set(doc.docFlags().size());
-            doc.docFlags().forEach(flag -> reply.status(flag.toLowerCase(Locale.ROOT)));
+            doc.docFlags().forEach(reply::status);
         }
         texts(deprecation);
         if (!doc.history().isEmpty()) {

@@ -1,11 +1,6 @@
 package io.clusterjar.engine.introspection;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.clusterjar.engine.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,13 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The documentation that {@code COMMAND DOCS} and {@code COMMAND INFO} report: versions, complexity, arguments and
- * tips. Loaded from a resource on first use, because most nodes never need it.
+ * tips. Parsed from the command catalogue on first use, because most nodes never need it.
  */
 final class CommandDocs {
-    private static final String RESOURCE = "commands.tsv";
-    private static final int FIELDS = 10;
-    private static final int MAX_FIELDS = FIELDS + 2;
-
     /** A history entry (the subject is a version) or a key specification note (the subject is its index). */
     record Note(String subject, String text) {}
 
@@ -54,80 +45,54 @@ final class CommandDocs {
         }
     }
 
-    private static final Doc UNKNOWN = new Doc("", "", "", "", "", List.of(), List.of(), "", "", List.of(), List.of());
+    private final Map<CommandSpec, Doc> parsed = new HashMap<>();
 
-    private @Nullable Map<String, Doc> docs;
+    Doc of(CommandSpec spec) {
+        return parsed.computeIfAbsent(spec, CommandDocs::parse);
+    }
 
-    /** Returns the documentation for a full command name. */
-    Doc of(String name) {
-        Map<String, Doc> loaded = docs;
-        if (loaded == null) {
-            loaded = load();
-            docs = loaded;
+    private static Doc parse(CommandSpec spec) {
+        List<String> lines = new ArrayList<>(spec.documentation());
+        Doc doc = new Doc(
+                takeText(lines, "since"),
+                takeText(lines, "group"),
+                takeText(lines, "complexity"),
+                takeText(lines, "deprecated_since"),
+                takeText(lines, "replaced_by"),
+                takeWords(lines, "doc_flags"),
+                takeWords(lines, "tips"),
+                takeText(lines, "summary"),
+                takeText(lines, "arguments"),
+                takeNotes(lines, "history"),
+                takeNotes(lines, "key_note"));
+        if (!lines.isEmpty()) {
+            throw new AssertionError("command=" + spec + " has unknown or repeated fields: " + lines);
         }
-        return loaded.getOrDefault(name, UNKNOWN);
+        return doc;
     }
 
-    private static Map<String, Doc> load() {
-        Map<String, Doc> docs = new HashMap<>(1024);
-        try (InputStream in = CommandDocs.class.getResourceAsStream(RESOURCE)) {
-            if (in == null) {
-                throw new AssertionError("resource=" + RESOURCE + " is missing");
+    /** Removes the first line of a field and returns its value, or an empty string if there is none. */
+    private static String takeText(List<String> lines, String field) {
+        String prefix = field + ": ";
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).startsWith(prefix)) {
+                return lines.remove(i).substring(prefix.length());
             }
-            BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                if (!line.startsWith("#")) {
-                    List<String> fields = split(line, '\t');
-                    if (fields.size() < FIELDS || fields.size() > MAX_FIELDS) {
-                        throw new AssertionError("line=" + line + " has " + fields.size() + " fields");
-                    }
-                    docs.put(fields.get(0), parseDoc(fields));
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
-        return docs;
+        return "";
     }
 
-    private static Doc parseDoc(List<String> fields) {
-        return new Doc(
-                fields.get(1),
-                fields.get(2),
-                fields.get(3),
-                fields.get(4),
-                fields.get(5),
-                splitOnSpaces(fields.get(6)),
-                splitOnSpaces(fields.get(7)),
-                fields.get(8),
-                fields.get(9),
-                fields.size() > FIELDS ? notes(fields.get(FIELDS)) : List.of(),
-                fields.size() > FIELDS + 1 ? notes(fields.get(FIELDS + 1)) : List.of());
+    private static List<String> takeWords(List<String> lines, String field) {
+        String text = takeText(lines, field);
+        return text.isEmpty() ? List.of() : List.of(text.split(" "));
     }
 
-    private static List<Note> notes(String text) {
+    private static List<Note> takeNotes(List<String> lines, String field) {
         List<Note> notes = new ArrayList<>();
-        if (!text.isEmpty()) {
-            for (String note : split(text, '~')) {
-                int space = note.indexOf(' ');
-                notes.add(new Note(note.substring(0, space), note.substring(space + 1)));
-            }
+        for (String note = takeText(lines, field); !note.isEmpty(); note = takeText(lines, field)) {
+            int space = note.indexOf(' ');
+            notes.add(new Note(note.substring(0, space), note.substring(space + 1)));
         }
         return notes;
-    }
-
-    private static List<String> splitOnSpaces(String text) {
-        return text.isEmpty() ? List.of() : split(text, ' ');
-    }
-
-    private static List<String> split(String text, char separator) {
-        List<String> parts = new ArrayList<>();
-        int begin = 0;
-        for (int end = text.indexOf(separator); end >= 0; end = text.indexOf(separator, begin)) {
-            parts.add(text.substring(begin, end));
-            begin = end + 1;
-        }
-        parts.add(text.substring(begin));
-        return parts;
     }
 }

@@ -1,19 +1,10 @@
 package io.clusterjar.engine.node;
 
-import static io.clusterjar.engine.command.CommandFlag.ADMIN;
-import static io.clusterjar.engine.command.CommandFlag.ALLOW_BUSY;
-import static io.clusterjar.engine.command.CommandFlag.LOADING;
-import static io.clusterjar.engine.command.CommandFlag.NOSCRIPT;
-import static io.clusterjar.engine.command.CommandFlag.NO_MULTI;
-import static io.clusterjar.engine.command.CommandFlag.SENTINEL;
-import static io.clusterjar.engine.command.CommandFlag.STALE;
-
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
-import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
@@ -37,16 +28,8 @@ final class Shutdown implements CommandGroup {
     private static final long CHECK_INTERVAL_MS = 100;
     private static final String FAILED = "ERR Errors trying to SHUTDOWN. Check logs.";
 
-    private enum Row implements CommandDefinition {
-        SHUTDOWN;
-
-        private static final CommandSpec SPEC = CommandSpec.of(
-                "shutdown", -1, ADMIN | NOSCRIPT | LOADING | STALE | NO_MULTI | SENTINEL | ALLOW_BUSY, 0);
-
-        @Override
-        public CommandSpec spec() {
-            return SPEC;
-        }
+    private enum Handler implements CommandDefinition {
+        SHUTDOWN
     }
 
     private enum SaveMode {
@@ -78,7 +61,7 @@ final class Shutdown implements CommandGroup {
 
     @Override
     public CommandDefinition[] definitions() {
-        return Row.values();
+        return Handler.values();
     }
 
     @Override

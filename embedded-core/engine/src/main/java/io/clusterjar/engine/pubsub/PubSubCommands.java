@@ -44,7 +44,7 @@ public final class PubSubCommands implements CommandGroup {
             case PUBSUB_NUMPAT -> call.reply().integer(pubSub.patternCount());
             case PUBSUB_NUMSUB -> count(call, false);
             case PUBSUB_SHARDNUMSUB -> count(call, true);
-            case PUBSUB_CONTAINER, PUBSUB_HELP -> Help.reply(call, "PUBSUB");
+            case PUBSUB, PUBSUB_HELP -> Help.reply(call, "PUBSUB");
         };
     }
 

@@ -53,32 +53,32 @@ final class SentinelCommands implements CommandGroup {
             case ROLE -> role(reply);
             case PUBLISH -> publish(call);
             case SHUTDOWN -> shutdown(call);
-            case SENTINEL, HELP -> Help.reply(call, "SENTINEL");
-            case CKQUORUM -> checkQuorum(reply, master(args));
-            case CONFIG -> settings.config(call);
-            case DEBUG -> settings.debug(call);
-            case FAILOVER -> failOver(reply, master(args));
-            case FLUSHCONFIG -> saveAndReply(reply);
-            case GET_MASTER_ADDR_BY_NAME ->
+            case SENTINEL, SENTINEL_HELP -> Help.reply(call, "SENTINEL");
+            case SENTINEL_CKQUORUM -> checkQuorum(reply, master(args));
+            case SENTINEL_CONFIG -> settings.config(call);
+            case SENTINEL_DEBUG -> settings.debug(call);
+            case SENTINEL_FAILOVER -> failOver(reply, master(args));
+            case SENTINEL_FLUSHCONFIG -> saveAndReply(reply);
+            case SENTINEL_GET_MASTER_ADDR_BY_NAME ->
                 replyAddress(call, server.stateMachine().master(args.text(2)));
-            case INFO_CACHE -> reports.infoCache(call);
-            case IS_MASTER_DOWN_BY_ADDR -> isMasterDownByAddr(call);
-            case MASTER -> describe(call, master(args));
-            case MASTERS -> describe(call, server.stateMachine().masters());
-            case MONITOR -> monitor(call);
-            case MYID -> reply.bulk(server.stateMachine().id());
-            case PENDING_SCRIPTS -> reports.pendingScripts(call);
-            case REMOVE -> remove(reply, master(args));
-            case REPLICAS, SLAVES ->
+            case SENTINEL_INFO_CACHE -> reports.infoCache(call);
+            case SENTINEL_IS_MASTER_DOWN_BY_ADDR -> isMasterDownByAddr(call);
+            case SENTINEL_MASTER -> describe(call, master(args));
+            case SENTINEL_MASTERS -> describe(call, server.stateMachine().masters());
+            case SENTINEL_MONITOR -> monitor(call);
+            case SENTINEL_MYID -> reply.bulk(server.stateMachine().id());
+            case SENTINEL_PENDING_SCRIPTS -> reports.pendingScripts(call);
+            case SENTINEL_REMOVE -> remove(reply, master(args));
+            case SENTINEL_REPLICAS, SENTINEL_SLAVES ->
                 describe(
                         call,
                         master(args).replicas().stream()
                                 .filter(KnownReplica::isAnnounced)
                                 .toList());
-            case RESET -> reset(call);
-            case SENTINELS -> describe(call, master(args).sentinels());
-            case SET -> settings.set(call, master(args));
-            case SIMULATE_FAILURE -> simulateFailure(call);
+            case SENTINEL_RESET -> reset(call);
+            case SENTINEL_SENTINELS -> describe(call, master(args).sentinels());
+            case SENTINEL_SET -> settings.set(call, master(args));
+            case SENTINEL_SIMULATE_FAILURE -> simulateFailure(call);
         };
     }
 

@@ -51,7 +51,7 @@ public final class CallFixture implements Call {
     public CallFixture(CommandGroup... groups) {
         for (CommandGroup group : groups) {
             for (CommandDefinition row : group.definitions()) {
-                rows.put(row.spec().name(), row);
+                rows.put(row.spec(CommandCatalogue.REDIS_7_2).name(), row);
                 this.groups.put(row, group);
             }
         }
@@ -112,17 +112,16 @@ public final class CallFixture implements Call {
             }
             row = subRow;
         }
-        int arity = row.spec().arity();
+        int arity = row.spec(CommandCatalogue.REDIS_7_2).arity();
         if (arity > 0 ? args.length != arity : args.length < -arity) {
-            throw new CommandError(
-                    "ERR wrong number of arguments for '" + row.spec().name() + "' command");
+            throw new CommandError("ERR wrong number of arguments for '"
+                    + row.spec(CommandCatalogue.REDIS_7_2).name() + "' command");
         }
         return row;
     }
 
     private CommandDefinition selectDefinition() {
-        CommandSpec spec = CommandSpec.of("select", 2, CommandFlag.FAST, AclCategory.CONNECTION);
-        CommandDefinition row = () -> spec;
+        CommandDefinition row = () -> "SELECT";
         groups.put(row, new CommandGroup() {
             @Override
             public CommandDefinition[] definitions() {

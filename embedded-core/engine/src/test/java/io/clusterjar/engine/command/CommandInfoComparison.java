@@ -26,7 +26,7 @@ public final class CommandInfoComparison {
         try (RespClient client = redis.connect()) {
             client.call("HELLO", "3");
             for (CommandDefinition definition : group.definitions()) {
-                CommandSpec spec = definition.spec();
+                CommandSpec spec = definition.spec(CommandCatalogue.REDIS_7_2);
                 softly.assertThat(describeSpec(spec))
                         .as(spec.name())
                         .isEqualTo(describeReply(client.call("COMMAND", "INFO", spec.name())));

@@ -2,6 +2,7 @@ package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandFlag;
@@ -52,7 +53,7 @@ final class TestCommands implements CommandGroup {
         }
 
         @Override
-        public CommandSpec spec() {
+        public CommandSpec spec(CommandCatalogue catalogue) {
             return spec;
         }
 
@@ -143,7 +144,7 @@ final class TestCommands implements CommandGroup {
                 return within(EngineCall.of(call));
             }
             case T_BOX, T_BOX_GET -> {
-                return call.reply().status(row.spec().name());
+                return call.reply().status(((Row) row).spec.name());
             }
         }
         throw new CommandError("ERR no such row");

@@ -54,6 +54,31 @@ class CommandDocsLikeRedisTest {
     }
 
     @Test
+    void shouldDescribeEveryCommandLikeRedis() {
+        Map<String, Object> expected = infos(call(realClient, "COMMAND"));
+        Map<String, Object> actual = infos(call(embeddedClient, "COMMAND"));
+        assertThat(actual.keySet()).containsExactlyInAnyOrderElementsOf(expected.keySet());
+        SoftAssertions softly = new SoftAssertions();
+        expected.forEach((name, info) -> {
+            softly.assertThat(actual.get(name)).as(name).isEqualTo(info);
+            softly.assertThat(infos(call(embeddedClient, "COMMAND", "INFO", name)))
+                    .containsEntry(name, info);
+        });
+        softly.assertAll();
+    }
+
+    /** Returns the {@code COMMAND INFO} entries of commands and subcommands by name. */
+    private static Map<String, Object> infos(Object reply) {
+        Map<String, Object> flat = new LinkedHashMap<>();
+        for (Object entry : (Collection<?>) reply) {
+            List<?> info = (List<?>) entry;
+            flat.put((String) info.get(0), info.subList(1, 9));
+            flat.putAll(infos(info.get(9)));
+        }
+        return flat;
+    }
+
+    @Test
     void shouldHaveTheKeySpecNotesOfRedis() {
         for (String name : List.of("set", "getex", "bitfield", "pfcount", "xadd", "sort", "sort_ro")) {
             assertThat(notes(embeddedClient, name))

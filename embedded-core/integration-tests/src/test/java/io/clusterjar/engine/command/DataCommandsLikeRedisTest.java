@@ -36,7 +36,7 @@ class DataCommandsLikeRedisTest {
      * </ul>
      *
      * <p>The {@code noscript} flag is not compared either, because 7.2 allows blocking commands in scripts.
-     * {@link CommandTableTest} checks the command tips.
+     * {@link CommandDocsLikeRedisTest} compares the complete replies.
      */
     private static final Set<String> CHANGED_SINCE = Set.of("zrank", "zrevrank", "wait", "setnx", "setex", "psetex");
 
@@ -169,9 +169,9 @@ class DataCommandsLikeRedisTest {
         for (int more = 1; row.arity() < 0 && more <= 4; more++) {
             lines.add(paddedRequest(row, minArgs + more));
         }
-        for (String spec : row.keySpecs()) {
-            if (spec.contains("keynum")) {
-                int at = Integer.parseInt(spec.substring(4, spec.indexOf('/')));
+        for (KeySpec spec : row.spec().keys()) {
+            if (spec instanceof KeySpec.Counted counted) {
+                int at = counted.index();
                 for (String count : List.of("0", "1", "2", "99", "-1", "x")) {
                     List<String> line = paddedRequest(row, minArgs + 3);
                     line.set(at, count);
@@ -184,7 +184,7 @@ class DataCommandsLikeRedisTest {
                         Stream.of(RespText.splitArgs(line)).map(String::new).toList())
                 .toList());
         for (String keyword : List.of("STORE", "storedist", "STREAMS", "KEYS", "BY", "GET")) {
-            for (int more = 0; row.flags().contains("movablekeys") && more <= 3; more++) {
+            for (int more = 0; row.spec().has(CommandFlag.MOVABLEKEYS) && more <= 3; more++) {
                 List<String> line = paddedRequest(row, minArgs + more);
                 line.addAll(List.of(keyword, "dst", "dst2"));
                 lines.add(line);

@@ -1,29 +1,16 @@
 package io.clusterjar.engine.persistence.aof;
 
-import static io.clusterjar.engine.command.CommandFlag.ADMIN;
-import static io.clusterjar.engine.command.CommandFlag.NOSCRIPT;
-import static io.clusterjar.engine.command.CommandFlag.NO_ASYNC_LOADING;
-
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
-import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.core.EngineCall;
 
 /** {@code BGREWRITEAOF}. */
 public final class AofCommands implements CommandGroup {
-    private enum Row implements CommandDefinition {
-        BGREWRITEAOF;
-
-        private static final CommandSpec SPEC =
-                CommandSpec.of("bgrewriteaof", 1, ADMIN | NO_ASYNC_LOADING | NOSCRIPT, 0);
-
-        @Override
-        public CommandSpec spec() {
-            return SPEC;
-        }
+    private enum Handler implements CommandDefinition {
+        BGREWRITEAOF
     }
 
     private final AppendOnlyFile aof;
@@ -34,7 +21,7 @@ public final class AofCommands implements CommandGroup {
 
     @Override
     public CommandDefinition[] definitions() {
-        return Row.values();
+        return Handler.values();
     }
 
     @Override

@@ -1,0 +1,55 @@
+package io.clusterjar.engine.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The metadata of all commands of one server version, read from a resource. Immutable and shared by all nodes. */
+public final class CommandCatalogue {
+    private static final String DIRECTORY = "io/clusterjar/engine/command/";
+
+    public static final CommandCatalogue REDIS_7_2 = new CommandCatalogue(read("redis-7.2.commands"));
+
+    private final Map<String, CommandSpec> byHandlerId = new LinkedHashMap<>(1024);
+
+    CommandCatalogue(byte[] file) {
+        CatalogueParser parser = new CatalogueParser(file);
+        while (parser.nextEntry()) {
+            String id = parser.handlerId();
+            if (byHandlerId.put(id, parser.spec()) != null) {
+                throw new IllegalArgumentException("handler=" + id + " has two entries in the command catalogue");
+            }
+        }
+    }
+
+    /** Returns the command with that {@link CommandDefinition#name}, or null if this version does not have it. */
+    public @Nullable CommandSpec find(String handlerId) {
+        return byHandlerId.get(handlerId);
+    }
+
+    /** Returns all commands, including Sentinel's, each container before its subcommands. */
+    public List<CommandSpec> specs() {
+        return List.copyOf(byHandlerId.values());
+    }
+
+    private static byte[] read(String name) {
+        try (InputStream in = open(name)) {
+            if (in == null) {
+                throw new AssertionError("resource=" + DIRECTORY + name + " is missing");
+            }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Tries the module first, which avoids a slow search of the JDK's own modules. */
+    private static @Nullable InputStream open(String name) throws IOException {
+        InputStream in = CommandCatalogue.class.getModule().getResourceAsStream(DIRECTORY + name);
+        return in != null ? in : CommandCatalogue.class.getResourceAsStream(name);
+    }
+}
