@@ -10,6 +10,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
 import io.clusterjar.Moment;
+import io.clusterjar.NodeState;
 import io.clusterjar.RequestFault;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.Timeline;
@@ -73,8 +74,9 @@ class BackstageTest {
         assertThat(Backstage.hasKilled(fault, node)).isFalse();
 
         try (LocalClient client = node.client()) {
-            assertThatThrownBy(() -> client.execute("GET", "key")).isInstanceOf(RuntimeException.class);
+            assertThatThrownBy(() -> client.execute("GET", "key")).hasMessageContaining("was killed");
         }
+        cluster.await().until("the node is down", () -> node.state() == NodeState.DOWN);
         assertThat(Backstage.hasKilled(fault, node)).isTrue();
     }
 
