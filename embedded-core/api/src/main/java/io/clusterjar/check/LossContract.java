@@ -83,35 +83,4 @@ public record LossContract(
     public LossContract withMaxLag(Duration maxLag) {
         return new LossContract(nodeTimeout, validityFactor, replicaPing, maxLag, slack);
     }
-
-    /**
-     * Returns how long a master may acknowledge writes after a succession, excluding pauses. A healthy master that was
-     * replaced manually may take as long to notice as a restarted one.
-     */
-    long latestAfterNs(Succession succession) {
-        return succession.byHand() || succession.isEmptyRestart()
-                ? latestAfterRestartNs()
-                : nodeTimeout.dividedBy(2).plus(slack).toNanos();
-    }
-
-    /** Returns how long after its restart a master that was replaced while down may acknowledge writes. */
-    long latestAfterRestartNs() {
-        return nodeTimeout.multipliedBy(3).dividedBy(2).plus(slack).toNanos();
-    }
-
-    /** Returns the maximum age of a write that a promotion may lose. */
-    long maxAgeNs() {
-        return validityFactor == 0
-                ? Operation.NEVER / 2
-                : nodeTimeout
-                        .multipliedBy(validityFactor + 1L)
-                        .plus(replicaPing)
-                        .plus(slack)
-                        .toNanos();
-    }
-
-    /** Returns the maximum time between the first and the last write that one promotion loses. */
-    long maxWindowNs() {
-        return maxLag.isZero() ? Operation.NEVER : maxLag.plus(slack).toNanos();
-    }
 }

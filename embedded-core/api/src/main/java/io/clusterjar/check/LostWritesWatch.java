@@ -29,7 +29,7 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     static final long NANOS_PER_MS = 1_000_000;
 
     private final Scene scene;
-    private final LossContract contract;
+    private final LossWindows windows;
 
     // Concurrent, because nodes report from their own event loops in real time. The maps are never iterated.
     private final List<Succession> successions = new CopyOnWriteArrayList<>();
@@ -48,7 +48,7 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
         this.migrated = MigratedSlots.of(scene);
         this.reclaims = new SlotReclaimDetector(scene);
         this.scene = scene;
-        this.contract = contract;
+        this.windows = new LossWindows(contract);
         scene.listen(this);
     }
 
@@ -133,7 +133,7 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
         for (Succession succession : successions) {
             withPauses.add(succession.withPause(Duration.ofNanos(pausedNs(succession))));
         }
-        return new LossChecker(contract, withPauses, migrated::involves).report(history);
+        return new LossAnalysis(windows, withPauses, migrated::involves).report(history);
     }
 
     /**
@@ -141,9 +141,9 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
      * master's starts at it.
      */
     private long pausedNs(Succession succession) {
-        long beforeNs = succession.isEmptyRestart() ? 0 : contract.latestAfterRestartNs();
+        long beforeNs = succession.isEmptyRestart() ? 0 : windows.latestAfterRestartNs();
         return pauses.pausedNs(
-                succession.master(), succession.atNs() - beforeNs, beforeNs + contract.latestAfterNs(succession));
+                succession.master(), succession.atNs() - beforeNs, beforeNs + windows.latestAfterNs(succession));
     }
 
     /** Reads every written key from its master. */

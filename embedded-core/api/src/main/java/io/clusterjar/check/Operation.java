@@ -115,11 +115,6 @@ public record Operation(
         return new Operation(client, kind, key, argument, List.of(), invokedNs, NEVER, Outcome.UNKNOWN, null);
     }
 
-    /** Returns a copy with another kind. */
-    Operation withKind(Kind other) {
-        return new Operation(client, other, key, argument, result, invokedNs, returnedNs, outcome, receipt);
-    }
-
     /** {@return the first element of the result, or null if the result is empty} */
     public @Nullable String value() {
         return result.isEmpty() ? null : result.get(0);

@@ -26,9 +26,22 @@ final class PerKeyChecks {
         counters.removeAll(keysOf(operations, Kind.WRITE));
         return operations.stream()
                 .map(operation -> operation.kind() == Kind.READ && counters.contains(operation.key())
-                        ? operation.withKind(Kind.COUNT)
+                        ? asCount(operation)
                         : operation)
                 .toList();
+    }
+
+    private static Operation asCount(Operation read) {
+        return new Operation(
+                read.client(),
+                Kind.COUNT,
+                read.key(),
+                read.argument(),
+                read.result(),
+                read.invokedNs(),
+                read.returnedNs(),
+                read.outcome(),
+                read.receipt());
     }
 
     /** Returns the keys that were read and may have been both set and incremented. */

@@ -101,18 +101,6 @@ public record Succession(
         return new Succession(atNs, master, successor, offsetBytes, history, stoodStill, true);
     }
 
-    /**
-     * Returns true if the replication IDs differ. Redis can elect a replica that still has a previous master's data.
-     */
-    boolean hasOtherReplicationId(String id) {
-        return !id.isEmpty() && !history.isEmpty() && !id.equals(history);
-    }
-
-    /** Returns true if the successor appears to have the write at {@code offset} of replication ID {@code id}. */
-    boolean containsWrite(long offset, String id) {
-        return !isEmptyRestart() && !hasOtherReplicationId(id) && offset <= offsetBytes;
-    }
-
     /** {@return true if the master restarted without its data} */
     public boolean isEmptyRestart() {
         return master.equals(successor);

@@ -387,11 +387,11 @@ class LossCheckerTest {
         members();
 
         for (String replaced : List.of("source", "target", "other")) {
-            LossChecker checker = new LossChecker(
-                    CONTRACT,
+            LossAnalysis analysis = new LossAnalysis(
+                    new LossWindows(CONTRACT),
                     List.of(promotion(110, replaced, "r", 900)),
                     (node, key) -> key.equals("k") && !node.equals("other"));
-            assertThat(checker.check(History.of(operations)).isPass())
+            assertThat(analysis.report(History.of(operations)).verdict().isPass())
                     .as(replaced)
                     .isEqualTo(!replaced.equals("other"));
         }
@@ -436,7 +436,7 @@ class LossCheckerTest {
                         () -> new LossContract(Duration.ofDays(1), 1001, Duration.ZERO, Duration.ZERO, Duration.ZERO))
                 .hasMessage("validityFactor=1001 must be between 0 and 1000");
         Duration longest = Duration.ofDays(100);
-        assertThat(new LossContract(longest, 1000, longest, longest, longest).maxAgeNs())
+        assertThat(new LossWindows(new LossContract(longest, 1000, longest, longest, longest)).maxAgeNs())
                 .isPositive();
     }
 }

@@ -1,0 +1,41 @@
+package io.clusterjar.check;
+
+/** The time limits that follow from a {@link LossContract}. */
+record LossWindows(LossContract contract) {
+    /**
+     * Returns how long a master may acknowledge writes after a succession, excluding pauses. A healthy master that was
+     * replaced manually may take as long to notice as a restarted one.
+     */
+    long latestAfterNs(Succession succession) {
+        return succession.byHand() || succession.isEmptyRestart()
+                ? latestAfterRestartNs()
+                : contract.nodeTimeout().dividedBy(2).plus(contract.slack()).toNanos();
+    }
+
+    /** Returns how long after its restart a master that was replaced while down may acknowledge writes. */
+    long latestAfterRestartNs() {
+        return contract.nodeTimeout()
+                .multipliedBy(3)
+                .dividedBy(2)
+                .plus(contract.slack())
+                .toNanos();
+    }
+
+    /** Returns the maximum age of a write that a promotion may lose. */
+    long maxAgeNs() {
+        return contract.validityFactor() == 0
+                ? Operation.NEVER / 2
+                : contract.nodeTimeout()
+                        .multipliedBy(contract.validityFactor() + 1L)
+                        .plus(contract.replicaPing())
+                        .plus(contract.slack())
+                        .toNanos();
+    }
+
+    /** Returns the maximum time between the first and the last write that one promotion loses. */
+    long maxWindowNs() {
+        return contract.maxLag().isZero()
+                ? Operation.NEVER
+                : contract.maxLag().plus(contract.slack()).toNanos();
+    }
+}
