@@ -1,5 +1,10 @@
 package io.clusterjar.check;
 
+import io.clusterjar.internal.check.ElectionInvariants;
+import io.clusterjar.internal.check.LostWritesWatch;
+import io.clusterjar.internal.check.OwnershipInvariants;
+import io.clusterjar.internal.check.ReplicationInvariants;
+import io.clusterjar.internal.check.SentinelInvariants;
 import java.util.List;
 import java.util.Objects;
 

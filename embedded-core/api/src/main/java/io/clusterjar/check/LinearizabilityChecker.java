@@ -1,5 +1,7 @@
 package io.clusterjar.check;
 
+import io.clusterjar.internal.check.LinearizationSearch;
+import io.clusterjar.internal.check.PerKeyChecks;
 import java.util.List;
 import java.util.Objects;
 

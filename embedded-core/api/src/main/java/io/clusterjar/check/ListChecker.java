@@ -1,5 +1,6 @@
 package io.clusterjar.check;
 
+import io.clusterjar.internal.check.PerKeyChecks;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.clusterjar.check;
 
+import io.clusterjar.internal.check.LossAnalysis;
+import io.clusterjar.internal.check.LossWindows;
 import java.util.List;
 import java.util.Objects;
 

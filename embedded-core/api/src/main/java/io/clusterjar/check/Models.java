@@ -1,5 +1,6 @@
 package io.clusterjar.check;
 
+import io.clusterjar.internal.check.PersistentCollections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

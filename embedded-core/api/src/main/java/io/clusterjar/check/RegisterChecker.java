@@ -1,5 +1,8 @@
 package io.clusterjar.check;
 
+import io.clusterjar.internal.check.IndexSort;
+import io.clusterjar.internal.check.PairInterner;
+import io.clusterjar.internal.check.PerKeyChecks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

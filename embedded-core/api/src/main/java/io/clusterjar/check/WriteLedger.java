@@ -4,6 +4,8 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.check.DeploymentScene;
+import io.clusterjar.internal.check.LostWritesWatch;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,5 +1,8 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
+import io.clusterjar.check.Invariant;
+import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.check.Scene;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.RedisNode;
 import java.util.LinkedHashMap;
@@ -7,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Replication invariants. */
-final class ReplicationInvariants {
+public final class ReplicationInvariants {
     /** Minimum cluster time between data comparisons for one replica. */
     private static final long COMPARE_PERIOD_MS = 1_000;
 
@@ -16,14 +19,14 @@ final class ReplicationInvariants {
 
     private ReplicationInvariants() {}
 
-    /** See {@link Invariants#replicaIsAPrefix}. */
-    static final class Prefix implements Invariant.Watch {
-        static final String NAME = "replica-is-a-prefix";
+    /** See {@link io.clusterjar.check.Invariants#replicaIsAPrefix}. */
+    public static final class Prefix implements Invariant.Watch {
+        public static final String NAME = "replica-is-a-prefix";
 
         private final Scene scene;
         private final Map<String, Long> comparedMs = new LinkedHashMap<>();
 
-        Prefix(Scene scene) {
+        public Prefix(Scene scene) {
             this.scene = scene;
         }
 
@@ -84,16 +87,16 @@ final class ReplicationInvariants {
         }
     }
 
-    /** See {@link Invariants#replicaExpiresNothing}. */
-    static final class NoExpiry implements Invariant.Watch {
-        static final String NAME = "replica-expires-nothing";
+    /** See {@link io.clusterjar.check.Invariants#replicaExpiresNothing}. */
+    public static final class NoExpiry implements Invariant.Watch {
+        public static final String NAME = "replica-expires-nothing";
 
         private final Scene scene;
         private Map<RedisNode, Snapshot> snapshots = new LinkedHashMap<>();
 
         private record Snapshot(boolean replica, long expired) {}
 
-        NoExpiry(Scene scene) {
+        public NoExpiry(Scene scene) {
             this.scene = scene;
         }
 
@@ -127,13 +130,13 @@ final class ReplicationInvariants {
         }
     }
 
-    /** See {@link Invariants#replicasAreFedFirst}. */
-    static final class ReplicatedBeforeReply implements Invariant.Watch {
-        static final String NAME = "replicas-are-fed-first";
+    /** See {@link io.clusterjar.check.Invariants#replicasAreFedFirst}. */
+    public static final class ReplicatedBeforeReply implements Invariant.Watch {
+        public static final String NAME = "replicas-are-fed-first";
 
         private final Scene scene;
 
-        ReplicatedBeforeReply(Scene scene) {
+        public ReplicatedBeforeReply(Scene scene) {
             this.scene = scene;
         }
 

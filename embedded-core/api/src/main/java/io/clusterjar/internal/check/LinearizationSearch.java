@@ -1,5 +1,9 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
+import io.clusterjar.check.Model;
+import io.clusterjar.check.Operation;
+import io.clusterjar.check.Outcome;
+import io.clusterjar.check.Verdict;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * removes its call and return; reaching a remaining return undoes the last step. Each configuration (the linearized
  * operations and the resulting state) is tried once.
  */
-final class LinearizationSearch<S> {
+public final class LinearizationSearch<S> {
     private static final int WORD_BITS = 64;
 
     private final Model<S> model;
@@ -51,7 +55,7 @@ final class LinearizationSearch<S> {
         }
     }
 
-    LinearizationSearch(Model<S> model, List<Operation> unsorted, long stepLimit) {
+    public LinearizationSearch(Model<S> model, List<Operation> unsorted, long stepLimit) {
         this.model = model;
         this.operations = new ArrayList<>(unsorted);
         operations.sort((a, b) -> Long.compare(a.invokedNs(), b.invokedNs()));
@@ -92,7 +96,7 @@ final class LinearizationSearch<S> {
         previous[tail] = last;
     }
 
-    Verdict run() {
+    public Verdict run() {
         S state = model.initial();
         int entry = next[head];
         long tried = 0;

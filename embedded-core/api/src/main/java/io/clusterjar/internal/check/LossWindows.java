@@ -1,7 +1,11 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
+
+import io.clusterjar.check.LossContract;
+import io.clusterjar.check.Operation;
+import io.clusterjar.check.Succession;
 
 /** The time limits that follow from a {@link LossContract}. */
-record LossWindows(LossContract contract) {
+public record LossWindows(LossContract contract) {
     /**
      * Returns how long a master may acknowledge writes after a succession, excluding pauses. A healthy master that was
      * replaced manually may take as long to notice as a restarted one.
@@ -22,7 +26,7 @@ record LossWindows(LossContract contract) {
     }
 
     /** Returns the maximum age of a write that a promotion may lose. */
-    long maxAgeNs() {
+    public long maxAgeNs() {
         return contract.validityFactor() == 0
                 ? Operation.NEVER / 2
                 : contract.nodeTimeout()

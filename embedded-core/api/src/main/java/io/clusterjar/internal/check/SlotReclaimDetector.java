@@ -1,5 +1,7 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
+import io.clusterjar.check.Scene;
+import io.clusterjar.check.Succession;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

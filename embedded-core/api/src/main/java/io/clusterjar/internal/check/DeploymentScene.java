@@ -1,6 +1,8 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.check.ClusterListener;
+import io.clusterjar.check.Scene;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.DeploymentListener;
 import java.lang.ref.WeakReference;
@@ -10,12 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A scene for a deployment outside a simulation. Listeners are called on the nodes' event loops. */
-final class DeploymentScene implements Scene {
+public final class DeploymentScene implements Scene {
     private final RedisDeployment deployment;
     private final long startMs;
     private final Map<Class<?>, Object> shared = new ConcurrentHashMap<>();
 
-    DeploymentScene(RedisDeployment deployment) {
+    public DeploymentScene(RedisDeployment deployment) {
         this.deployment = deployment;
         this.startMs = deployment.clock().now().toEpochMilli();
     }

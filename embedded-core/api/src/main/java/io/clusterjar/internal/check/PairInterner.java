@@ -1,9 +1,9 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import java.util.Arrays;
 
 /** Numbers pairs of a group and a string consecutively from 0, without boxing. */
-final class PairInterner {
+public final class PairInterner {
     private static final int INITIAL_CAPACITY = 1 << 10;
     private static final int ABSENT = -1;
 
@@ -13,23 +13,23 @@ final class PairInterner {
     private String[] texts = new String[INITIAL_CAPACITY];
     private int size;
 
-    PairInterner() {
+    public PairInterner() {
         Arrays.fill(table, ABSENT);
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    String text(int id) {
+    public String text(int id) {
         return texts[id];
     }
 
-    int group(int id) {
+    public int group(int id) {
         return groups[id];
     }
 
-    int intern(int group, String text) {
+    public int intern(int group, String text) {
         int hash = mix(group, text);
         int mask = table.length - 1;
         int index = hash & mask;

@@ -1,4 +1,4 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import java.util.Collections;
 import java.util.Map;

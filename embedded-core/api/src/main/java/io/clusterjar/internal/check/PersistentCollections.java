@@ -1,4 +1,4 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import java.util.AbstractList;
 import java.util.AbstractSet;
@@ -10,10 +10,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable sets and lists for {@link Model} states. The search keeps one state per step, so each state shares its
- * predecessor and stores only the added element. Appending to a list takes constant time; adding to a set, linear time.
+ * Immutable sets and lists for {@link io.clusterjar.check.Model} states. The search keeps one state per step, so each
+ * state shares its predecessor and stores only the added element. Appending to a list takes constant time; adding to a
+ * set, linear time.
  */
-final class PersistentCollections {
+public final class PersistentCollections {
     private PersistentCollections() {}
 
     /** The last element and its predecessors; null is the empty chain. */
@@ -42,8 +43,8 @@ final class PersistentCollections {
     }
 
     /** A set in insertion order. */
-    static final class PersistentSet extends AbstractSet<String> {
-        static final PersistentSet EMPTY = new PersistentSet(null, 0);
+    public static final class PersistentSet extends AbstractSet<String> {
+        public static final PersistentSet EMPTY = new PersistentSet(null, 0);
 
         private final @Nullable Chain chain;
         private final int hash;
@@ -53,7 +54,7 @@ final class PersistentCollections {
             this.hash = hash;
         }
 
-        PersistentSet with(String member) {
+        public PersistentSet with(String member) {
             return contains(member) ? this : new PersistentSet(new Chain(chain, member), hash + member.hashCode());
         }
 
@@ -103,8 +104,8 @@ final class PersistentCollections {
     }
 
     /** An append-only list. */
-    static final class PersistentList extends AbstractList<String> {
-        static final PersistentList EMPTY = new PersistentList(null, 1);
+    public static final class PersistentList extends AbstractList<String> {
+        public static final PersistentList EMPTY = new PersistentList(null, 1);
 
         private final @Nullable Chain chain;
         private final int hash;
@@ -114,7 +115,7 @@ final class PersistentCollections {
             this.hash = hash;
         }
 
-        PersistentList with(String element) {
+        public PersistentList with(String element) {
             return new PersistentList(new Chain(chain, element), 31 * hash + element.hashCode());
         }
 

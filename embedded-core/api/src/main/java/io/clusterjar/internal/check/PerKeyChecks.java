@@ -1,5 +1,10 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
+import io.clusterjar.check.History;
+import io.clusterjar.check.Kind;
+import io.clusterjar.check.Operation;
+import io.clusterjar.check.Outcome;
+import io.clusterjar.check.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,13 +16,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Helpers for checking each key of a history independently. */
-final class PerKeyChecks {
+public final class PerKeyChecks {
     private PerKeyChecks() {}
 
     /**
      * Returns the operations, with READ changed to COUNT for keys that may have been incremented and were never set.
      */
-    static List<Operation> normalize(History history) {
+    public static List<Operation> normalize(History history) {
         List<Operation> operations = history.operations();
         Set<String> counters = keysOf(operations, Kind.INCREMENT);
         if (counters.isEmpty()) {
@@ -45,7 +50,7 @@ final class PerKeyChecks {
     }
 
     /** Returns the keys that were read and may have been both set and incremented. */
-    static Set<String> setAndIncremented(List<Operation> operations) {
+    public static Set<String> setAndIncremented(List<Operation> operations) {
         Set<String> keys = keysOf(operations, Kind.INCREMENT);
         if (!keys.isEmpty()) {
             keys.retainAll(keysOf(operations, Kind.WRITE));
@@ -73,7 +78,7 @@ final class PerKeyChecks {
      *
      * @param supported the kinds passed to {@code check}; a violation becomes unknown if another kind modified the key
      */
-    static Verdict checkEachKey(
+    public static Verdict checkEachKey(
             List<Operation> all, Predicate<Kind> supported, Function<List<Operation>, Verdict> check) {
         Map<String, List<Operation>> keys = new LinkedHashMap<>();
         Map<String, Operation> unsupportedWrites = new HashMap<>();

@@ -1,15 +1,19 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.check.ClusterListener;
+import io.clusterjar.check.Invariant;
+import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.check.Scene;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
 /** Sentinel invariants. */
-final class SentinelInvariants {
+public final class SentinelInvariants {
     private SentinelInvariants() {}
 
     /** One epoch of one monitored master. */
@@ -18,12 +22,12 @@ final class SentinelInvariants {
     /** One sentinel's vote in a term. */
     private record Ballot(String sentinel, String master, long epoch) {}
 
-    static final class OneVote implements Invariant.Watch, ClusterListener {
-        static final String NAME = "one-leader-vote-per-epoch";
+    public static final class OneVote implements Invariant.Watch, ClusterListener {
+        public static final String NAME = "one-leader-vote-per-epoch";
 
         private final Map<Ballot, String> votes = new LinkedHashMap<>();
 
-        OneVote(Scene scene) {
+        public OneVote(Scene scene) {
             scene.listen(this);
         }
 
@@ -55,12 +59,12 @@ final class SentinelInvariants {
         }
     }
 
-    static final class OneLeader extends ForcedFailoverWatch {
-        static final String NAME = "one-leader-per-epoch";
+    public static final class OneLeader extends ForcedFailoverWatch {
+        public static final String NAME = "one-leader-per-epoch";
 
         private final Map<Term, String> leaders = new LinkedHashMap<>();
 
-        OneLeader(Scene scene) {
+        public OneLeader(Scene scene) {
             scene.listen(this);
         }
 
@@ -76,12 +80,12 @@ final class SentinelInvariants {
         }
     }
 
-    static final class OnePromotion extends ForcedFailoverWatch {
-        static final String NAME = "one-promotion-per-epoch";
+    public static final class OnePromotion extends ForcedFailoverWatch {
+        public static final String NAME = "one-promotion-per-epoch";
 
         private final Map<Term, String> promoted = new LinkedHashMap<>();
 
-        OnePromotion(Scene scene) {
+        public OnePromotion(Scene scene) {
             scene.listen(this);
         }
 
@@ -97,8 +101,8 @@ final class SentinelInvariants {
         }
     }
 
-    static final class NoneSuperseded implements Invariant.Watch, ClusterListener {
-        static final String NAME = "no-failover-is-overtaken";
+    public static final class NoneSuperseded implements Invariant.Watch, ClusterListener {
+        public static final String NAME = "no-failover-is-overtaken";
 
         /** A replica that a sentinel promoted, with the epoch. */
         private record Promotion(String sentinel, String address, long epoch) {
@@ -109,7 +113,7 @@ final class SentinelInvariants {
 
         private final Map<Term, Promotion> promotions = new LinkedHashMap<>();
 
-        NoneSuperseded(Scene scene) {
+        public NoneSuperseded(Scene scene) {
             scene.listen(this);
         }
 
@@ -136,15 +140,15 @@ final class SentinelInvariants {
         }
     }
 
-    static final class MonotonicConfigEpochs implements Invariant.Watch, ClusterListener {
-        static final String NAME = "configurations-never-step-back";
+    public static final class MonotonicConfigEpochs implements Invariant.Watch, ClusterListener {
+        public static final String NAME = "configurations-never-step-back";
 
         private record MonitoredKey(String sentinel, String master) {}
 
         private final Map<MonitoredKey, Long> epochs = new LinkedHashMap<>();
         private final Set<String> unsaved = new LinkedHashSet<>();
 
-        MonotonicConfigEpochs(Scene scene) {
+        public MonotonicConfigEpochs(Scene scene) {
             scene.listen(this);
         }
 
@@ -170,12 +174,12 @@ final class SentinelInvariants {
         }
     }
 
-    static final class Agreement implements Invariant.Watch {
-        static final String NAME = "sentinels-agree-at-the-end";
+    public static final class Agreement implements Invariant.Watch {
+        public static final String NAME = "sentinels-agree-at-the-end";
 
         private final Scene scene;
 
-        Agreement(Scene scene) {
+        public Agreement(Scene scene) {
             this.scene = scene;
         }
 

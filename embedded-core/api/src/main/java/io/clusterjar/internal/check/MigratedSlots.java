@@ -1,6 +1,7 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.check.Scene;
 import io.clusterjar.engine.slot.SlotSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,9 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.check.Invariant;
+import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.check.Scene;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.slot.SlotSet;
@@ -13,12 +16,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Slot and epoch invariants. */
-final class OwnershipInvariants {
+public final class OwnershipInvariants {
     private OwnershipInvariants() {}
 
-    /** See {@link Invariants#oneOwnerPerEpoch}. */
-    static final class OneOwner implements Invariant.Watch {
-        static final String NAME = "one-owner-per-epoch";
+    /** See {@link io.clusterjar.check.Invariants#oneOwnerPerEpoch}. */
+    public static final class OneOwner implements Invariant.Watch {
+        public static final String NAME = "one-owner-per-epoch";
 
         private final Scene scene;
         private final Map<Long, Map<String, SlotSet>> claims = new LinkedHashMap<>();
@@ -31,7 +34,7 @@ final class OwnershipInvariants {
 
         private record Snapshot(long generation, long epoch) {}
 
-        OneOwner(Scene scene) {
+        public OneOwner(Scene scene) {
             this.scene = scene;
             this.migrated = MigratedSlots.of(scene);
         }
@@ -83,9 +86,9 @@ final class OwnershipInvariants {
         }
     }
 
-    /** See {@link Invariants#epochsNeverStepBack}. */
-    static final class MonotonicEpochs implements Invariant.Watch {
-        static final String NAME = "epochs-never-step-back";
+    /** See {@link io.clusterjar.check.Invariants#epochsNeverStepBack}. */
+    public static final class MonotonicEpochs implements Invariant.Watch {
+        public static final String NAME = "epochs-never-step-back";
 
         private final Scene scene;
         /** Running nodes only, so that the data of stopped nodes can be garbage collected. */
@@ -96,7 +99,7 @@ final class OwnershipInvariants {
         /** One incarnation of a node. A restart or a hard reset starts a new one. */
         private record Incarnation(RedisNode process, String id) {}
 
-        MonotonicEpochs(Scene scene) {
+        public MonotonicEpochs(Scene scene) {
             this.scene = scene;
         }
 
@@ -125,13 +128,13 @@ final class OwnershipInvariants {
         }
     }
 
-    /** See {@link Invariants#minorityDoesNotServe}. */
-    static final class Minority implements Invariant.Watch {
-        static final String NAME = "minority-does-not-serve";
+    /** See {@link io.clusterjar.check.Invariants#minorityDoesNotServe}. */
+    public static final class Minority implements Invariant.Watch {
+        public static final String NAME = "minority-does-not-serve";
 
         private final Scene scene;
 
-        Minority(Scene scene) {
+        public Minority(Scene scene) {
             this.scene = scene;
         }
 
@@ -154,13 +157,13 @@ final class OwnershipInvariants {
         }
     }
 
-    /** See {@link Invariants#allAgreeAtTheEnd}. */
-    static final class Agreement implements Invariant.Watch {
-        static final String NAME = "all-agree-at-the-end";
+    /** See {@link io.clusterjar.check.Invariants#allAgreeAtTheEnd}. */
+    public static final class Agreement implements Invariant.Watch {
+        public static final String NAME = "all-agree-at-the-end";
 
         private final Scene scene;
 
-        Agreement(Scene scene) {
+        public Agreement(Scene scene) {
             this.scene = scene;
         }
 

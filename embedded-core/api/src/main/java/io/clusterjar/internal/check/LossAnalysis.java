@@ -1,5 +1,12 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
+import io.clusterjar.check.History;
+import io.clusterjar.check.Kind;
+import io.clusterjar.check.LossReport;
+import io.clusterjar.check.Operation;
+import io.clusterjar.check.Outcome;
+import io.clusterjar.check.Receipt;
+import io.clusterjar.check.Succession;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,8 +18,8 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and classifies lost writes by the rules that {@link LossChecker} documents. */
-final class LossAnalysis {
+/** Finds and classifies lost writes by the rules that {@link io.clusterjar.check.LossChecker} documents. */
+public final class LossAnalysis {
     private final LossWindows windows;
     private final List<Succession> successions;
     private final BiPredicate<String, String> migrated;
@@ -22,7 +29,7 @@ final class LossAnalysis {
      *
      * @param migrated tests whether a node (first argument) imported or migrated the slot of a key (second argument)
      */
-    LossAnalysis(LossWindows windows, List<Succession> successions, BiPredicate<String, String> migrated) {
+    public LossAnalysis(LossWindows windows, List<Succession> successions, BiPredicate<String, String> migrated) {
         this.migrated = migrated;
         this.windows = windows;
         this.successions = successions.stream()
@@ -31,7 +38,7 @@ final class LossAnalysis {
     }
 
     /** Lists the lost writes of a history that ends with a read of each key. */
-    LossReport report(History history) {
+    public LossReport report(History history) {
         Map<String, Operation> last = new LinkedHashMap<>();
         Map<String, List<Operation>> writes = new LinkedHashMap<>();
         Map<String, List<Operation>> deletes = new HashMap<>();
@@ -205,7 +212,9 @@ final class LossAnalysis {
         return new LossReport.Loss(write, succession, violation == null, reason);
     }
 
-    /** Returns true if the replication IDs differ. Redis can elect a replica that still has a previous master's data. */
+    /**
+     * Returns true if the replication IDs differ. Redis can elect a replica that still has a previous master's data.
+     */
     private static boolean hasOtherReplicationId(Succession succession, String id) {
         return !id.isEmpty() && !succession.history().isEmpty() && !id.equals(succession.history());
     }

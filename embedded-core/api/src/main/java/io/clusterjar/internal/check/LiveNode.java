@@ -1,6 +1,7 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.check.Scene;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.Internals;

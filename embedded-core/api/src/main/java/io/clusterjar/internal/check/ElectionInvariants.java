@@ -1,5 +1,9 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
+import io.clusterjar.check.ClusterListener;
+import io.clusterjar.check.Invariant;
+import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.check.Scene;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.port.net.Address;
 import java.util.LinkedHashMap;
@@ -10,14 +14,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Cluster election invariants. */
-final class ElectionInvariants {
+public final class ElectionInvariants {
     /** How long after its last step a manual failover may request votes regardless of rank. */
     static final long MANUAL_FAILOVER_MS = 10_000;
 
     private ElectionInvariants() {}
 
     /** An invariant defined by a name and a watch factory. */
-    record NamedInvariant(String name, Function<Scene, Invariant.Watch> watch) implements Invariant {
+    public record NamedInvariant(String name, Function<Scene, Invariant.Watch> watch) implements Invariant {
         @Override
         public Watch begin(Scene scene) {
             return watch.apply(scene);
@@ -31,15 +35,15 @@ final class ElectionInvariants {
 
     private record Ballot(String node, long epoch) {}
 
-    /** See {@link Invariants#oneVotePerEpoch}. Voters are identified by node ID. */
-    static final class OneVote implements Invariant.Watch, ClusterListener {
-        static final String NAME = "one-vote-per-epoch";
+    /** See {@link io.clusterjar.check.Invariants#oneVotePerEpoch}. Voters are identified by node ID. */
+    public static final class OneVote implements Invariant.Watch, ClusterListener {
+        public static final String NAME = "one-vote-per-epoch";
 
         private final Scene scene;
         private final Map<Ballot, String> votes = new LinkedHashMap<>();
         private final Map<String, Long> lastVoteEpochs = new LinkedHashMap<>();
 
-        OneVote(Scene scene) {
+        public OneVote(Scene scene) {
             this.scene = scene;
             scene.listen(this);
         }
@@ -85,14 +89,14 @@ final class ElectionInvariants {
      * collision is resolved later. Also, a winner that is immediately replaced by a master that it has marked as FAIL
      * counts its old votes again.
      */
-    static final class OneWinner implements Invariant.Watch, ClusterListener {
-        static final String NAME = "one-winner-per-epoch";
+    public static final class OneWinner implements Invariant.Watch, ClusterListener {
+        public static final String NAME = "one-winner-per-epoch";
 
         private final Scene scene;
         private final Map<Long, Set<String>> voters = new LinkedHashMap<>();
         private final Map<Long, Map<String, @Nullable Address>> winners = new LinkedHashMap<>();
 
-        OneWinner(Scene scene) {
+        public OneWinner(Scene scene) {
             this.scene = scene;
             scene.listen(this);
         }
@@ -126,13 +130,13 @@ final class ElectionInvariants {
      * Checks that a winner has a majority. Votes from its previous election also count, as in Redis: a candidate resets
      * its count half a second before it takes a new epoch, and late votes can arrive in between.
      */
-    static final class Majority implements Invariant.Watch, ClusterListener {
-        static final String NAME = "majority-elects";
+    public static final class Majority implements Invariant.Watch, ClusterListener {
+        public static final String NAME = "majority-elects";
 
         private final Scene scene;
         private final Map<Ballot, Set<String>> voters = new LinkedHashMap<>();
 
-        Majority(Scene scene) {
+        public Majority(Scene scene) {
             this.scene = scene;
             scene.listen(this);
         }
@@ -182,14 +186,14 @@ final class ElectionInvariants {
         }
     }
 
-    /** See {@link Invariants#freshestStandsFirst}. Manual failovers are exempt. */
-    static final class Rank implements Invariant.Watch, ClusterListener {
-        static final String NAME = "freshest-stands-first";
+    /** See {@link io.clusterjar.check.Invariants#freshestStandsFirst}. Manual failovers are exempt. */
+    public static final class Rank implements Invariant.Watch, ClusterListener {
+        public static final String NAME = "freshest-stands-first";
 
         private final Scene scene;
         private final Map<String, Long> manualFailoverMs = new LinkedHashMap<>();
 
-        Rank(Scene scene) {
+        public Rank(Scene scene) {
             this.scene = scene;
             scene.listen(this);
         }

@@ -1,10 +1,21 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
+import io.clusterjar.check.ClusterListener;
+import io.clusterjar.check.History;
+import io.clusterjar.check.Invariant;
+import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.check.Kind;
+import io.clusterjar.check.LossContract;
+import io.clusterjar.check.LossReport;
+import io.clusterjar.check.Operation;
+import io.clusterjar.check.Scene;
+import io.clusterjar.check.Succession;
+import io.clusterjar.check.Verdict;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.internal.Internals;
@@ -21,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records promotions, restarts, pauses and clock faults. At the end, it reads every key of the scene's {@link History}
- * and runs a {@link LossChecker}.
+ * and runs a {@link io.clusterjar.check.LossChecker}.
  */
-final class LostWritesWatch implements Invariant.Watch, ClusterListener {
-    static final String NAME = "lost-writes-are-excused";
+public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
+    public static final String NAME = "lost-writes-are-excused";
 
     static final long NANOS_PER_MS = 1_000_000;
 
@@ -40,7 +51,7 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     private final SlotReclaimDetector reclaims;
 
     /** Rejects Sentinel deployments, whose promotions this class does not observe. */
-    LostWritesWatch(Scene scene, LossContract contract) {
+    public LostWritesWatch(Scene scene, LossContract contract) {
         if (scene.deployment() instanceof EmbeddedSentinel) {
             throw new IllegalArgumentException("deployment=EmbeddedSentinel: lost writes can be checked only for"
                     + " EmbeddedCluster and EmbeddedRedis");
@@ -125,7 +136,7 @@ final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     }
 
     /** Reads all keys and reports the lost writes. */
-    LossReport report() {
+    public LossReport report() {
         onChange();
         History history = scene.history();
         readAll(history);

@@ -1,11 +1,11 @@
-package io.clusterjar.check;
+package io.clusterjar.internal.check;
 
 /** A stable sort of indices by {@code long} keys, without boxing. Sorted input takes one pass. */
-final class IndexSort {
+public final class IndexSort {
     private IndexSort() {}
 
     /** Sorts the first {@code count} of {@code indices} by {@code keys[index]}, ascending. */
-    static void sort(int[] indices, int count, long[] keys) {
+    public static void sort(int[] indices, int count, long[] keys) {
         if (!isSorted(indices, count, keys)) {
             int[] from = indices;
             int[] to = new int[count];
