@@ -20,11 +20,16 @@ record FailureSignature(String invariant, Optional<Class<?>> thrown, Optional<St
         }
         String workloadClass = topLevelClass(workload.getClass().getName());
         Optional<StackTraceElement> location = Arrays.stream(cause.getStackTrace())
-                .takeWhile(
-                        frame -> !frame.getClassName().equals(PreparedRun.class.getName())) // skip the caller's frames
+                .takeWhile(frame -> !isStartOfRun(frame))
                 .filter(frame -> topLevelClass(frame.getClassName()).equals(workloadClass))
                 .findFirst();
         return new FailureSignature(violation.invariant(), Optional.of(cause.getClass()), location);
+    }
+
+    /** Returns true for the outermost frame of a run. The frames below it belong to the caller. */
+    private static boolean isStartOfRun(StackTraceElement frame) {
+        return frame.getClassName().equals(SeedRun.class.getName())
+                && frame.getMethodName().equals("play");
     }
 
     /** Drops the location, because a {@link PreparedRun} may have used a different workload. */

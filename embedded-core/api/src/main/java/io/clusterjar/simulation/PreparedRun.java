@@ -1,9 +1,6 @@
 package io.clusterjar.simulation;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.simulation.plan.FaultPlan;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A run whose deployment has started, but whose faults and workload have not. Intended for test framework integrations.
@@ -23,26 +20,9 @@ public final class PreparedRun implements AutoCloseable {
     private final RedisDeployment deployment;
     private boolean played;
 
-    private PreparedRun(SeedRun run) {
+    PreparedRun(SeedRun run) {
         this.run = run;
         this.deployment = run.deployment();
-    }
-
-    static PreparedRun of(SimulationSettings settings, long seed, FaultPlan plan) {
-        return of(settings, seed, plan, null);
-    }
-
-    /** @param expected the line being replayed, if any */
-    static PreparedRun of(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
-        plan.check(settings.topology());
-        RedisDeployment deployment = settings.spec.startStepped(seed);
-        try {
-            Internals.launcher(deployment).keepReplayable();
-            return new PreparedRun(new SeedRun(settings, seed, plan, expected, deployment));
-        } catch (RuntimeException | Error e) {
-            deployment.close();
-            throw e;
-        }
     }
 
     /** Returns the run. Its clients may be used before {@link #play}; their calls advance virtual time. */

@@ -50,15 +50,6 @@ public record ReplayLine(
 
     private static final int VERSION = 3;
 
-    /** The version reported for classes that are not in a jar. */
-    private static final String UNRELEASED = "unreleased";
-
-    /** Returns the running clusterjar version. */
-    static String currentVersion() {
-        String version = ReplayLine.class.getPackage().getImplementationVersion();
-        return version == null ? UNRELEASED : version;
-    }
-
     /**
      * Parses a replay line, ignoring any text before {@link #PREFIX}.
      *
@@ -108,32 +99,6 @@ public record ReplayLine(
             throw new IllegalArgumentException("line=" + text + " is missing " + name + "=");
         }
         return value;
-    }
-
-    /** Returns a message suffix if another clusterjar version printed the line, otherwise an empty string. */
-    String versionHint() {
-        return by.equals(currentVersion())
-                ? ""
-                : "; clusterjar " + by + " printed the line, and this is " + currentVersion()
-                        + ", which may run the same seed differently";
-    }
-
-    /** Returns an explanation if the replay differs from the recorded run. */
-    Optional<String> describeDivergence(long replayTrace) {
-        if (replayTrace == trace) {
-            return Optional.empty();
-        }
-        String reason = versionHint();
-        return Optional.of("the replay differs from the original run"
-                + (reason.isEmpty()
-                        ? ": the code under test has changed, or it uses nondeterministic input "
-                                + "such as the system clock or unseeded randomness"
-                        : reason));
-    }
-
-    /** Identifies the inputs of the run, regardless of version and outcome. */
-    String inputKey() {
-        return spec + " " + seed + " " + duration + " " + size + " " + planHash;
     }
 
     @Override

@@ -68,8 +68,7 @@ final class SeedRun implements Run, DeploymentListener {
     private @Nullable InvariantViolation violation;
     private long violatedNs;
 
-    /** @param expected the line being replayed, if any */
-    SeedRun(
+    private SeedRun(
             SimulationSettings settings,
             long seed,
             FaultPlan plan,
@@ -91,9 +90,28 @@ final class SeedRun implements Run, DeploymentListener {
         runtime.afterIteration(this::afterIteration);
     }
 
+    /**
+     * Starts the deployment of a run. The caller must close it.
+     *
+     * @param expected the line being replayed, if any
+     */
+    static SeedRun start(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
+        plan.check(settings.topology());
+        RedisDeployment deployment = settings.spec.startStepped(seed);
+        try {
+            Internals.launcher(deployment).keepReplayable();
+            return new SeedRun(settings, seed, plan, expected, deployment);
+        } catch (RuntimeException | Error e) {
+            deployment.close();
+            throw e;
+        }
+    }
+
     static SeedResult execute(SimulationSettings settings, long seed, FaultPlan plan) {
-        try (PreparedRun prepared = PreparedRun.of(settings, seed, plan)) {
-            return prepared.play(settings.workload);
+        SeedRun run = start(settings, seed, plan, null);
+        RedisDeployment deployment = run.deployment;
+        try (deployment) {
+            return run.play(settings.workload);
         }
     }
 
@@ -159,7 +177,7 @@ final class SeedRun implements Run, DeploymentListener {
                 settings.replayLine(seed, plan, trace).toString(),
                 trace,
                 probes,
-                expected == null ? Optional.empty() : expected.describeDivergence(trace),
+                expected == null ? Optional.empty() : ReplayVersion.describeDivergence(expected, trace),
                 events);
     }
 
@@ -387,7 +405,9 @@ final class SeedRun implements Run, DeploymentListener {
 
     @Override
     public SimulatedThread thread(String name, SimulatedThread.Body body) {
-        return threads.start(Objects.requireNonNull(name, "name"), Objects.requireNonNull(body, "body"));
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(body, "body");
+        return settings.threadHandle.apply(threads.start(name, body));
     }
 
     @Override

@@ -4,31 +4,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Distributes seeds to worker threads and collects their results. Thread-safe. */
 final class SeedSweep {
+    /** The results of all seeds. */
+    record Totals(long runs, List<SeedResult> failures, Map<String, Long> coverage, Duration simulated) {}
+
     private final SimulationSettings settings;
     private final Seeds seeds;
-    private final boolean overridden;
-    private final TimelineFiles timelines;
     private final List<SeedResult> failures = new ArrayList<>();
     private final Map<String, Long> coverage = new TreeMap<>();
     private long nextIndex;
     private long done;
     private Duration simulated = Duration.ZERO;
 
-    /** @param callSite the caller, used to name timeline files */
-    SeedSweep(SimulationSettings settings, TimelineFiles.CallSite callSite) {
+    SeedSweep(SimulationSettings settings, Seeds seeds) {
         this.settings = settings;
-        this.overridden = Seeds.isOverridden();
-        this.seeds = settings.seeds.orOverride();
-        this.timelines = new TimelineFiles(settings, callSite);
+        this.seeds = seeds;
     }
 
     synchronized @Nullable Runnable next() {
@@ -49,15 +45,8 @@ final class SeedSweep {
         settings.onProgress.accept(new Progress(done, seeds.count(), failures.size(), result));
     }
 
-    synchronized SimulationResult result() {
+    synchronized Totals totals() {
         failures.sort(Comparator.comparingLong(SeedResult::seed));
-        Set<String> missed = new LinkedHashSet<>();
-        for (Probe probe : settings.probes) {
-            if (!overridden && !coverage.containsKey(probe.name())) {
-                missed.add(probe.name());
-            }
-        }
-        Map<String, Long> reached = Collections.unmodifiableMap(new TreeMap<>(coverage));
-        return new SimulationResult(done, List.copyOf(failures), reached, missed, simulated, timelines);
+        return new Totals(done, List.copyOf(failures), Collections.unmodifiableMap(new TreeMap<>(coverage)), simulated);
     }
 }

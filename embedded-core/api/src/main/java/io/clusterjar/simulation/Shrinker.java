@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -34,7 +35,7 @@ final class Shrinker {
             return new Candidate(settings, other);
         }
 
-        Candidate with(java.util.function.Consumer<SimulationSettings> change) {
+        Candidate with(Consumer<SimulationSettings> change) {
             SimulationSettings changed = settings.copy();
             change.accept(changed);
             return new Candidate(changed, plan);
@@ -54,7 +55,8 @@ final class Shrinker {
         this.result = failure;
     }
 
-    Shrunk shrink() {
+    /** @param simulation creates the API object that runs the shrunk failure */
+    Shrunk shrink(Function<SimulationSettings, Simulation> simulation) {
         if (!tryCandidate(best, "")) {
             throw new IllegalArgumentException("seed=" + seed + " does not violate " + signature.invariant()
                     + " in this simulation: " + result.replayLine());
@@ -74,7 +76,7 @@ final class Shrinker {
         SimulationSettings minimal = best.settings.copy();
         minimal.faults = best.plan;
         minimal.seeds = Seeds.range(result.seed(), result.seed());
-        return new Shrunk(original, result, new Simulation(minimal), runs, steps);
+        return new Shrunk(original, result, simulation.apply(minimal), runs, steps);
     }
 
     /** Runs a candidate and keeps it if it fails in the same way. */

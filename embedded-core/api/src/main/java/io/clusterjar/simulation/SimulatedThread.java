@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 public final class SimulatedThread {
     private final SimThread thread;
 
-    private SimulatedThread(SimThread thread) {
+    SimulatedThread(SimThread thread) {
         this.thread = thread;
     }
 
@@ -43,11 +43,7 @@ public final class SimulatedThread {
     public static SimulatedThread start(RedisDeployment deployment, String name, Body body) {
         Objects.requireNonNull(body, "body");
         Objects.requireNonNull(deployment, "deployment");
-        return start(scheduler(deployment), name, body);
-    }
-
-    static SimulatedThread start(SimThreads scheduler, String name, Body body) {
-        return new SimulatedThread(scheduler.start(name, body::run));
+        return new SimulatedThread(scheduler(deployment).start(name, body::run));
     }
 
     /** Sleeps in virtual time. Call it from a simulated thread or the thread that owns the deployment. */
@@ -86,11 +82,6 @@ public final class SimulatedThread {
     /** Waits up to {@code max} of virtual time for the thread to finish, and returns true if it did. */
     public boolean join(Duration max) {
         return thread.join(TimeLimits.check("max", max));
-    }
-
-    /** Describes where the thread is blocked. */
-    String location() {
-        return thread.location();
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -46,7 +47,7 @@ public final class Simulation {
 
     private final SimulationSettings settings;
 
-    Simulation(SimulationSettings settings) {
+    private Simulation(SimulationSettings settings) {
         this.settings = settings;
     }
 
@@ -96,7 +97,7 @@ public final class Simulation {
             throw new IllegalArgumentException(
                     "A simulation uses simulated disks; remove directory(..) from the builder");
         }
-        return new Simulation(new SimulationSettings(spec));
+        return new Simulation(new SimulationSettings(spec, SimulatedThread::new));
     }
 
     private Simulation with(Consumer<SimulationSettings> change) {
@@ -257,9 +258,11 @@ public final class Simulation {
      */
     public SimulationResult run() {
         settings.check();
-        SeedSweep sweep = new SeedSweep(settings, TimelineFiles.CallSite.ofCaller());
+        Set<Probe> required = Seeds.isOverridden() ? Set.of() : settings.probes;
+        SeedSweep sweep = new SeedSweep(settings, settings.seeds.orOverride());
         ParallelRunner.run("clusterjar-seeds", settings.parallelism, sweep::next);
-        return sweep.result();
+        return new SimulationResult(
+                sweep.totals(), required, new TimelineFiles(settings, TimelineFiles.CallSite.ofCaller()));
     }
 
     /** Runs one seed with the same faults as in {@link #run}. */
@@ -297,7 +300,7 @@ public final class Simulation {
         if (parsed.spec() != simulation.settings.specHash()) {
             throw new IllegalArgumentException(
                     "line=" + line + " belongs to a different deployment; this simulation has spec="
-                            + TextHash.hex(simulation.settings.specHash()) + parsed.versionHint());
+                            + TextHash.hex(simulation.settings.specHash()) + ReplayVersion.hint(parsed));
         }
         FaultPlan plan = parsed.steps().orElseGet(() -> simulation.settings.plan(parsed.seed()));
         if (plan.hash() != parsed.planHash() && parsed.steps().isPresent()) {
@@ -307,7 +310,7 @@ public final class Simulation {
         if (plan.hash() != parsed.planHash()) {
             throw new IllegalArgumentException(
                     "line=" + line + " belongs to a different fault plan; for this seed the simulation generates plan="
-                            + TextHash.hex(plan.hash()) + parsed.versionHint() + "\n" + plan);
+                            + TextHash.hex(plan.hash()) + ReplayVersion.hint(parsed) + "\n" + plan);
         }
         return new Replay(simulation, parsed, plan);
     }
@@ -334,7 +337,7 @@ public final class Simulation {
         if (maxRuns < 1) {
             throw new IllegalArgumentException("maxRuns=" + maxRuns + " must be 1 or more");
         }
-        return new Shrinker(settingsOf(failure), failure, maxRuns).shrink();
+        return new Shrinker(settingsOf(failure), failure, maxRuns).shrink(Simulation::new);
     }
 
     /**
@@ -364,7 +367,7 @@ public final class Simulation {
     /** Starts the deployment for a seed. The caller plays the run with its own workload, then closes it. */
     public PreparedRun prepare(long seed) {
         settings.check();
-        return PreparedRun.of(settings, seed, settings.plan(seed));
+        return new PreparedRun(SeedRun.start(settings, seed, settings.plan(seed), null));
     }
 
     /**
@@ -375,7 +378,7 @@ public final class Simulation {
     public PreparedRun prepare(String line) {
         Objects.requireNonNull(line, "line");
         Replay replay = resolveReplay(line);
-        return PreparedRun.of(replay.simulation.settings, replay.line.seed(), replay.plan, replay.line);
+        return new PreparedRun(SeedRun.start(replay.simulation.settings, replay.line.seed(), replay.plan, replay.line));
     }
 
     /** Returns the fault plan for a seed. */

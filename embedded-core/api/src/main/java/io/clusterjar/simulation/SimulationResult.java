@@ -2,6 +2,7 @@ package io.clusterjar.simulation;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,23 +19,18 @@ public final class SimulationResult {
     private final long runs;
     private final List<SeedResult> failures;
     private final Map<String, Long> coverage;
-    private final Set<String> missed;
+    private final Set<String> missed = new LinkedHashSet<>();
     private final Duration simulated;
     private final TimelineFiles timelines;
 
-    SimulationResult(
-            long runs,
-            List<SeedResult> failures,
-            Map<String, Long> coverage,
-            Set<String> missed,
-            Duration simulated,
-            TimelineFiles timelines) {
-        this.runs = runs;
-        this.failures = failures;
-        this.coverage = coverage;
-        this.missed = missed;
-        this.simulated = simulated;
+    SimulationResult(SeedSweep.Totals totals, Set<Probe> required, TimelineFiles timelines) {
+        this.runs = totals.runs();
+        this.failures = totals.failures();
+        this.coverage = totals.coverage();
+        this.simulated = totals.simulated();
         this.timelines = timelines;
+        required.forEach(probe -> missed.add(probe.name()));
+        missed.removeAll(coverage.keySet());
     }
 
     /** Returns the number of seeds that were run. */

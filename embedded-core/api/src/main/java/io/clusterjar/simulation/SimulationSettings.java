@@ -3,6 +3,7 @@ package io.clusterjar.simulation;
 import io.clusterjar.DeploymentSpec;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.util.TextHash;
+import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
 import io.clusterjar.simulation.plan.Topology;
@@ -12,9 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The configuration of a simulation. Never modified once shared. */
 final class SimulationSettings implements Cloneable {
+    /** Wraps a thread in its API type, whose constructor is not public. */
+    final Function<SimThread, SimulatedThread> threadHandle;
+
     DeploymentSpec spec;
     private long specHash;
     FaultSource faults = FaultPlan.NONE;
@@ -30,7 +35,8 @@ final class SimulationSettings implements Cloneable {
     boolean endsWithThreads;
     Consumer<Progress> onProgress = progress -> {};
 
-    SimulationSettings(DeploymentSpec spec) {
+    SimulationSettings(DeploymentSpec spec, Function<SimThread, SimulatedThread> threadHandle) {
+        this.threadHandle = threadHandle;
         this.spec = spec;
         this.specHash = TextHash.of(spec.toString());
         // Sentinels retry a failover after two failover timeouts, and repoint a stray replica after another one.
@@ -67,7 +73,7 @@ final class SimulationSettings implements Cloneable {
     ReplayLine replayLine(long seed, FaultPlan plan, long trace) {
         boolean generatedFromSeed = plan(seed).equals(plan);
         return new ReplayLine(
-                ReplayLine.currentVersion(),
+                ReplayVersion.current(),
                 specHash(),
                 seed,
                 duration,

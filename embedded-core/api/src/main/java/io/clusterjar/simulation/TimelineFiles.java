@@ -1,5 +1,6 @@
 package io.clusterjar.simulation;
 
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.internal.TimelineReports;
@@ -69,9 +70,10 @@ final class TimelineFiles {
 
     /** Returns a name that depends only on the run's inputs, so that a repeated test overwrites its files. */
     private String fileName(SeedResult failure) {
-        String hash = TextHash.hex(
-                        TextHash.of(ReplayLine.parse(failure.replayLine()).inputKey()))
-                .substring(0, 8);
+        ReplayLine line = ReplayLine.parse(failure.replayLine());
+        String inputs =
+                line.spec() + " " + line.seed() + " " + line.duration() + " " + line.size() + " " + line.planHash();
+        String hash = TextHash.hex(TextHash.of(inputs)).substring(0, 8);
         return callSite.method() + "-seed-" + failure.seed() + "-" + hash;
     }
 
@@ -81,9 +83,10 @@ final class TimelineFiles {
      * @param remarks receives a line if the repeated run differs from the original
      */
     static Timeline timelineOf(SimulationSettings settings, SeedResult original, StringBuilder remarks) {
-        try (PreparedRun prepared = PreparedRun.of(settings, original.seed(), original.plan())) {
-            SeedResult repeated = prepared.play(settings.workload);
-            Timeline timeline = prepared.run().deployment().timeline();
+        SeedRun run = SeedRun.start(settings, original.seed(), original.plan(), null);
+        try (RedisDeployment deployment = run.deployment()) {
+            SeedResult repeated = run.play(settings.workload);
+            Timeline timeline = deployment.timeline();
             repeated.violation().ifPresent(violation -> timeline.violation(truncate(violation.toString())));
             if (repeated.traceHash() != original.traceHash()) {
                 String remark = "the seed " + (repeated.passed() ? "passed" : "behaved differently")

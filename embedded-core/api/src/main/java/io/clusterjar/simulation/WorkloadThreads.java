@@ -1,5 +1,6 @@
 package io.clusterjar.simulation;
 
+import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.runtime.simthread.SimThreads;
 import java.util.ArrayDeque;
 
@@ -10,7 +11,7 @@ final class WorkloadThreads {
 
     private final SimThreads scheduler;
     /** All live threads, and finished ones that have not been pruned yet. */
-    private final ArrayDeque<SimulatedThread> threads = new ArrayDeque<>();
+    private final ArrayDeque<SimThread> threads = new ArrayDeque<>();
 
     private int pruneSize = MIN_PRUNE_SIZE;
     private boolean anyStarted;
@@ -19,11 +20,11 @@ final class WorkloadThreads {
         this.scheduler = scheduler;
     }
 
-    SimulatedThread start(String name, SimulatedThread.Body body) {
-        SimulatedThread thread = SimulatedThread.start(scheduler, name, body);
+    SimThread start(String name, SimulatedThread.Body body) {
+        SimThread thread = scheduler.start(name, body::run);
         anyStarted = true;
         if (threads.size() >= pruneSize) {
-            threads.removeIf(SimulatedThread::isDone);
+            threads.removeIf(SimThread::isDone);
             pruneSize = Math.max(MIN_PRUNE_SIZE, 2 * threads.size());
         }
         threads.add(thread);
@@ -46,10 +47,11 @@ final class WorkloadThreads {
     /** Describes the live threads and where they are blocked. */
     String describeBlocked() {
         StringBuilder out = new StringBuilder();
-        for (SimulatedThread thread : threads) {
+        for (SimThread thread : threads) {
             if (!thread.isDone()) {
                 out.append(out.isEmpty() ? "" : "; ")
-                        .append(thread)
+                        .append("thread ")
+                        .append(thread.name())
                         .append(" waits at ")
                         .append(thread.location());
             }

@@ -121,8 +121,8 @@ class SimulationTest {
         Simulation simulation =
                 Simulation.of(sixNodes()).faults(crashOfTheFirst()).duration(Duration.ofSeconds(5));
         String line = simulation.runSeed(7).replayLine();
-        String older = line.replace("by=" + ReplayLine.currentVersion(), "by=0.0.9");
-        String both = "clusterjar 0.0.9 printed the line, and this is " + ReplayLine.currentVersion();
+        String older = line.replace("by=" + ReplayVersion.current(), "by=0.0.9");
+        String both = "clusterjar 0.0.9 printed the line, and this is " + ReplayVersion.current();
 
         assertThat(older).isNotEqualTo(line);
         assertThat(simulation.replay(older).remark())

@@ -1,6 +1,7 @@
 package io.clusterjar.simulation.client;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.TimelineClient;
 import io.clusterjar.check.History;
 import io.clusterjar.check.Kind;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class HistoryWriter {
     private static final int MAX_DISPLAY_CHARS = 80;
 
-    private final SimulatedClient client;
+    private final RedisDeployment deployment;
+    private final String clientName;
     private final TimelineClient lane;
     private final Set<Integer> usedLanes = new TreeSet<>();
     private @Nullable History history;
@@ -25,9 +27,10 @@ final class HistoryWriter {
     private record Invocation(
             Kind kind, String key, @Nullable String argument) {}
 
-    HistoryWriter(SimulatedClient client) {
-        this.client = client;
-        this.lane = client.deployment().timeline().client(client.name());
+    HistoryWriter(RedisDeployment deployment, String clientName) {
+        this.deployment = deployment;
+        this.clientName = clientName;
+        this.lane = deployment.timeline().client(clientName);
     }
 
     void setHistory(History target) {
@@ -65,7 +68,7 @@ final class HistoryWriter {
             free++;
         }
         int laneNumber = free;
-        String name = laneNumber == 1 ? client.name() : client.name() + "/" + laneNumber;
+        String name = laneNumber == 1 ? clientName : clientName + "/" + laneNumber;
         History.Pending pending = target.invoke(name, invocation.kind(), invocation.key(), invocation.argument());
         command.addListener((value, failure) -> {
             usedLanes.remove(laneNumber);
@@ -81,7 +84,7 @@ final class HistoryWriter {
 
     private void recordSuccess(History.Pending pending, Kind kind, @Nullable Object value, Address server) {
         switch (kind) {
-            case MEMBERS, ELEMENTS -> pending.ok(SimulatedClient.toStrings(value));
+            case MEMBERS, ELEMENTS -> pending.ok(ClientSession.toStrings(value));
             case READ, COUNT -> pending.ok((String) value);
             case WRITE, DELETE, ADD -> recordWithReceipt(pending, null, server);
             case INCREMENT, APPEND -> recordWithReceipt(pending, String.valueOf(value), server);
@@ -90,7 +93,7 @@ final class HistoryWriter {
 
     /** Records the node's offset at the time of the reply, which is an upper bound for the offset of the write. */
     private void recordWithReceipt(History.Pending pending, @Nullable String value, Address server) {
-        for (ClusterNode node : client.deployment().nodes()) {
+        for (ClusterNode node : deployment.nodes()) {
             if (node.port() == server.port() && node.host().equals(server.host())) {
                 pending.ok(value, Receipt.of(node));
                 return;

@@ -35,7 +35,7 @@ final class PendingCommand implements RespLink.Request {
         void onComplete(@Nullable Object value, @Nullable RuntimeException failure);
     }
 
-    private final SimulatedClient client;
+    private final ClientSession client;
     private final byte[][] args;
     private final List<CompletionListener> listeners = new ArrayList<>();
     private final CompletableFuture<@Nullable Object> future = new CompletableFuture<>();
@@ -49,7 +49,7 @@ final class PendingCommand implements RespLink.Request {
     private int redirects;
     private String lastError = "";
 
-    PendingCommand(SimulatedClient client, byte[]... args) {
+    PendingCommand(ClientSession client, byte[]... args) {
         this.client = client;
         this.args = args;
         this.target = client.topology().ownerOf(client.slotOf(args));
@@ -193,7 +193,7 @@ final class PendingCommand implements RespLink.Request {
         if (!future.isDone()) {
             finish(
                     null,
-                    new UnknownOutcomeException(this + " was sent to "
+                    client.unknownOutcome.apply(this + " was sent to "
                             + client.topology().nameOf(target) + ", and then the connection " + describe(cause)));
         }
     }
@@ -215,13 +215,13 @@ final class PendingCommand implements RespLink.Request {
         if (sent && link != null) {
             finish(
                     null,
-                    new UnknownOutcomeException(this + " was sent to "
+                    client.unknownOutcome.apply(this + " was sent to "
                             + client.topology().nameOf(target) + ", but no reply arrived" + within));
             link.abort(CloseCause.TIMED_OUT); // a late reply must not be matched to a later command
         } else {
             finish(
                     null,
-                    new NotReachedException(
+                    client.notReached.apply(
                             this + " reached no node" + within + (lastError.isEmpty() ? "" : ": " + lastError)));
         }
     }

@@ -5,31 +5,16 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.check.History;
 import io.clusterjar.engine.client.EvalArgs;
-import io.clusterjar.engine.client.RequestArgs;
-import io.clusterjar.engine.client.RespLink;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.engine.port.time.Timers;
-import io.clusterjar.engine.protocol.RespProtocolException;
-import io.clusterjar.engine.slot.Slots;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.launch.ManagedNode;
-import io.clusterjar.internal.launch.NodeDefinition;
-import io.clusterjar.internal.launch.RequestClassifier;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.simthread.Signal;
 import io.clusterjar.runtime.simthread.VirtualClient;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +50,6 @@ public final class SimulatedClient {
     /** The default command timeout, which includes connecting and redirects. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final long MAX_CONNECT_MS = 1_000;
     private static final Duration FUTURE_TIMEOUT = Duration.ofHours(1);
 
     /** The error message suffix for a blocking call made where blocking is not allowed. */
@@ -76,25 +60,16 @@ public final class SimulatedClient {
     private final RedisDeployment deployment;
     private final VirtualClient process;
     private final ClientView view;
-    private final Map<Address, RespLink> links = new LinkedHashMap<>();
-    /** The nodes that have received a write over the current connection. */
-    private final Set<Address> written = new LinkedHashSet<>();
-
-    /** Key positions and flags of commands; null until a running node provides its command table. */
-    private @Nullable RequestClassifier classifier;
-
-    private final ClientTopology topology;
-    private final HistoryWriter writer;
-    private Duration timeout = DEFAULT_TIMEOUT;
+    private final ClientSession session;
     private @Nullable ClusterNode neighbour;
 
-    SimulatedClient(RedisDeployment deployment, String name) {
+    private SimulatedClient(RedisDeployment deployment, String name) {
         this.deployment = deployment;
         this.view = deployment.clientView(name);
         this.process =
                 VirtualTimeRuntime.of(Internals.launcher(deployment).runtime()).client(name);
-        this.writer = new HistoryWriter(this);
-        this.topology = new ClientTopology(deployment);
+        this.session = new ClientSession(
+                deployment, process, DEFAULT_TIMEOUT, NotReachedException::new, UnknownOutcomeException::new);
     }
 
     /**
@@ -146,7 +121,7 @@ public final class SimulatedClient {
 
     /** Returns the command timeout. */
     public Duration timeout() {
-        return timeout;
+        return session.timeout();
     }
 
     /**
@@ -158,7 +133,7 @@ public final class SimulatedClient {
         if (TimeLimits.check("limit", limit).toMillis() < 1) {
             throw new IllegalArgumentException("limit=" + Durations.format(limit) + " must be 1ms or more");
         }
-        timeout = limit;
+        session.setTimeout(limit);
         return this;
     }
 
@@ -173,7 +148,7 @@ public final class SimulatedClient {
      * use them on recorded keys, because checkers would reach wrong verdicts.
      */
     public SimulatedClient recordIn(History history) {
-        writer.setHistory(history);
+        session.recordIn(history);
         return this;
     }
 
@@ -201,56 +176,12 @@ public final class SimulatedClient {
      * it with {@link #await}: its own {@code get} and {@code join} would stall the simulation.
      */
     public CompletableFuture<@Nullable Object> executeAsync(String... words) {
-        return send(null, words);
+        return session.send(null, words);
     }
 
     /** Sends a command like {@link #executeAsync(String...)}, but tries {@code first} regardless of the key. */
     public CompletableFuture<@Nullable Object> executeAsync(ClusterNode first, String... words) {
-        return send(new Address(first.host(), first.port()), words);
-    }
-
-    private CompletableFuture<@Nullable Object> send(@Nullable Address first, String... args) {
-        byte[][] bytes = RequestArgs.utf8(args);
-        PendingCommand command = new PendingCommand(this, bytes);
-        if (first != null) {
-            command.setTarget(first);
-        }
-        command.addListener((value, failure) -> {
-            if (failure == null && mayWrite(bytes)) {
-                written.add(command.target());
-            }
-        });
-        writer.track(command, args);
-        command.start(timeout);
-        return command.future();
-    }
-
-    /** Returns true if the request can modify data. */
-    private boolean mayWrite(byte[]... args) {
-        RequestClassifier table = classify(args);
-        return table != null && table.mayWrite();
-    }
-
-    /** Returns the slot of the request's first key, or -1 if it has no key. */
-    int slotOf(byte[]... args) {
-        RequestClassifier table = args.length == 0 ? null : classify(args);
-        return table == null ? -1 : table.slotOf(args);
-    }
-
-    /** Looks up a request in the nodes' command table. Returns null if no node has been available yet. */
-    private @Nullable RequestClassifier classify(byte[]... args) {
-        if (classifier == null) {
-            classifier = Internals.launcher(deployment).nodes().stream()
-                    .filter(node ->
-                            node.kind() != NodeDefinition.Kind.SENTINEL && node.state() != ManagedNode.State.DOWN)
-                    .findFirst()
-                    .map(node -> new RequestClassifier(node.commands().get()))
-                    .orElse(null);
-        }
-        if (classifier != null) {
-            classifier.classify(args);
-        }
-        return classifier;
+        return session.send(new Address(first.host(), first.port()), words);
     }
 
     /**
@@ -312,7 +243,7 @@ public final class SimulatedClient {
 
     /** Executes {@code SMEMBERS} and returns the members. */
     public List<String> smembers(String key) {
-        return toStrings(execute("SMEMBERS", key));
+        return ClientSession.toStrings(execute("SMEMBERS", key));
     }
 
     /** Executes {@code RPUSH} and returns the new length. */
@@ -322,7 +253,7 @@ public final class SimulatedClient {
 
     /** Executes {@code LRANGE key 0 -1} and returns the elements. */
     public List<String> elements(String key) {
-        return toStrings(execute("LRANGE", key, "0", "-1"));
+        return ClientSession.toStrings(execute("LRANGE", key, "0", "-1"));
     }
 
     /** Executes {@code EVAL} on the node that serves the first key, and returns the reply like {@link #execute}. */
@@ -340,19 +271,7 @@ public final class SimulatedClient {
         if (!process.threads().canWait()) {
             throw new IllegalStateException(name() + " cannot wait for WAIT" + CANNOT_BLOCK_HINT);
         }
-        Address master = topology.ownerOf(Slots.slotOf(Bytes.utf8(key)));
-        if (!written.contains(master)) {
-            throw new UnknownOutcomeException(name() + ": WAIT covers only writes on the current connection, and "
-                    + "there are none to " + topology.nameOf(master) + "; write again first");
-        }
-        PendingCommand wait = new PendingCommand(
-                this,
-                Bytes.utf8("WAIT"),
-                Bytes.utf8(Integer.toString(replicas)),
-                Bytes.utf8(Long.toString(limit.toMillis())));
-        wait.setTarget(master);
-        wait.start(timeout.plus(limit));
-        return (Long) Objects.requireNonNull(await(wait.future()));
+        return (Long) Objects.requireNonNull(await(session.sendWait(key, replicas, limit)));
     }
 
     private long executeForLong(String... args) {
@@ -362,64 +281,12 @@ public final class SimulatedClient {
         throw new IllegalStateException(args[0] + " did not return an integer");
     }
 
-    static List<String> toStrings(@Nullable Object reply) {
-        List<String> strings = new ArrayList<>();
-        if (reply instanceof Iterable<?> elements) {
-            elements.forEach(element -> strings.add(String.valueOf(element)));
-        }
-        return strings;
-    }
-
     /**
      * Resets all connections, as a client crash would. Commands in flight have an unknown outcome. The next command
      * reconnects.
      */
     public void disconnect() {
-        new ArrayList<>(links.values()).forEach(link -> link.abort(CloseCause.RESET));
-    }
-
-    // ---- used by PendingCommand
-
-    Timers.Timer after(long delayMs, Runnable task) {
-        return process.timers().after(delayMs, task);
-    }
-
-    ClientTopology topology() {
-        return topology;
-    }
-
-    /** Removes a connection when it closes. */
-    private final class LinkOwner implements RespLink.Owner {
-        private final Address address;
-
-        LinkOwner(Address address) {
-            this.address = address;
-        }
-
-        @Override
-        public void onEnd(CloseCause cause) {
-            links.remove(address);
-            written.remove(address);
-        }
-
-        @Override
-        public void onProtocolError(RespProtocolException error) {
-            throw error; // a protocol error fails the run
-        }
-    }
-
-    RespLink linkTo(Address address) {
-        RespLink link = links.get(address);
-        if (link == null) {
-            long connectMs = Math.min(MAX_CONNECT_MS, Math.max(1, timeout.toMillis() / 2));
-            link = new RespLink(handler -> process.connect(address, handler), new LinkOwner(address))
-                    .connectWithin(process.timers(), connectMs);
-            links.put(address, link);
-            if (!deployment.password().isEmpty()) {
-                link.submit(new AuthRequest(deployment.password()));
-            }
-        }
-        return link;
+        session.disconnect();
     }
 
     @Override

@@ -91,7 +91,7 @@ final class FaultPlanGenerator {
     private boolean isApplicable(FaultMix.Kind kind) {
         return switch (kind) {
             case HALVES, PAIR -> topology.servers() > 1;
-            case RING -> topology.servers() >= FaultSpec.MajoritiesRing.MIN_SERVERS;
+            case RING -> topology.servers() >= FaultSelectors.MIN_RING_SERVERS;
             case BRIDGE -> topology.servers() > 2;
             case MESSAGES -> topology.cluster();
             case FAILOVER -> topology.cluster() && topology.replicasPerMaster() > 0;
@@ -175,7 +175,7 @@ final class FaultPlanGenerator {
             int sentinel = index - topology.nodes();
             all.add(sentinel < 0 ? Selector.nodes(index) : Selector.sentinels(sentinel));
         }
-        return Selector.Several.of(all);
+        return SelectorText.union(all);
     }
 
     private int randomServer() {

@@ -1,6 +1,7 @@
 package io.clusterjar.simulation.plan;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Endpoint;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
@@ -12,6 +13,9 @@ import java.util.function.UnaryOperator;
 
 /** Validates, transforms and resolves the selectors of faults. */
 final class FaultSelectors {
+    /** In a smaller ring, every server is a neighbour of all others. */
+    static final int MIN_RING_SERVERS = 4;
+
     private FaultSelectors() {}
 
     /** Returns a fault's selectors in order. */
@@ -150,5 +154,12 @@ final class FaultSelectors {
             }
         }
         return nodes;
+    }
+
+    /** Returns the master that simulated clients use for a key. In a standalone deployment, it is the first running one. */
+    static Optional<ClusterNode> findMaster(RedisDeployment deployment, String key) {
+        return deployment instanceof EmbeddedRedis
+                ? deployment.masters().stream().findFirst()
+                : deployment.findMasterOf(key);
     }
 }

@@ -127,8 +127,6 @@ public sealed interface FaultSpec
      * @param nodes the nodes on the ring; fewer than four have no effect
      */
     record MajoritiesRing(Selector nodes) implements FaultSpec {
-        static final int MIN_SERVERS = 4;
-
         /** Validates that the selector contains only nodes. */
         public MajoritiesRing {
             Objects.requireNonNull(nodes, "nodes");
@@ -157,8 +155,9 @@ public sealed interface FaultSpec
             int maxServers =
                     nodes instanceof Selector.Nodes named ? named.indices().size() : topology.servers();
             return FaultSelectors.validate(this, topology)
-                    .or(() -> maxServers < MIN_SERVERS
-                            ? Optional.of(this + " has no effect: a ring needs at least " + MIN_SERVERS + " nodes")
+                    .or(() -> maxServers < FaultSelectors.MIN_RING_SERVERS
+                            ? Optional.of(this + " has no effect: a ring needs at least "
+                                    + FaultSelectors.MIN_RING_SERVERS + " nodes")
                             : Optional.empty());
         }
 

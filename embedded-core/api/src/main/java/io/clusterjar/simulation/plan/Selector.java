@@ -119,7 +119,7 @@ public sealed interface Selector {
 
     /** Returns the union of this selector and another. */
     default Selector and(Selector others) {
-        return Several.of(List.of(this, others));
+        return SelectorText.union(List.of(this, others));
     }
 
     /**
@@ -280,7 +280,7 @@ public sealed interface Selector {
 
         @Override
         public List<Endpoint> bind(RedisDeployment deployment) {
-            return MasterLookup.find(deployment, key)
+            return FaultSelectors.findMaster(deployment, key)
                     .<List<Endpoint>>map(List::of)
                     .orElse(List.of());
         }
@@ -310,7 +310,7 @@ public sealed interface Selector {
 
         @Override
         public List<Endpoint> bind(RedisDeployment deployment) {
-            List<ClusterNode> replicas = MasterLookup.find(deployment, key)
+            List<ClusterNode> replicas = FaultSelectors.findMaster(deployment, key)
                     .map(deployment::replicasOf)
                     .orElse(List.of());
             return replicas.isEmpty() ? List.of() : List.of(replicas.get(0));
@@ -347,12 +347,6 @@ public sealed interface Selector {
             parts = ordered;
         }
 
-        /** Returns the union of the parts. */
-        static Selector of(List<Selector> parts) {
-            List<Selector> all = SelectorText.canonicalOrder(parts);
-            return all.size() == 1 ? all.get(0) : new Several(all);
-        }
-
         @Override
         public List<Endpoint> bind(RedisDeployment deployment) {
             Set<Endpoint> found = new LinkedHashSet<>();
@@ -372,7 +366,7 @@ public sealed interface Selector {
             List<Selector> remaining = parts.stream()
                     .flatMap(part -> part.within(topology).stream())
                     .toList();
-            return remaining.isEmpty() ? Optional.empty() : Optional.of(of(remaining));
+            return remaining.isEmpty() ? Optional.empty() : Optional.of(SelectorText.union(remaining));
         }
 
         @Override

@@ -43,7 +43,13 @@ final class SelectorText {
         for (String part : split(text)) {
             parts.add(parsePart(text, part));
         }
-        return Selector.Several.of(parts);
+        return union(parts);
+    }
+
+    /** Returns the union of the parts, in its simplest form. */
+    static Selector union(List<Selector> parts) {
+        List<Selector> all = canonicalOrder(parts);
+        return all.size() == 1 ? all.get(0) : new Selector.Several(all);
     }
 
     /** Sorts parts into canonical order: named nodes, named sentinels, then the others. */

@@ -248,7 +248,10 @@ public final class SimThread {
     public String location() {
         for (StackTraceElement frame : thread.getStackTrace()) {
             String type = frame.getClassName();
-            if (!type.startsWith("java.") && !type.startsWith("jdk.") && !INTERNAL_CLASSES.contains(type)) {
+            if (!type.startsWith("java.")
+                    && !type.startsWith("jdk.")
+                    && !type.startsWith("io.clusterjar.internal.")
+                    && !INTERNAL_CLASSES.contains(type)) {
                 return text(frame);
             }
         }
