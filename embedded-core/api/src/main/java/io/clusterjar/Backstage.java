@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.TimelineReports;
+import io.clusterjar.internal.reshard.SlotMigration;
 import io.clusterjar.internal.settings.EngineOptions;
 import java.util.List;
 import java.util.Objects;
@@ -71,14 +72,14 @@ public final class Backstage {
     /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
     public static boolean mayLeave(ClusterNode master, int slot) {
         Objects.requireNonNull(master, "master");
-        return Internals.canMigrate(master, slot);
+        return new SlotMigration(slot).canStartAt(master);
     }
 
     /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
     public static byte[][] migration(ClusterNode target, List<byte[]> keys) {
         Objects.requireNonNull(keys, "keys");
         Objects.requireNonNull(target, "target");
-        return Internals.migrateCommand(target, keys);
+        return SlotMigration.migrateCommand(target, keys);
     }
 
     /** Returns the value that a configuration parameter has whenever the node starts. */

@@ -7,28 +7,48 @@ import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
-import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.reshard.SlotMigration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and removes cluster nodes and rebalances slots. */
 final class ClusterOperator {
+    /** The state that {@link EmbeddedCluster} keeps about its nodes. */
+    interface Membership {
+        /** Starts a replica of {@code master}, or a master if it is null. Called at a safepoint. */
+        ClusterNode start(@Nullable ClusterNode master);
+
+        /** Stops a node and removes it from the cluster's lists. Called at a safepoint. */
+        void discard(ClusterNode node);
+
+        /** Waits for a condition, and then until clients can see the new topology. */
+        void awaitTopology(String description, BooleanSupplier condition);
+
+        /** Returns the slots of the migrations to {@code target} that are held at a step. */
+        SlotSet heldSlots(ClusterNode target);
+
+        void cancelHeldMigrations(ClusterNode target);
+    }
+
     private final EmbeddedCluster cluster;
     private final Launcher launcher;
+    private final Membership membership;
 
-    ClusterOperator(EmbeddedCluster cluster) {
+    ClusterOperator(EmbeddedCluster cluster, Membership membership) {
         this.cluster = cluster;
-        this.launcher = cluster.launcher();
+        this.launcher = Internals.launcher(cluster);
+        this.membership = membership;
     }
 
     /** Adds a replica of {@code master}, or a new master if it is null. */
     ClusterNode add(@Nullable ClusterNode master) {
         if (cluster.nodes().size() >= EmbeddedClusterBuilder.MAX_NODES) {
-            throw new ClusterjarException("Cannot add a node: the cluster already has the maximum of "
+            throw InternalCalls.failure("Cannot add a node: the cluster already has the maximum of "
                     + EmbeddedClusterBuilder.MAX_NODES + " nodes");
         }
         if (master != null) {
@@ -39,25 +59,17 @@ final class ClusterOperator {
             if (master != null) {
                 requireRunningMaster(master);
             }
-            try {
-                ManagedNode managedNode = launcher.add(master == null ? null : master.managedNode());
-                added[0] = (ClusterNode) cluster.serverOf(managedNode);
-            } catch (java.io.UncheckedIOException | LinkVerifier.RejectedLinkException e) {
-                throw new StartFailedException("The new node cannot start: " + e.getMessage(), e);
-            }
-            cluster.refreshServers();
+            added[0] = membership.start(master);
         });
         if (master != null) {
-            cluster.await()
-                    .untilAtSafepoint(added[0].name() + " is in sync with " + master.name(), () -> isInSync(added[0]));
-            cluster.propagateTopology();
+            membership.awaitTopology(added[0].name() + " is in sync with " + master.name(), () -> isInSync(added[0]));
         }
         return added[0];
     }
 
     private void requireClockRunning(String operation) {
         if (cluster.clock().isFrozen()) {
-            throw new ClusterjarException("Cannot " + operation + " while the clock is frozen. Unfreeze it first.");
+            throw InternalCalls.failure("Cannot " + operation + " while the clock is frozen. Unfreeze it first.");
         }
     }
 
@@ -66,7 +78,7 @@ final class ClusterOperator {
             throw new IllegalArgumentException("master=" + master + " is a replica; pass a master");
         }
         if (!master.isRunning()) {
-            throw new ClusterjarException("Cannot add a replica: " + master + " is " + master.stateText());
+            throw InternalCalls.failure("Cannot add a replica: " + master + " is " + Internals.stateText(master));
         }
     }
 
@@ -102,34 +114,32 @@ final class ClusterOperator {
                     .orElseThrow();
             if (orphan.isRunning()) {
                 InternalCalls.atSafepoint(
-                        launcher, () -> LinkVerifier.verifyReplica(orphan.managedNode(), newMaster.managedNode()));
+                        launcher,
+                        () -> LinkVerifier.verifyReplica(
+                                Internals.managedNode(orphan), Internals.managedNode(newMaster)));
             }
             var unused = Internals.administer(orphan, "CLUSTER", "REPLICATE", newMaster.id());
         }
-        InternalCalls.atSafepoint(launcher, () -> {
-            launcher.remove(node.managedNode());
-            cluster.nodeController().clearProcessFaults(node);
-            cluster.refreshServers();
-        });
-        cluster.pausedMigrationsTo(node).forEach(Resharding::cancel);
-        cluster.await()
-                .untilAtSafepoint(
-                        "the replicas of " + node.name() + " are in sync with their new masters",
-                        () -> orphans.stream().allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
-        cluster.propagateTopology();
+        InternalCalls.atSafepoint(launcher, () -> membership.discard(node));
+        membership.cancelHeldMigrations(node);
+        membership.awaitTopology(
+                "the replicas of " + node.name() + " are in sync with their new masters",
+                () -> orphans.stream().allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
     }
 
     /** Cancels unfinished migrations to a node and returns their keys to the slot owners. */
     private void cancelMigrationsTo(ClusterNode node) {
-        List<Integer> slots = cluster.query(() -> {
+        List<Integer> slots = cluster.atOneMoment(() -> {
             SlotSet all = slotsMigratingTo(node);
             if (node.isRunning() && node.isMaster()) {
-                NodeInspector inspector = node.managedNode().redisNode().inspector();
+                NodeInspector inspector = SlotMigration.inspector(node);
                 IntStream.range(0, Slots.COUNT)
                         .filter(slot -> inspector.countKeysInSlot(slot) > 0
-                                || inspector.openSlots().get(slot) && cluster.masterOfSlotOrNull(slot) != null)
+                                || inspector.openSlots().get(slot)
+                                        && Internals.findMasterOfSlot(cluster, slot)
+                                                .isPresent())
                         .forEach(all::set);
-                all.removeAll(node.managedNode().redisNode().ownSlots());
+                all.removeAll(Internals.managedNode(node).redisNode().ownSlots());
             }
             return IntStream.range(0, Slots.COUNT).filter(all::get).boxed().toList();
         });
@@ -147,24 +157,23 @@ final class ClusterOperator {
      * loses the migration state, so held slots are also detected by the location of their keys.
      */
     private SlotSet slotsMigratingTo(ClusterNode node) {
-        SlotSet paused = new SlotSet();
-        cluster.pausedMigrationsTo(node)
-                .forEach(resharding -> resharding.slots().forEach(paused::set));
+        SlotSet paused = membership.heldSlots(node);
         SlotSet all = new SlotSet();
         SlotSet migratingElsewhere = new SlotSet();
         String id = node.id();
         for (ClusterNode master : cluster.masters()) {
-            NodeInspector inspector = master.managedNode().redisNode().inspector();
+            NodeInspector inspector = SlotMigration.inspector(master);
             SlotSet open = inspector.openSlots();
             for (int slot = open.next(0); slot >= 0; slot = open.next(slot + 1)) {
                 if (inspector.isMigrating(slot, id)) {
                     all.set(slot);
-                } else if (master.managedNode().owns(slot)) {
+                } else if (Internals.managedNode(master).owns(slot)) {
                     migratingElsewhere.set(slot);
                 }
             }
             for (int slot = paused.next(0); slot >= 0; slot = paused.next(slot + 1)) {
-                if (inspector.countKeysInSlot(slot) > 0 && !master.managedNode().owns(slot)) {
+                if (inspector.countKeysInSlot(slot) > 0
+                        && !Internals.managedNode(master).owns(slot)) {
                     all.set(slot);
                 }
             }
@@ -174,13 +183,13 @@ final class ClusterOperator {
     }
 
     private void requireNoSlots(ClusterNode node) {
-        boolean hasSlots = cluster.query(() -> cluster.masters().stream()
-                .map(master -> master.managedNode().redisNode().inspector())
+        boolean hasSlots = cluster.atOneMoment(() -> cluster.masters().stream()
+                .map(SlotMigration::inspector)
                 .anyMatch(inspector -> inspector.slotCountOf(node.id()) > 0
                         || !node.isRunning()
                                 && !inspector.slotsStrandedAt(node.id()).isEmpty()));
         if (hasSlots) {
-            throw new ClusterjarException(node + " is " + node.stateText()
+            throw InternalCalls.failure(node + " is " + Internals.stateText(node)
                     + " and still owns or imports slots, so it cannot be removed. "
                     + "Restart it, or wait for a failover.\n"
                     + cluster.describe());
@@ -212,8 +221,8 @@ final class ClusterOperator {
     }
 
     private List<SlotSet> slotsOf(List<ClusterNode> masters) {
-        return cluster.query(() -> masters.stream()
-                .map(master -> master.managedNode().redisNode().ownSlots())
+        return cluster.atOneMoment(() -> masters.stream()
+                .map(master -> Internals.managedNode(master).redisNode().ownSlots())
                 .toList());
     }
 

@@ -8,12 +8,15 @@ import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -219,7 +222,7 @@ public final class EmbeddedCluster extends RedisDeployment {
         Objects.requireNonNull(weights, "weights");
         Objects.requireNonNull(listener, "listener");
         requireEmbedded("rebalance()");
-        return new ClusterOperator(this).rebalance(weights, listener);
+        return operator().rebalance(weights, listener);
     }
 
     /**
@@ -233,7 +236,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      */
     public ClusterNode addMaster() {
         requireEmbedded("addMaster()");
-        return new ClusterOperator(this).add(null);
+        return operator().add(null);
     }
 
     /**
@@ -246,7 +249,7 @@ public final class EmbeddedCluster extends RedisDeployment {
     public ClusterNode addReplica(ClusterNode master) {
         ClusterNode.requireIn(this, "master", master);
         requireEmbedded("addReplica(..)");
-        return new ClusterOperator(this).add(master);
+        return operator().add(master);
     }
 
     /**
@@ -260,7 +263,7 @@ public final class EmbeddedCluster extends RedisDeployment {
     public void removeNode(ClusterNode node) {
         ClusterNode.requireIn(this, "node", node);
         requireEmbedded("removeNode(..)");
-        new ClusterOperator(this).remove(node);
+        operator().remove(node);
     }
 
     /** Returns the paused migrations to {@code target}. */
@@ -364,5 +367,48 @@ public final class EmbeddedCluster extends RedisDeployment {
                 .map(node -> node.managedNode().address())
                 .anyMatch(address ->
                         status.suspected().contains(address) || status.failed().contains(address));
+    }
+
+    private ClusterOperator operator() {
+        return new ClusterOperator(this, new Membership());
+    }
+
+    private final class Membership implements ClusterOperator.Membership {
+        @Override
+        public ClusterNode start(@Nullable ClusterNode master) {
+            ServerNode added;
+            try {
+                added = serverOf(launcher().add(master == null ? null : master.managedNode()));
+            } catch (UncheckedIOException | LinkVerifier.RejectedLinkException e) {
+                throw new StartFailedException("The new node cannot start: " + e.getMessage(), e);
+            }
+            refreshServers();
+            return (ClusterNode) added;
+        }
+
+        @Override
+        public void discard(ClusterNode node) {
+            launcher().remove(node.managedNode());
+            nodeController().clearProcessFaults(node);
+            refreshServers();
+        }
+
+        @Override
+        public void awaitTopology(String description, BooleanSupplier condition) {
+            await().untilAtSafepoint(description, condition);
+            propagateTopology();
+        }
+
+        @Override
+        public SlotSet heldSlots(ClusterNode target) {
+            SlotSet slots = new SlotSet();
+            pausedMigrationsTo(target).forEach(resharding -> resharding.slots().forEach(slots::set));
+            return slots;
+        }
+
+        @Override
+        public void cancelHeldMigrations(ClusterNode target) {
+            pausedMigrationsTo(target).forEach(Resharding::cancel);
+        }
     }
 }

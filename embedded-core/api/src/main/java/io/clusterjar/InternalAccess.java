@@ -22,6 +22,11 @@ final class InternalAccess implements Internals.Access {
     }
 
     @Override
+    public String stateText(ServerNode node) {
+        return node.stateText();
+    }
+
+    @Override
     public void checkOpen(RedisDeployment deployment) {
         deployment.checkOpen();
     }

@@ -1,9 +1,10 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.reshard.SlotMigration;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -11,9 +12,6 @@ import java.util.List;
  * client misses or recreates one. Used by one thread, never an event loop.
  */
 final class MigrationRollback {
-    /** The same timeout as in {@link SlotMover}. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(70);
-
     private static final byte[] DEL = Bytes.latin1("DEL");
 
     private final EmbeddedCluster cluster;
@@ -24,29 +22,25 @@ final class MigrationRollback {
 
     /** Returns the moves whose slot has an unfinished migration to a different target. */
     List<SlotMover.Move> findConflicts(List<SlotMover.Move> moves) {
-        return cluster.query(() -> {
+        return cluster.atOneMoment(() -> {
             List<ClusterNode> masters = cluster.masters();
             return moves.stream().filter(move -> hasConflict(move, masters)).toList();
         });
     }
 
     private boolean hasConflict(SlotMover.Move move, List<ClusterNode> masters) {
+        SlotMigration migration = new SlotMigration(move.slot());
         ClusterNode owner = cluster.masterOfSlot(move.slot());
         return !otherImporters(move, owner, masters).isEmpty()
-                || owner.isRunning()
-                        && inspector(owner).openSlots().get(move.slot())
-                        && !inspector(owner)
-                                .isMigrating(move.slot(), move.target().id());
+                || owner.isRunning() && migration.isOpen(owner) && !migration.isMigrating(owner, move.target());
     }
 
     /** Returns the masters, other than owner and target, that import the slot or hold some of its keys. */
     private static List<ClusterNode> otherImporters(SlotMover.Move move, ClusterNode owner, List<ClusterNode> masters) {
+        SlotMigration migration = new SlotMigration(move.slot());
         return masters.stream()
-                .filter(master -> master != owner
-                        && master != move.target()
-                        && !master.managedNode().owns(move.slot())
-                        && (inspector(master).countKeysInSlot(move.slot()) > 0
-                                || inspector(master).openSlots().get(move.slot())))
+                .filter(master -> master != owner && master != move.target() && !migration.isOwner(master))
+                .filter(master -> migration.keyCount(master) > 0 || migration.isOpen(master))
                 .toList();
     }
 
@@ -70,8 +64,9 @@ final class MigrationRollback {
     private void requireReady(SlotMover.Move move) {
         ClusterNode owner = cluster.masterOfSlot(move.slot());
         requireHoldersRunning(move, owner);
-        if (cluster.query(() -> !otherImporters(move, owner, cluster.masters()).isEmpty())) {
-            cluster.await().atMost(TIMEOUT).node(owner).isClusterOk();
+        if (cluster.atOneMoment(
+                () -> !otherImporters(move, owner, cluster.masters()).isEmpty())) {
+            cluster.await().atMost(SlotMover.REPLY_TIMEOUT).node(owner).isClusterOk();
         }
     }
 
@@ -91,13 +86,14 @@ final class MigrationRollback {
     private boolean rollBackSlot(SlotMover.Move move) {
         ClusterNode owner = cluster.masterOfSlot(move.slot());
         requireHoldersRunning(move, owner); // a node may have gone down since the first check
+        SlotMigration migration = new SlotMigration(move.slot());
         boolean hadKeys = false;
         for (ClusterNode importer : otherImporters(move, owner, cluster.masters())) {
-            hadKeys |= inspector(importer).countKeysInSlot(move.slot()) > 0;
-            returnKeys(move.slot(), owner, importer);
+            hadKeys |= migration.keyCount(importer) > 0;
+            returnKeys(migration, owner, importer);
         }
         if (owner == move.target()) {
-            SlotMover.setSlot(owner, move.slot(), "STABLE");
+            migration.stabilise(owner);
         }
         return hadKeys;
     }
@@ -107,53 +103,49 @@ final class MigrationRollback {
         for (ClusterNode node : cluster.nodes()) {
             if (node != move.target()
                     && !node.isRunning()
-                    && cluster.query(
-                            () -> inspector(owner).slotsStrandedAt(node.id()).get(move.slot()))) {
-                throw new ClusterjarException(
-                        node.name() + " is " + node.stateText() + " and may hold the only copy of keys in slot "
-                                + move.slot() + ". Restart or resume it, or wait for a failover.\n"
-                                + cluster.describe());
+                    && cluster.atOneMoment(() -> SlotMigration.inspector(owner)
+                            .slotsStrandedAt(node.id())
+                            .get(move.slot()))) {
+                throw InternalCalls.failure(node.name() + " is " + Internals.stateText(node)
+                        + " and may hold the only copy of keys in slot "
+                        + move.slot() + ". Restart or resume it, or wait for a failover.\n"
+                        + cluster.describe());
             }
         }
     }
 
-    private void returnKeys(int slot, ClusterNode owner, ClusterNode importer) {
-        SlotMover.setSlot(importer, slot, "NODE", owner.id());
-        SlotMover.setSlot(importer, slot, "IMPORTING", owner.id()); // until its keys are removed
-        SlotMover.setSlot(owner, slot, "STABLE"); // a migrating owner rejects missing keys
-        List<byte[]> keys = inspector(importer).keysInSlot(slot, Integer.MAX_VALUE);
+    private void returnKeys(SlotMigration migration, ClusterNode owner, ClusterNode importer) {
+        migration.reimport(importer, owner);
+        migration.stabilise(owner);
+        List<byte[]> keys = migration.keys(importer, Integer.MAX_VALUE);
         boolean copied = false;
         try {
             for (byte[] key : keys) {
-                if (!inspector(owner).hasKey(key)) { // the owner's copy is newer
+                if (!SlotMigration.inspector(owner).hasKey(key)) { // the owner's copy is newer
                     copy(importer, owner, key);
                 }
             }
             copied = true;
         } finally {
             if (!copied) {
-                SlotMover.setSlot(owner, slot, "MIGRATING", importer.id()); // keeps the remaining keys reachable
+                migration.markMigrating(owner, importer); // keeps the remaining keys reachable
             }
         }
         for (byte[] key : keys) {
-            cluster.launcher().lifecycle().executeInternal(importer.managedNode(), DEL, key);
+            Internals.launcher(cluster).lifecycle().executeInternal(Internals.managedNode(importer), DEL, key);
         }
-        SlotMover.setSlot(importer, slot, "STABLE");
+        migration.stabilise(importer);
     }
 
     private void copy(ClusterNode from, ClusterNode to, byte[] key) {
-        byte[][] args = inspector(from).restoreCommand(key);
+        byte[][] args = SlotMigration.inspector(from).restoreCommand(key);
         if (args.length == 0) {
             return;
         }
-        byte[] reply = cluster.launcher().lifecycle().administer(to.managedNode(), args);
+        byte[] reply = Internals.launcher(cluster).lifecycle().administer(Internals.managedNode(to), args);
         if (reply[0] == '-') {
             String error = new String(reply, 1, reply.length - 1, StandardCharsets.UTF_8).strip();
-            throw new ClusterjarException(to.name() + " cannot take keys back from " + from.name() + ": " + error);
+            throw InternalCalls.failure(to.name() + " cannot take keys back from " + from.name() + ": " + error);
         }
-    }
-
-    private static NodeInspector inspector(ClusterNode node) {
-        return node.managedNode().redisNode().inspector();
     }
 }

@@ -1,6 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.internal.InternalCalls;
@@ -8,26 +7,20 @@ import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeLifecycle;
+import io.clusterjar.internal.reshard.SlotMigration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
- * Migrates slots with the command sequence of {@code redis-cli --cluster reshard}, and can resume from any step. Used
- * by one thread, never an event loop.
+ * Drives {@link SlotMigration}s from a blocking call, and throws if a step fails. A repeated call resumes the migration.
+ * Used by one thread, never an event loop.
  */
 final class SlotMover implements AutoCloseable {
-    /**
-     * The timeout that redis-cli uses, in cluster time. Data from a {@code MIGRATE} that timed out can still arrive and
-     * overwrite the data of a later one.
-     */
-
     /** Longer than the MIGRATE timeout, unless the node's clock is slow. */
-    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(70);
+    static final Duration REPLY_TIMEOUT = Duration.ofSeconds(70);
 
     private static final int KEY_BATCH_SIZE = 100;
     /** The maximum number of empty slots to move in one safepoint. */
@@ -43,7 +36,7 @@ final class SlotMover implements AutoCloseable {
 
     SlotMover(EmbeddedCluster cluster) {
         this.cluster = cluster;
-        this.links = InProcessConnections.administrative(cluster.launcher());
+        this.links = InProcessConnections.administrative(Internals.launcher(cluster));
         this.rollback = new MigrationRollback(cluster);
     }
 
@@ -89,11 +82,11 @@ final class SlotMover implements AutoCloseable {
 
     /** Runs several commands in one safepoint, so that each node saves its configuration only once. */
     static void runBatch(EmbeddedCluster cluster, Runnable commands) {
-        InternalCalls.atSafepoint(cluster.launcher(), () -> {
-            NodeLifecycle lifecycle = cluster.launcher().lifecycle();
+        InternalCalls.atSafepoint(Internals.launcher(cluster), () -> {
+            NodeLifecycle lifecycle = Internals.launcher(cluster).lifecycle();
             List<ManagedNode> all = cluster.nodes().stream()
                     .filter(ClusterNode::isRunning)
-                    .map(ClusterNode::managedNode)
+                    .map(Internals::managedNode)
                     .toList();
             CleanupSteps steps = new CleanupSteps();
             steps.run(() -> {
@@ -106,15 +99,19 @@ final class SlotMover implements AutoCloseable {
     }
 
     private boolean tryMoveEmpty(Move move) {
+        SlotMigration migration = new SlotMigration(move.slot);
         ClusterNode source = owner(move.slot);
         if (source != move.target) {
             open(move.slot, source, move.target);
-            if (inspector(source).countKeysInSlot(move.slot) > 0) {
+            if (migration.keyCount(source) > 0) {
                 return false;
             }
             assign(move.slot, move.target);
         }
-        notifyMasters(move.slot, move.target, source);
+        migration.announce(move.target, List.of(source));
+        migration.announce(
+                move.target,
+                cluster.masters().stream().filter(master -> master != source).toList());
         return true;
     }
 
@@ -130,19 +127,20 @@ final class SlotMover implements AutoCloseable {
     private void open(int slot, ClusterNode source, ClusterNode target) {
         requireRunningMaster(source);
         requireRunningMaster(target);
-        Optional<ClusterNode> reportedOwner = target.managedNode().ownerOf(slot).flatMap(cluster::nodeAt);
-        if (reportedOwner.filter(owner -> owner == source).isEmpty()) {
-            setSlot(target, slot, "NODE", source.id()); // an importing node ignores gossip about the slot
+        SlotMigration migration = new SlotMigration(slot);
+        if (Internals.managedNode(target)
+                .ownerOf(slot)
+                .filter(Internals.managedNode(source)::isAt)
+                .isEmpty()) {
+            migration.setOwner(target, source);
         }
-        setSlot(target, slot, "IMPORTING", source.id());
-        setSlot(source, slot, "MIGRATING", target.id());
+        migration.open(source, target);
     }
 
     void moveHalf(int slot, ClusterNode target) {
         ClusterNode source = owner(slot);
         if (source != target) {
-            List<byte[]> all =
-                    new ArrayList<>(cluster.query(() -> inspector(source).keysInSlot(slot, Integer.MAX_VALUE)));
+            List<byte[]> all = new ArrayList<>(keysOf(source, slot, Integer.MAX_VALUE));
             all.sort(Arrays::compareUnsigned);
             migrate(source, target, all.subList(0, all.size() / 2));
         }
@@ -151,7 +149,7 @@ final class SlotMover implements AutoCloseable {
     void moveAll(int slot, ClusterNode target) {
         ClusterNode source = owner(slot);
         while (source != target) {
-            List<byte[]> batch = cluster.query(() -> inspector(source).keysInSlot(slot, KEY_BATCH_SIZE));
+            List<byte[]> batch = keysOf(source, slot, KEY_BATCH_SIZE);
             if (batch.isEmpty()) {
                 return;
             }
@@ -165,72 +163,35 @@ final class SlotMover implements AutoCloseable {
             requireRunningMaster(source);
             requireRunningMaster(target);
             cluster.await().atMost(REPLY_TIMEOUT).node(target).isClusterOk(); // it may have just recovered
-            RespValue reply = InternalCalls.call(
-                    () -> links.call(source.managedNode(), REPLY_TIMEOUT, Internals.migrateCommand(target, batch)));
+            RespValue reply = InternalCalls.call(() -> links.call(
+                    Internals.managedNode(source), REPLY_TIMEOUT, SlotMigration.migrateCommand(target, batch)));
             if (reply instanceof RespValue.ErrorReply error) {
-                throw new ClusterjarException(
+                throw InternalCalls.failure(
                         source.name() + " cannot migrate keys to " + target.name() + ": " + error.text());
             }
             keys += batch.size();
         }
     }
 
-    /** Assigns the slot on the target, which announces it on the cluster bus. */
     void assign(int slot, ClusterNode target) {
         requireRunningMaster(target);
-        setSlot(target, slot, "NODE", target.id());
-    }
-
-    /** Assigns the slot on all other masters, starting with {@code first}. */
-    private void notifyMasters(int slot, ClusterNode target, ClusterNode first) {
-        if (first != target) {
-            notifyMaster(first, slot, target);
-        }
-        for (ClusterNode master : cluster.masters()) {
-            if (master != first && master != target) {
-                notifyMaster(master, slot, target);
-            }
-        }
-    }
-
-    /** A master that lost its last slot may already be a replica. It then learns the owner from its master. */
-    private static void notifyMaster(ClusterNode master, int slot, ClusterNode target) {
-        try {
-            if (master.isRunning()) {
-                setSlot(master, slot, "NODE", target.id());
-            }
-        } catch (ClusterjarException e) {
-            if (master.isMaster()) {
-                throw e;
-            }
-        }
+        new SlotMigration(slot).assign(target);
     }
 
     private ClusterNode owner(int slot) {
         return cluster.masterOfSlot(slot);
     }
 
-    private static NodeInspector inspector(ClusterNode node) {
-        return node.managedNode().redisNode().inspector();
+    private List<byte[]> keysOf(ClusterNode node, int slot, int maxKeys) {
+        return cluster.atOneMoment(() -> new SlotMigration(slot).keys(node, maxKeys));
     }
 
     static void requireRunningMaster(ClusterNode node) {
         if (!node.isRunning() || !node.isMaster()) {
-            throw new ClusterjarException(node.name() + " is " + (node.isRunning() ? "a replica now" : node.stateText())
-                    + "; slots can only migrate between running masters\n"
-                    + node.deployment().describe());
-        }
-    }
-
-    /** Sends {@code CLUSTER SETSLOT}; {@code options} holds the arguments after the slot. */
-    static void setSlot(ClusterNode node, int slot, String... options) {
-        String[] args = Stream.concat(Stream.of("CLUSTER", "SETSLOT", Integer.toString(slot)), Stream.of(options))
-                .toArray(String[]::new);
-        try {
-            var unused = Internals.administer(node, args);
-        } catch (RedisErrorException e) {
-            throw new ClusterjarException(
-                    node.name() + " rejected SETSLOT " + slot + " " + options[0] + ": " + e.getMessage(), e);
+            throw InternalCalls.failure(
+                    node.name() + " is " + (node.isRunning() ? "a replica now" : Internals.stateText(node))
+                            + "; slots can only migrate between running masters\n"
+                            + node.deployment().describe());
         }
     }
 

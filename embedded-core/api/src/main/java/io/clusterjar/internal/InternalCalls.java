@@ -36,6 +36,10 @@ public final class InternalCalls {
         return Internals.access().failure(message, cause);
     }
 
+    public static ClusterjarException failure(String message) {
+        return failure(message, null);
+    }
+
     /** Runs an action while all nodes are suspended. */
     public static void atSafepoint(Launcher launcher, Runnable action) {
         run(() -> launcher.atSafepoint(action));

@@ -11,8 +11,6 @@ import io.clusterjar.RequestFault;
 import io.clusterjar.ServerNode;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
-import io.clusterjar.engine.node.NodeInspector;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.fault.DefaultRequestFault;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
@@ -20,8 +18,6 @@ import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.settings.SystemSettings;
 import java.lang.reflect.Constructor;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * {@link ServerNode#deployment()} to get from a node to its deployment. Thread-safe.
  */
 public final class Internals {
-    private static final long MIGRATE_TIMEOUT_MS = 60_000;
-
     private static final Access ACCESS = loadAccess();
 
     /** The package-private members of API types that internal code needs. Implemented in the API package. */
@@ -39,6 +33,8 @@ public final class Internals {
         Launcher launcher(RedisDeployment deployment);
 
         ManagedNode managedNode(ServerNode node);
+
+        String stateText(ServerNode node);
 
         void checkOpen(RedisDeployment deployment);
 
@@ -115,6 +111,11 @@ public final class Internals {
         return !ACCESS.isSeparated(node, view) && node.isRunning();
     }
 
+    /** Returns the node's state in lower case, for messages. */
+    public static String stateText(ServerNode node) {
+        return ACCESS.stateText(node);
+    }
+
     /** Returns true if the node is down and no active crash fault stopped it. */
     public static boolean isDownWithoutFault(ServerNode node) {
         return node.state() == NodeState.DOWN && faults(node.deployment()).find(NodeFault.Kind.CRASH, node) == null;
@@ -136,14 +137,6 @@ public final class Internals {
                 .atOneMoment(() -> managedNode(node).redisNode().inspector().knowsNode(id));
     }
 
-    /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
-    public static boolean canMigrate(ClusterNode master, int slot) {
-        NodeInspector inspector = managedNode(master).redisNode().inspector();
-        return managedNode(master).owns(slot)
-                && inspector.countKeysInSlot(slot) > 0
-                && !inspector.openSlots().get(slot);
-    }
-
     /** Returns the running master of a slot, or empty if there is none. */
     public static Optional<ClusterNode> findMasterOfSlot(RedisDeployment deployment, int slot) {
         ClusterNode owner = deployment.atOneMoment(() -> ACCESS.masterOfSlot(deployment, slot));
@@ -153,26 +146,5 @@ public final class Internals {
     /** Returns the value of a system property, or else of its environment variable. */
     public static Optional<String> setting(String property) {
         return Optional.ofNullable(SystemSettings.find(property));
-    }
-
-    /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
-    public static byte[][] migrateCommand(ClusterNode target, List<byte[]> keys) {
-        List<byte[]> args = new ArrayList<>(keys.size() + 12);
-        add(args, "MIGRATE", target.host(), Integer.toString(target.port()), "", "0");
-        add(args, Long.toString(MIGRATE_TIMEOUT_MS), "REPLACE");
-        String password = managedNode(target).initialParameter("masterauth");
-        String user = managedNode(target).initialParameter("masteruser");
-        if (!password.isEmpty()) {
-            add(args, user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH2", user, password});
-        }
-        add(args, "KEYS");
-        args.addAll(keys);
-        return args.toArray(byte[][]::new);
-    }
-
-    private static void add(List<byte[]> args, String... texts) {
-        for (String text : texts) {
-            args.add(Bytes.utf8(text));
-        }
     }
 }

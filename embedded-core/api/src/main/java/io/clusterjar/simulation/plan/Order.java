@@ -6,6 +6,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.reshard.SlotMigration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -151,9 +152,9 @@ public sealed interface Order extends FaultSpec {
             for (int i = 0; i < Slots.COUNT && target.isPresent(); i++) {
                 int slot = (from + i) % Slots.COUNT;
                 for (ClusterNode owner : deployment.masters()) {
-                    if (owner != target.get() && Internals.canMigrate(owner, slot)) {
-                        return FaultCombinators.combine(
-                                this, List.of(new SlotMigrationFault(deployment, slot, owner, target.get())));
+                    if (owner != target.get() && new SlotMigration(slot).canStartAt(owner)) {
+                        Fault migration = new SlotMigrationFault(slot, owner, target.get(), RetryingRepair::tryCommand);
+                        return FaultCombinators.combine(this, List.of(migration));
                     }
                 }
             }

@@ -3,20 +3,20 @@ package io.clusterjar.simulation.plan;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.InProcessConnections;
+import io.clusterjar.internal.reshard.SlotMigration;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A slot migration, performed like {@code redis-cli --cluster reshard}. Half of the keys move before the fault is
+ * Drives a {@link SlotMigration} from a timer, and retries steps that fail. Half of the keys move before the fault is
  * closed and the rest afterwards. If a failover interrupts it, all keys return to the slot's owner, as with
- * {@code redis-cli --cluster fix}.
+ * {@code redis-cli --cluster fix}. Unlike {@code MigrationRollback}, it returns them over the network, while other
+ * faults are active.
  */
 final class SlotMigrationFault implements Fault {
     private static final Duration PERIOD = Duration.ofMillis(100);
@@ -33,6 +33,8 @@ final class SlotMigrationFault implements Fault {
 
     private final RedisDeployment deployment;
     private final InProcessConnections links;
+    private final SlotMigration.Sender sender;
+    private final SlotMigration migration;
     private final int slot;
     private final ClusterNode target;
     private final int keysToKeep;
@@ -44,15 +46,17 @@ final class SlotMigrationFault implements Fault {
     private volatile boolean done;
 
     /** Marks the slot as importing and migrating. */
-    SlotMigrationFault(RedisDeployment deployment, int slot, ClusterNode owner, ClusterNode target) {
-        this.deployment = deployment;
+    SlotMigrationFault(int slot, ClusterNode owner, ClusterNode target, SlotMigration.Sender sender) {
+        this.deployment = owner.deployment();
         this.links = InProcessConnections.administrative(Internals.launcher(deployment));
+        this.sender = sender;
+        // Redis saves nodes.conf without fsync after SETSLOT, so a power loss would undo the change.
+        this.migration = new SlotMigration(
+                slot, (node, args) -> sender.send(node, args) && sender.send(node, "CLUSTER", "SAVECONFIG"));
         this.slot = slot;
         this.target = target;
-        this.keysToKeep = inspector(owner).countKeysInSlot(slot) / 2;
-        if (setSlot(target, "IMPORTING", owner.id())) {
-            setSlot(owner, "MIGRATING", target.id());
-        }
+        this.keysToKeep = migration.keyCount(owner) / 2;
+        migration.open(owner, target);
         scheduleStep();
     }
 
@@ -65,7 +69,7 @@ final class SlotMigrationFault implements Fault {
         if (owner.isPresent() && !isBusy()) {
             if (closing) {
                 tryFinish(owner.get());
-            } else if (isMigrating(owner.get()) && inspector(owner.get()).countKeysInSlot(slot) > keysToKeep) {
+            } else if (isMigrating(owner.get()) && migration.keyCount(owner.get()) > keysToKeep) {
                 migrate(owner.get(), target, 1);
             }
         }
@@ -83,11 +87,10 @@ final class SlotMigrationFault implements Fault {
     /** Assigns an orphaned slot, whose new owner failed over before its replica learned of the migration. */
     private void assignOrphanedSlot() {
         deployment.masters().stream()
-                .max(Comparator.comparingInt(
-                        (ClusterNode master) -> inspector(master).countKeysInSlot(slot)))
+                .max(Comparator.comparingInt(migration::keyCount))
                 .ifPresent(master -> {
-                    if (setSlot(master, "NODE", master.id())) {
-                        RetryingRepair.tryCommand(master, "CLUSTER", "BUMPEPOCH");
+                    if (migration.assign(master)) {
+                        sender.send(master, "CLUSTER", "BUMPEPOCH");
                     }
                 });
     }
@@ -111,43 +114,34 @@ final class SlotMigrationFault implements Fault {
         return pendingSource.isPresent();
     }
 
-    /**
-     * Takes the next step towards one agreed owner with all keys, and returns true when that is reached. An importing
-     * node ignores ownership updates, so it needs an explicit SETSLOT before it can release keys.
-     */
+    /** Takes the next step towards one agreed owner with all keys, and returns true when that is reached. */
     private boolean reconcile(ClusterNode owner) {
         ClusterNode destination = isMigrating(owner) ? target : owner;
-        if (destination == owner && isOpen(owner) && !setSlot(owner, "STABLE")) {
-            return false; // a migrating node does not accept keys for the slot
+        if (destination == owner && migration.isOpen(owner) && !migration.stabilise(owner)) {
+            return false;
         }
-        if (destination != owner
-                && !reportsOwner(destination, owner)) { // it missed the owner's failover and would reject keys
-            if (setSlot(destination, "NODE", owner.id())) {
-                setSlot(destination, "IMPORTING", owner.id());
-            }
+        if (destination != owner && !reportsOwner(destination, owner)) {
+            migration.reimport(destination, owner); // it missed the owner's failover and would reject keys
             return false;
         }
         List<ClusterNode> masters = deployment.masters();
         for (ClusterNode master : masters) {
-            if (master != destination && inspector(master).countKeysInSlot(slot) > 0) {
-                if (master == owner
-                        || setSlot(master, "NODE", owner.id()) && setSlot(master, "IMPORTING", owner.id())) {
+            if (master != destination && migration.keyCount(master) > 0) {
+                if (master == owner || migration.reimport(master, owner)) {
                     migrate(master, destination, KEY_BATCH_SIZE);
                 }
                 return false;
             }
         }
         if (destination != owner) {
-            if (setSlot(destination, "NODE", destination.id())) {
-                masters.stream()
-                        .filter(other -> other != destination)
-                        .forEach(other -> setSlot(other, "NODE", destination.id()));
+            if (migration.assign(destination)) {
+                migration.announce(destination, masters);
             }
             return false;
         }
         boolean closed = true;
         for (ClusterNode node : deployment.nodes()) {
-            closed &= node.isRunning() && (!isOpen(node) || setSlot(node, "STABLE"));
+            closed &= node.isRunning() && (!migration.isOpen(node) || migration.stabilise(node));
         }
         return closed;
     }
@@ -157,45 +151,29 @@ final class SlotMigrationFault implements Fault {
         return owner != target
                 && target.isRunning()
                 && target.isMaster()
-                && inspector(owner).isMigrating(slot, target.id())
-                && isOpen(target);
+                && migration.isMigrating(owner, target)
+                && migration.isOpen(target);
     }
 
     private boolean reportsOwner(ClusterNode node, ClusterNode owner) {
         return Internals.managedNode(node).seesAsOwner(slot, Internals.managedNode(owner));
     }
 
-    private boolean isOpen(ClusterNode node) {
-        return inspector(node).openSlots().get(slot);
-    }
-
-    private static NodeInspector inspector(ClusterNode node) {
-        return Internals.managedNode(node).redisNode().inspector();
-    }
-
-    private boolean setSlot(ClusterNode node, String subcommand, String... id) {
-        List<String> args = new ArrayList<>(List.of("CLUSTER", "SETSLOT", Integer.toString(slot), subcommand));
-        args.addAll(List.of(id));
-        // Redis saves nodes.conf without fsync here, so a power loss would undo the change.
-        return RetryingRepair.tryCommand(node, args.toArray(String[]::new))
-                && RetryingRepair.tryCommand(node, "CLUSTER", "SAVECONFIG");
-    }
-
     /** Migrates keys. A stale copy on a node that does not own the slot is deleted if the destination has the key. */
     private void migrate(ClusterNode from, ClusterNode to, int maxKeys) {
-        if (inspector(to).isMigratingKeys()) {
+        if (SlotMigration.inspector(to).isMigratingKeys()) {
             return; // two nodes that migrate to each other block until the timeout
         }
-        List<byte[]> keys = inspector(from).keysInSlot(slot, maxKeys);
+        List<byte[]> keys = migration.keys(from, maxKeys);
         boolean stray = !from.owns(slot);
         for (byte[] key : keys) {
-            if (stray && inspector(to).hasKey(key)) {
+            if (stray && SlotMigration.inspector(to).hasKey(key)) {
                 links.send(Internals.managedNode(from), ASKING);
                 links.send(Internals.managedNode(from), DEL, key);
                 return;
             }
         }
-        if (!links.send(Internals.managedNode(from), Internals.migrateCommand(to, keys))) {
+        if (!links.send(Internals.managedNode(from), SlotMigration.migrateCommand(to, keys))) {
             pendingSource = Optional.of(from);
         }
     }

@@ -1,0 +1,158 @@
+package io.clusterjar.internal.reshard;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The steps that migrate one slot, as in {@code redis-cli --cluster reshard}: {@link #open}, {@link #migrateCommand}
+ * until no {@link #keys} remain, {@link #assign} and {@link #announce}. Recovery uses {@link #reimport} and
+ * {@link #stabilise}.
+ *
+ * <p>The nodes hold all state, so a driver can resume at any step. The driver decides when a step runs, and its
+ * {@link Sender} decides whether a rejected command throws. A step returns false at its first rejected command.
+ */
+public final class SlotMigration {
+    /**
+     * The timeout that redis-cli uses, in cluster time. Data from a {@code MIGRATE} that timed out can still arrive and
+     * overwrite the data of a later one.
+     */
+    private static final long MIGRATE_TIMEOUT_MS = 60_000;
+
+    /** Sends an administrative command, and returns true if the node accepted it. */
+    public interface Sender {
+        boolean send(ClusterNode node, String... args);
+    }
+
+    private final int slot;
+    private final Sender sender;
+
+    /** Creates steps that throw {@link ClusterjarException} if a node rejects a command. */
+    public SlotMigration(int slot) {
+        this(slot, SlotMigration::setSlotOrThrow);
+    }
+
+    public SlotMigration(int slot, Sender sender) {
+        this.slot = slot;
+        this.sender = sender;
+    }
+
+    /** Marks the slot as importing on the target, then as migrating on the source. */
+    public boolean open(ClusterNode source, ClusterNode target) {
+        return setSlot(target, "IMPORTING", source) && markMigrating(source, target);
+    }
+
+    public boolean markMigrating(ClusterNode source, ClusterNode target) {
+        return setSlot(source, "MIGRATING", target);
+    }
+
+    /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
+    public static byte[][] migrateCommand(ClusterNode target, List<byte[]> keys) {
+        List<byte[]> args = new ArrayList<>(keys.size() + 12);
+        add(args, "MIGRATE", target.host(), Integer.toString(target.port()), "", "0");
+        add(args, Long.toString(MIGRATE_TIMEOUT_MS), "REPLACE");
+        String password = Internals.managedNode(target).initialParameter("masterauth");
+        String user = Internals.managedNode(target).initialParameter("masteruser");
+        if (!password.isEmpty()) {
+            add(args, user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH2", user, password});
+        }
+        add(args, "KEYS");
+        args.addAll(keys);
+        return args.toArray(byte[][]::new);
+    }
+
+    private static void add(List<byte[]> args, String... texts) {
+        for (String text : texts) {
+            args.add(Bytes.utf8(text));
+        }
+    }
+
+    /** Assigns the slot on its new owner, which announces it on the cluster bus. */
+    public boolean assign(ClusterNode owner) {
+        return setOwner(owner, owner);
+    }
+
+    /** Assigns the slot on each running node of {@code masters} other than its new owner, in order. */
+    public void announce(ClusterNode owner, List<ClusterNode> masters) {
+        for (ClusterNode master : masters) {
+            try {
+                if (master != owner && master.isRunning()) {
+                    setOwner(master, owner);
+                }
+            } catch (ClusterjarException e) {
+                // A master that lost its last slot may already be a replica. It learns the owner from its master.
+                if (master.isMaster()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Sets the owner in one node's slot map. An importing node needs this, because it ignores gossip about the slot. */
+    public boolean setOwner(ClusterNode node, ClusterNode owner) {
+        return setSlot(node, "NODE", owner);
+    }
+
+    /** Makes a node import the slot from its current owner, so that the node can receive or release keys. */
+    public boolean reimport(ClusterNode node, ClusterNode owner) {
+        return setOwner(node, owner) && setSlot(node, "IMPORTING", owner);
+    }
+
+    /** Clears the importing or migrating state. An owner must do so before it accepts returned keys. */
+    public boolean stabilise(ClusterNode node) {
+        return sender.send(node, "CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
+    }
+
+    private boolean setSlot(ClusterNode node, String state, ClusterNode peer) {
+        return sender.send(node, "CLUSTER", "SETSLOT", Integer.toString(slot), state, peer.id());
+    }
+
+    private static boolean setSlotOrThrow(ClusterNode node, String... args) {
+        try {
+            var unused = Internals.administer(node, args);
+            return true;
+        } catch (RedisErrorException e) {
+            throw InternalCalls.failure(
+                    node.name() + " rejected SETSLOT " + args[2] + " " + args[3] + ": " + e.getMessage(), e);
+        }
+    }
+
+    // ---- queries; call them at a safepoint
+
+    /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
+    public boolean canStartAt(ClusterNode master) {
+        return isOwner(master) && keyCount(master) > 0 && !isOpen(master);
+    }
+
+    public boolean isOwner(ClusterNode node) {
+        return Internals.managedNode(node).owns(slot);
+    }
+
+    /** Returns true if the slot is importing or migrating on the node. */
+    public boolean isOpen(ClusterNode node) {
+        return inspector(node).openSlots().get(slot);
+    }
+
+    public boolean isMigrating(ClusterNode source, ClusterNode target) {
+        return inspector(source).isMigrating(slot, target.id());
+    }
+
+    public int keyCount(ClusterNode node) {
+        return inspector(node).countKeysInSlot(slot);
+    }
+
+    /** Returns what {@code CLUSTER GETKEYSINSLOT} would. */
+    public List<byte[]> keys(ClusterNode node, int maxKeys) {
+        return inspector(node).keysInSlot(slot, maxKeys);
+    }
+
+    public static NodeInspector inspector(ClusterNode node) {
+        return Internals.managedNode(node).redisNode().inspector();
+    }
+}
