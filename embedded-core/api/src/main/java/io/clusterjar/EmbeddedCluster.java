@@ -10,6 +10,7 @@ import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.reshard.ClusterOperator;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.internal.reshard.SlotBalancer;
+import io.clusterjar.internal.reshard.SlotMover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.reshard.SlotMover;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -1,5 +1,7 @@
 package io.clusterjar.simulation;
 
+import io.clusterjar.internal.simulation.SeedSweep;
+import io.clusterjar.internal.simulation.TimelineFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

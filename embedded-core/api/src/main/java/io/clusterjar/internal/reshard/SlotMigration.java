@@ -38,17 +38,17 @@ public final class SlotMigration {
         this(slot, SlotMigration::setSlotOrThrow);
     }
 
-    public SlotMigration(int slot, Sender sender) {
+    SlotMigration(int slot, Sender sender) {
         this.slot = slot;
         this.sender = sender;
     }
 
     /** Marks the slot as importing on the target, then as migrating on the source. */
-    public boolean open(ClusterNode source, ClusterNode target) {
+    boolean open(ClusterNode source, ClusterNode target) {
         return setSlot(target, "IMPORTING", source) && markMigrating(source, target);
     }
 
-    public boolean markMigrating(ClusterNode source, ClusterNode target) {
+    boolean markMigrating(ClusterNode source, ClusterNode target) {
         return setSlot(source, "MIGRATING", target);
     }
 
@@ -74,12 +74,12 @@ public final class SlotMigration {
     }
 
     /** Assigns the slot on its new owner, which announces it on the cluster bus. */
-    public boolean assign(ClusterNode owner) {
+    boolean assign(ClusterNode owner) {
         return setOwner(owner, owner);
     }
 
     /** Assigns the slot on each running node of {@code masters} other than its new owner, in order. */
-    public void announce(ClusterNode owner, List<ClusterNode> masters) {
+    void announce(ClusterNode owner, List<ClusterNode> masters) {
         for (ClusterNode master : masters) {
             try {
                 if (master != owner && master.isRunning()) {
@@ -95,17 +95,17 @@ public final class SlotMigration {
     }
 
     /** Sets the owner in one node's slot map. An importing node needs this, because it ignores gossip about the slot. */
-    public boolean setOwner(ClusterNode node, ClusterNode owner) {
+    boolean setOwner(ClusterNode node, ClusterNode owner) {
         return setSlot(node, "NODE", owner);
     }
 
     /** Makes a node import the slot from its current owner, so that the node can receive or release keys. */
-    public boolean reimport(ClusterNode node, ClusterNode owner) {
+    boolean reimport(ClusterNode node, ClusterNode owner) {
         return setOwner(node, owner) && setSlot(node, "IMPORTING", owner);
     }
 
     /** Clears the importing or migrating state. An owner must do so before it accepts returned keys. */
-    public boolean stabilise(ClusterNode node) {
+    boolean stabilise(ClusterNode node) {
         return sender.send(node, "CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
     }
 
@@ -130,29 +130,29 @@ public final class SlotMigration {
         return isOwner(master) && keyCount(master) > 0 && !isOpen(master);
     }
 
-    public boolean isOwner(ClusterNode node) {
+    boolean isOwner(ClusterNode node) {
         return Internals.managedNode(node).owns(slot);
     }
 
     /** Returns true if the slot is importing or migrating on the node. */
-    public boolean isOpen(ClusterNode node) {
+    boolean isOpen(ClusterNode node) {
         return inspector(node).openSlots().get(slot);
     }
 
-    public boolean isMigrating(ClusterNode source, ClusterNode target) {
+    boolean isMigrating(ClusterNode source, ClusterNode target) {
         return inspector(source).isMigrating(slot, target.id());
     }
 
-    public int keyCount(ClusterNode node) {
+    int keyCount(ClusterNode node) {
         return inspector(node).countKeysInSlot(slot);
     }
 
     /** Returns what {@code CLUSTER GETKEYSINSLOT} would. */
-    public List<byte[]> keys(ClusterNode node, int maxKeys) {
+    List<byte[]> keys(ClusterNode node, int maxKeys) {
         return inspector(node).keysInSlot(slot, maxKeys);
     }
 
-    public static NodeInspector inspector(ClusterNode node) {
+    static NodeInspector inspector(ClusterNode node) {
         return Internals.managedNode(node).redisNode().inspector();
     }
 }

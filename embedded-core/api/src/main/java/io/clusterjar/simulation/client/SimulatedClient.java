@@ -9,6 +9,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.simulation.client.ClientSession;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.simthread.Signal;
 import io.clusterjar.runtime.simthread.VirtualClient;

@@ -1,5 +1,6 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.internal.simulation.plan.FaultPlanGenerator;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package io.clusterjar.simulation.plan;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.util.TextHash;
+import io.clusterjar.internal.simulation.plan.FaultSelectors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -14,6 +14,8 @@ import io.clusterjar.ServerNode;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.simulation.plan.FaultCombinators;
+import io.clusterjar.internal.simulation.plan.FaultSelectors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,6 +4,8 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.Endpoint;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
+import io.clusterjar.internal.simulation.plan.FaultSelectors;
+import io.clusterjar.internal.simulation.plan.SelectorText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

@@ -1,0 +1,204 @@
+package io.clusterjar.internal.reshard;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ReshardProgress;
+import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.engine.util.CleanupSteps;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.launch.InProcessConnections;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.launch.NodeLifecycle;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Drives {@link SlotMigration}s from a blocking call, and throws if a step fails. A repeated call resumes the migration.
+ * Used by one thread, never an event loop.
+ */
+public final class SlotMover implements AutoCloseable {
+    /** Longer than the MIGRATE timeout, unless the node's clock is slow. */
+    static final Duration REPLY_TIMEOUT = Duration.ofSeconds(70);
+
+    private static final int KEY_BATCH_SIZE = 100;
+    /** The maximum number of empty slots to move in one safepoint. */
+    static final int SLOT_BATCH_SIZE = 64;
+
+    /** A slot and its new owner. */
+    public record Move(int slot, ClusterNode target) {}
+
+    private final EmbeddedCluster cluster;
+    private final InProcessConnections links;
+    private final MigrationRollback rollback;
+    private long keys;
+
+    public SlotMover(EmbeddedCluster cluster) {
+        this.cluster = cluster;
+        this.links = InProcessConnections.administrative(Internals.launcher(cluster));
+        this.rollback = new MigrationRollback(cluster);
+    }
+
+    public long keys() {
+        return keys;
+    }
+
+    /** Completes the migrations in order, and calls the listener after each slot. */
+    public ReshardProgress move(List<Move> moves, Consumer<ReshardProgress> listener) {
+        cancelConflicting(moves);
+        int done = 0;
+        while (done < moves.size()) {
+            int next = moveEmpty(moves, done);
+            if (next == done) {
+                Move move = moves.get(done);
+                moveAll(move.slot, move.target);
+                continue; // the slot is now empty, unless a client wrote to it
+            }
+            while (done < next) {
+                done++;
+                listener.accept(new ReshardProgress(done, moves.size(), keys));
+            }
+        }
+        return new ReshardProgress(done, moves.size(), keys);
+    }
+
+    /** Cancels migrations of these slots to other targets and returns their keys to the owners. */
+    private void cancelConflicting(List<Move> moves) {
+        rollback.rollBack(rollback.findConflicts(moves));
+    }
+
+    /** Moves empty slots and opens the first one that has keys. Returns the index of the first unfinished move. */
+    private int moveEmpty(List<Move> moves, int first) {
+        int[] next = {first};
+        runBatch(cluster, () -> {
+            int last = Math.min(moves.size(), first + SLOT_BATCH_SIZE);
+            while (next[0] < last && tryMoveEmpty(moves.get(next[0]))) {
+                next[0]++;
+            }
+        });
+        return next[0];
+    }
+
+    /** Runs several commands in one safepoint, so that each node saves its configuration only once. */
+    static void runBatch(EmbeddedCluster cluster, Runnable commands) {
+        InternalCalls.atSafepoint(Internals.launcher(cluster), () -> {
+            NodeLifecycle lifecycle = Internals.launcher(cluster).lifecycle();
+            List<ManagedNode> all = cluster.nodes().stream()
+                    .filter(ClusterNode::isRunning)
+                    .map(Internals::managedNode)
+                    .toList();
+            CleanupSteps steps = new CleanupSteps();
+            steps.run(() -> {
+                all.forEach(managedNode -> lifecycle.setBatching(managedNode, true));
+                commands.run();
+            });
+            all.forEach(managedNode -> steps.run(() -> lifecycle.setBatching(managedNode, false)));
+            steps.rethrow();
+        });
+    }
+
+    private boolean tryMoveEmpty(Move move) {
+        SlotMigration migration = new SlotMigration(move.slot);
+        ClusterNode source = owner(move.slot);
+        if (source != move.target) {
+            open(move.slot, source, move.target);
+            if (migration.keyCount(source) > 0) {
+                return false;
+            }
+            assign(move.slot, move.target);
+        }
+        migration.announce(move.target, List.of(source));
+        migration.announce(
+                move.target,
+                cluster.masters().stream().filter(master -> master != source).toList());
+        return true;
+    }
+
+    /** Marks the slot as importing on the target and as migrating on the source. */
+    public void open(int slot, ClusterNode target) {
+        cancelConflicting(List.of(new Move(slot, target)));
+        ClusterNode source = owner(slot);
+        if (source != target) {
+            open(slot, source, target);
+        }
+    }
+
+    private void open(int slot, ClusterNode source, ClusterNode target) {
+        requireRunningMaster(source);
+        requireRunningMaster(target);
+        SlotMigration migration = new SlotMigration(slot);
+        if (Internals.managedNode(target)
+                .ownerOf(slot)
+                .filter(Internals.managedNode(source)::isAt)
+                .isEmpty()) {
+            migration.setOwner(target, source);
+        }
+        migration.open(source, target);
+    }
+
+    public void moveHalf(int slot, ClusterNode target) {
+        ClusterNode source = owner(slot);
+        if (source != target) {
+            List<byte[]> all = new ArrayList<>(keysOf(source, slot, Integer.MAX_VALUE));
+            all.sort(Arrays::compareUnsigned);
+            migrate(source, target, all.subList(0, all.size() / 2));
+        }
+    }
+
+    public void moveAll(int slot, ClusterNode target) {
+        ClusterNode source = owner(slot);
+        while (source != target) {
+            List<byte[]> batch = keysOf(source, slot, KEY_BATCH_SIZE);
+            if (batch.isEmpty()) {
+                return;
+            }
+            migrate(source, target, batch);
+        }
+    }
+
+    private void migrate(ClusterNode source, ClusterNode target, List<byte[]> all) {
+        for (int from = 0; from < all.size(); from += KEY_BATCH_SIZE) {
+            List<byte[]> batch = all.subList(from, Math.min(all.size(), from + KEY_BATCH_SIZE));
+            requireRunningMaster(source);
+            requireRunningMaster(target);
+            cluster.await().atMost(REPLY_TIMEOUT).node(target).isClusterOk(); // it may have just recovered
+            RespValue reply = InternalCalls.call(() -> links.call(
+                    Internals.managedNode(source), REPLY_TIMEOUT, SlotMigration.migrateCommand(target, batch)));
+            if (reply instanceof RespValue.ErrorReply error) {
+                throw InternalCalls.failure(
+                        source.name() + " cannot migrate keys to " + target.name() + ": " + error.text());
+            }
+            keys += batch.size();
+        }
+    }
+
+    public void assign(int slot, ClusterNode target) {
+        requireRunningMaster(target);
+        new SlotMigration(slot).assign(target);
+    }
+
+    private ClusterNode owner(int slot) {
+        return cluster.masterOfSlot(slot);
+    }
+
+    private List<byte[]> keysOf(ClusterNode node, int slot, int maxKeys) {
+        return cluster.atOneMoment(() -> new SlotMigration(slot).keys(node, maxKeys));
+    }
+
+    static void requireRunningMaster(ClusterNode node) {
+        if (!node.isRunning() || !node.isMaster()) {
+            throw InternalCalls.failure(
+                    node.name() + " is " + (node.isRunning() ? "a replica now" : Internals.stateText(node))
+                            + "; slots can only migrate between running masters\n"
+                            + node.deployment().describe());
+        }
+    }
+
+    @Override
+    public void close() {
+        links.close();
+    }
+}

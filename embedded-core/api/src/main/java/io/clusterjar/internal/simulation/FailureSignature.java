@@ -1,0 +1,54 @@
+package io.clusterjar.internal.simulation;
+
+import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.simulation.PreparedRun;
+import io.clusterjar.simulation.Workload;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The signature of a failure. All workload exceptions share one invariant name, so they are distinguished by type and
+ * location.
+ *
+ * @param invariant the violated invariant
+ * @param thrown the type of the workload's exception; empty for other failures
+ * @param location the frame in the workload's own code; empty matches any location
+ */
+record FailureSignature(String invariant, Optional<Class<?>> thrown, Optional<StackTraceElement> location) {
+    static FailureSignature of(InvariantViolation violation, Workload workload) {
+        Throwable cause = violation.getCause();
+        if (cause == null || !violation.invariant().equals(SeedRun.WORKLOAD)) {
+            return new FailureSignature(violation.invariant(), Optional.empty(), Optional.empty());
+        }
+        String workloadClass = topLevelClass(workload.getClass().getName());
+        Optional<StackTraceElement> location = Arrays.stream(cause.getStackTrace())
+                .takeWhile(frame -> !isStartOfRun(frame))
+                .filter(frame -> topLevelClass(frame.getClassName()).equals(workloadClass))
+                .findFirst();
+        return new FailureSignature(violation.invariant(), Optional.of(cause.getClass()), location);
+    }
+
+    /** Returns true for the outermost frame of a run. The frames below it belong to the caller. */
+    private static boolean isStartOfRun(StackTraceElement frame) {
+        return frame.getClassName().equals(SeedRun.class.getName())
+                && frame.getMethodName().equals("play");
+    }
+
+    /** Drops the location, because a {@link PreparedRun} may have used a different workload. */
+    FailureSignature withoutLocation() {
+        return new FailureSignature(invariant, thrown, Optional.empty());
+    }
+
+    /** Returns true if {@code other} matches this signature. */
+    boolean matches(FailureSignature other) {
+        return invariant.equals(other.invariant)
+                && thrown.equals(other.thrown)
+                && (location.isEmpty() || location.equals(other.location));
+    }
+
+    /** Returns the top-level class, which lambdas and nested classes share. */
+    private static String topLevelClass(String className) {
+        int nested = className.indexOf('$');
+        return nested < 0 ? className : className.substring(0, nested);
+    }
+}

@@ -1,0 +1,455 @@
+package io.clusterjar.internal.simulation;
+
+import io.clusterjar.Fault;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.check.ClusterListener;
+import io.clusterjar.check.History;
+import io.clusterjar.check.Invariant;
+import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.port.time.SeededRandom;
+import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.launch.DeploymentListener;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.runtime.VirtualTimeRuntime;
+import io.clusterjar.runtime.disk.FaultyDisk;
+import io.clusterjar.simulation.ReplayLine;
+import io.clusterjar.simulation.Run;
+import io.clusterjar.simulation.SeedResult;
+import io.clusterjar.simulation.SimulatedThread;
+import io.clusterjar.simulation.Workload;
+import io.clusterjar.simulation.client.SimulatedClient;
+import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.simulation.plan.FaultStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Executes one run: injects the plan, drives the workload and checks the invariants. */
+public final class SeedRun implements Run, DeploymentListener {
+    /** The invariant name reported when the workload throws. */
+    static final String WORKLOAD = "workload";
+
+    private static final String PLAN = "plan";
+    private static final String SIMULATION = "simulation-works";
+    private static final String NODE_SURVIVES = "node-lives";
+
+    /** Sampling period of the watches. It divides no node timer period, so samples fall on different timer phases. */
+    private static final long SAMPLE_PERIOD_NS = 97_000_000;
+
+    private final SimulationSettings settings;
+    private final long seed;
+    private final FaultPlan plan;
+    private final @Nullable ReplayLine expected;
+    private final RedisDeployment deployment;
+    private final VirtualTimeRuntime runtime;
+    private final SeededRandom random;
+    private final long startNs;
+    private final List<NamedWatch> watches = new ArrayList<>();
+    private final List<ClusterListener> listeners = new ArrayList<>();
+    private final Map<Class<?>, Object> shared = new LinkedHashMap<>();
+    private final Set<String> probes = new LinkedHashSet<>();
+    private final Set<String> planClients = new LinkedHashSet<>();
+    private final Map<String, SimulatedClient> clients = new LinkedHashMap<>();
+    private final List<Fault> activeFaults = new ArrayList<>();
+    private final History history = new History(this::sinceStartNs);
+    private final WorkloadThreads threads;
+    private boolean changed;
+    private long nextSampleNs;
+    private boolean faultPhaseOver;
+    private @Nullable InvariantViolation violation;
+    private long violatedNs;
+
+    private SeedRun(
+            SimulationSettings settings,
+            long seed,
+            FaultPlan plan,
+            @Nullable ReplayLine expected,
+            RedisDeployment deployment) {
+        this.settings = settings;
+        this.seed = seed;
+        this.plan = plan;
+        this.expected = expected;
+        this.deployment = deployment;
+        Launcher launcher = Internals.launcher(deployment);
+        this.runtime = VirtualTimeRuntime.of(launcher.runtime());
+        this.random = new SeededRandom(seed).fork("run");
+        this.startNs = runtime.time().nowNs();
+        this.threads = new WorkloadThreads(runtime.threads());
+        shared.put(History.class, history);
+        runtime.threads().onFailure(this::handleFailure);
+        launcher.lifecycle().setListener(this);
+        runtime.afterIteration(this::afterIteration);
+    }
+
+    /**
+     * Starts the deployment of a run. The caller must close it.
+     *
+     * @param expected the line being replayed, if any
+     */
+    public static SeedRun start(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
+        plan.check(settings.topology());
+        RedisDeployment deployment = settings.spec.startStepped(seed);
+        try {
+            Internals.launcher(deployment).keepReplayable();
+            return new SeedRun(settings, seed, plan, expected, deployment);
+        } catch (RuntimeException | Error e) {
+            deployment.close();
+            throw e;
+        }
+    }
+
+    public static SeedResult execute(SimulationSettings settings, long seed, FaultPlan plan) {
+        SeedRun run = start(settings, seed, plan, null);
+        RedisDeployment deployment = run.deployment;
+        try (deployment) {
+            return run.play(settings.workload);
+        }
+    }
+
+    public SeedResult play(Workload workload) {
+        runGuarded(() -> {
+            settings.invariants.forEach(this::addWatch);
+            for (FaultStep step : plan.steps()) {
+                if (step.at().compareTo(settings.duration) < 0) {
+                    schedule(step.at(), () -> inject(step));
+                }
+            }
+            workload.start(this);
+        });
+        advanceUntil(() -> settings.endsWithThreads && threads.haveEnded(), settings.duration);
+        if (violation == null) {
+            faultPhaseOver = true;
+            runGuarded(this::heal);
+            awaitThreads();
+        }
+        if (violation == null) {
+            new ConvergenceCheck(this, settings.convergence).await();
+        }
+        if (violation == null) {
+            runGuarded(() -> watches.forEach(watch -> watch.invoke(Invariant.Watch::atEnd)));
+        }
+        if (violation == null) {
+            checkPlanClients();
+        }
+        return result();
+    }
+
+    private void addWatch(Invariant invariant) {
+        String name = invariant.name();
+        watches.add(new NamedWatch(name, invariant.begin(this)));
+    }
+
+    /**
+     * A watch and the name of its invariant. Only a failed assertion counts as a violation of that invariant. Otherwise
+     * the shrinker could mistake a watch that crashes on a smaller cluster for the original failure.
+     */
+    private record NamedWatch(String invariant, Invariant.Watch watch) {
+        void invoke(Consumer<Invariant.Watch> callback) {
+            try {
+                callback.accept(watch);
+            } catch (AssertionError e) {
+                throw new InvariantViolation(invariant, String.valueOf(e), e);
+            }
+        }
+    }
+
+    private SeedResult result() {
+        InvariantViolation failure = violation;
+        List<String> events = failure == null
+                ? deployment.recentEvents()
+                : deployment.describe().lines().toList(); // includes the recent events
+        Duration length = Duration.ofNanos((failure == null ? runtime.time().nowNs() : violatedNs) - startNs);
+        long trace = runtime.traceHash();
+        return new SeedResult(
+                seed,
+                plan,
+                Optional.ofNullable(failure),
+                length,
+                settings.replayLine(seed, plan, trace).toString(),
+                trace,
+                probes,
+                expected == null ? Optional.empty() : ReplayVersion.describeDivergence(expected, trace),
+                events);
+    }
+
+    // ---- faults
+
+    private void inject(FaultStep step) {
+        if (faultPhaseOver) {
+            return;
+        }
+        Internals.launcher(deployment).recorder().record(EventKind.DEPLOYMENT, null, null, "plan: " + step);
+        Fault fault = step.fault().inject(deployment);
+        if (fault.isActive()) { // inactive if the selector matched nothing
+            reached("fault-" + step.fault().verb());
+        }
+        activeFaults.add(fault);
+        planClients.addAll(step.fault().clientNames());
+        schedule(step.lasting(), () -> {
+            if (!faultPhaseOver) {
+                fault.close();
+                activeFaults.removeIf(active -> !active.isActive());
+            }
+        });
+    }
+
+    /** Fails the run if the plan names a client that the workload never created. */
+    private void checkPlanClients() {
+        Set<String> existing = runtime.clientNames();
+        for (String name : planClients) {
+            if (!existing.contains(name)) {
+                fail(
+                        PLAN,
+                        "client(" + name + ") is in the fault plan but was never created; the clients of this run are "
+                                + existing);
+            }
+        }
+    }
+
+    /** Heals all faults. Repairs that take several operator steps continue in the background. */
+    private void heal() {
+        activeFaults.forEach(Fault::close);
+        deployment.healAll();
+    }
+
+    /** Returns the faults of the plan that are still active. */
+    List<String> unhealedFaults() {
+        return activeFaults.stream()
+                .filter(Fault::isActive)
+                .map(Fault::description)
+                .toList();
+    }
+
+    // ---- virtual time
+
+    /** Advances virtual time unless the run has already failed. */
+    void advance(Duration duration) {
+        advanceUntil(() -> false, duration);
+    }
+
+    private void advanceUntil(BooleanSupplier condition, Duration limit) {
+        if (violation == null) {
+            deployment.clock().advanceUntil(() -> violation != null || condition.getAsBoolean(), limit);
+        }
+    }
+
+    private void awaitThreads() {
+        advanceUntil(threads::areDone, settings.convergence);
+        if (violation == null && !threads.areDone()) {
+            fail(
+                    WORKLOAD,
+                    "threads did not finish within " + Durations.format(settings.convergence) + " of healing: "
+                            + threads.describeBlocked());
+        }
+    }
+
+    boolean hasFailed() {
+        return violation != null;
+    }
+
+    private void afterIteration() {
+        if (changed && violation == null) {
+            changed = false;
+            runGuarded(() -> watches.forEach(watch -> watch.invoke(Invariant.Watch::onChange)));
+        }
+        long nowNs = runtime.time().nowNs();
+        if (nowNs >= nextSampleNs && violation == null) {
+            nextSampleNs = nowNs + SAMPLE_PERIOD_NS;
+            runGuarded(() -> watches.forEach(watch -> watch.invoke(Invariant.Watch::onSample)));
+        }
+    }
+
+    private void runGuarded(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException | Error e) {
+            handleFailure(e);
+        }
+    }
+
+    /** Handles an exception from a simulated thread, a client callback or the simulation runtime. */
+    private void handleFailure(String source, Throwable failure) {
+        if (source.equals(VirtualTimeRuntime.BACKGROUND_SOURCE)) {
+            recordViolation(new InvariantViolation(SIMULATION, source + " failed: " + failure, failure));
+        } else {
+            handleFailure(failure);
+        }
+    }
+
+    /** Handles an exception from the workload. */
+    private void handleFailure(Throwable failure) {
+        recordViolation(
+                failure instanceof InvariantViolation violated
+                        ? violated
+                        : new InvariantViolation(WORKLOAD, String.valueOf(failure), failure));
+    }
+
+    private void recordViolation(InvariantViolation found) {
+        if (violation == null) {
+            violation = found;
+            violatedNs = runtime.time().nowNs();
+        }
+    }
+
+    // ---- node events
+
+    @Override
+    public void onChange(String node) {
+        changed = true;
+    }
+
+    @Override
+    public void onEvent(String node, String event) {
+        probes.add(event);
+    }
+
+    @Override
+    public void dispatch(Consumer<ClusterListener> event) {
+        event.accept(this);
+        if (!listeners.isEmpty() && violation == null) {
+            runGuarded(() -> listeners.forEach(event));
+        }
+    }
+
+    @Override
+    public void onFailure(String node, Throwable failure) {
+        if (failure
+                instanceof FaultyDisk.InjectedDiskException) { // like Redis, a node exits if it cannot write nodes.conf
+            if (faultPhaseOver) {
+                schedule(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
+            }
+            return;
+        }
+        recordViolation(new InvariantViolation(NODE_SURVIVES, node + " crashed unexpectedly: " + failure, failure));
+    }
+
+    // ---- Run
+
+    @Override
+    public RedisDeployment deployment() {
+        return deployment;
+    }
+
+    @Override
+    public long nowMs() {
+        return (runtime.time().nowNs() - startNs) / 1_000_000;
+    }
+
+    @Override
+    public <T> T shared(Class<T> kind, Supplier<T> factory) {
+        Object found = shared.get(kind);
+        if (found == null) {
+            found = factory.get();
+            shared.put(kind, found);
+        }
+        return kind.cast(found);
+    }
+
+    @Override
+    public void listen(ClusterListener listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public long seed() {
+        return seed;
+    }
+
+    @Override
+    public FaultPlan plan() {
+        return plan;
+    }
+
+    @Override
+    public Duration duration() {
+        return settings.duration;
+    }
+
+    @Override
+    public int clients() {
+        return settings.clients;
+    }
+
+    @Override
+    public int operations() {
+        return settings.operations;
+    }
+
+    @Override
+    public RandomGenerator random(String purpose) {
+        return new RunRandom(random.fork(Objects.requireNonNull(purpose, "purpose")));
+    }
+
+    @Override
+    public History history() {
+        return history;
+    }
+
+    private long sinceStartNs() {
+        return runtime.time().nowNs() - startNs;
+    }
+
+    @Override
+    public SimulatedClient client(String name) {
+        return clients.computeIfAbsent(name, key -> SimulatedClient.of(deployment, key));
+    }
+
+    @Override
+    public SimulatedThread thread(String name, SimulatedThread.Body body) {
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(body, "body");
+        return settings.threadHandle.apply(threads.start(name, body));
+    }
+
+    @Override
+    public void sleep(Duration length) {
+        runtime.threads().sleep(TimeLimits.check("length", length));
+    }
+
+    @Override
+    public boolean await(BooleanSupplier condition, Duration limit) {
+        return runtime.threads().await(condition, TimeLimits.check("limit", limit));
+    }
+
+    @Override
+    public void schedule(Duration delay, Runnable task) {
+        Objects.requireNonNull(task, "task");
+        runtime.after(TimeLimits.check("delay", delay), () -> {
+            if (violation == null) {
+                runGuarded(task);
+            }
+        });
+    }
+
+    @Override
+    public boolean isOver() {
+        return faultPhaseOver;
+    }
+
+    @Override
+    public void reached(String probe) {
+        probes.add(Objects.requireNonNull(probe, "probe"));
+    }
+
+    @Override
+    public void fail(String invariant, String message) {
+        if (Objects.requireNonNull(invariant, "invariant").isBlank()) {
+            throw new IllegalArgumentException("invariant=\"" + invariant + "\" must not be blank");
+        }
+        recordViolation(new InvariantViolation(invariant, Objects.requireNonNull(message, "message")));
+    }
+}

@@ -1,0 +1,264 @@
+package io.clusterjar.internal.simulation;
+
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.simulation.SeedResult;
+import io.clusterjar.simulation.Seeds;
+import io.clusterjar.simulation.Shrunk;
+import io.clusterjar.simulation.Simulation;
+import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.simulation.plan.FaultSpec;
+import io.clusterjar.simulation.plan.FaultStep;
+import io.clusterjar.simulation.plan.Weakness;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Shrinks a failure. Removes faults by delta debugging, then reduces durations, gaps, nodes, load and jitter. A
+ * reduction is kept only if the run still fails in the same way.
+ */
+public final class Shrinker {
+    /** Durations at or below this value are not halved again. */
+    private static final Duration MIN_DURATION = Duration.ofMillis(50);
+
+    private final long seed;
+    private FailureSignature signature;
+    private final int maxRuns;
+    private final SeedResult original;
+    private final List<String> steps = new ArrayList<>();
+    private Candidate best;
+    private SeedResult result;
+    private int runs;
+
+    /** The inputs of a run, other than its seed. */
+    private record Candidate(SimulationSettings settings, FaultPlan plan) {
+        Candidate with(FaultPlan other) {
+            return new Candidate(settings, other);
+        }
+
+        Candidate with(Consumer<SimulationSettings> change) {
+            SimulationSettings changed = settings.copy();
+            change.accept(changed);
+            return new Candidate(changed, plan);
+        }
+    }
+
+    public Shrinker(SimulationSettings settings, SeedResult failure, int maxRuns) {
+        this.seed = failure.seed();
+        this.signature = failure.violation()
+                .map(violation ->
+                        FailureSignature.of(violation, settings.workload).withoutLocation())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "seed=" + failure.seed() + " passed, so there is nothing to shrink"));
+        this.maxRuns = maxRuns;
+        this.original = failure;
+        this.best = new Candidate(settings, failure.plan());
+        this.result = failure;
+    }
+
+    /** @param simulation creates the API object that runs the shrunk failure */
+    public Shrunk shrink(Function<SimulationSettings, Simulation> simulation) {
+        if (!tryCandidate(best, "")) {
+            throw new IllegalArgumentException("seed=" + seed + " does not violate " + signature.invariant()
+                    + " in this simulation: " + result.replayLine());
+        }
+        signature = FailureSignature.of(result.violation().orElseThrow(), best.settings.workload);
+        int previousSteps;
+        do {
+            previousSteps = steps.size();
+            removeFaults();
+            truncateRun();
+            shortenFaults();
+            closeGaps();
+            shrinkCluster();
+            reduceLoad();
+            removeJitter();
+        } while (steps.size() > previousSteps && runs < maxRuns);
+        SimulationSettings minimal = best.settings.copy();
+        minimal.faults = best.plan;
+        minimal.seeds = Seeds.range(result.seed(), result.seed());
+        return new Shrunk(original, result, simulation.apply(minimal), runs, steps);
+    }
+
+    /** Runs a candidate and keeps it if it fails in the same way. */
+    private boolean tryCandidate(Candidate candidate, String step) {
+        if (runs >= maxRuns) {
+            return false;
+        }
+        runs++;
+        SeedResult outcome = SeedRun.execute(candidate.settings, seed, candidate.plan);
+        boolean same = outcome.violation()
+                .filter(found -> signature.matches(FailureSignature.of(found, candidate.settings.workload)))
+                .isPresent();
+        if (same) {
+            best = candidate;
+            result = outcome;
+            if (!step.isEmpty()) {
+                steps.add(step);
+            }
+        }
+        return same;
+    }
+
+    /** Removes progressively smaller parts of the plan (delta debugging). */
+    private void removeFaults() {
+        int parts = 2;
+        while (!best.plan.steps().isEmpty()) {
+            List<FaultStep> faults = best.plan.steps();
+            parts = Math.min(parts, faults.size());
+            boolean found = false;
+            for (int part = 0; part < parts && !found; part++) {
+                int from = faults.size() * part / parts;
+                int to = faults.size() * (part + 1) / parts;
+                List<FaultStep> rest = new ArrayList<>(faults.subList(0, from));
+                rest.addAll(faults.subList(to, faults.size()));
+                found = tryCandidate(
+                        best.with(FaultPlan.of(rest)), to - from + " of " + faults.size() + " faults removed");
+            }
+            if (found) {
+                parts = Math.max(parts - 1, 2);
+            } else if (parts == faults.size()) {
+                return;
+            } else {
+                parts *= 2;
+            }
+        }
+    }
+
+    /** Ends the run just after the violation, then keeps halving its duration. */
+    private void truncateRun() {
+        Duration justAfter = result.violatedAt().plusMillis(1);
+        if (justAfter.compareTo(best.settings.duration) < 0) {
+            tryDuration(justAfter);
+        }
+        boolean found = true;
+        while (found && best.settings.duration.compareTo(MIN_DURATION) > 0) {
+            found = tryDuration(best.settings.duration.dividedBy(2));
+        }
+    }
+
+    /** Tries a shorter duration, dropping the steps that would start after it. */
+    private boolean tryDuration(Duration duration) {
+        Duration rounded = Duration.ofMillis(Math.max(1, duration.toMillis()));
+        List<FaultStep> started = best.plan.steps().stream()
+                .filter(step -> step.at().compareTo(rounded) < 0)
+                .toList();
+        return tryCandidate(
+                best.with(next -> next.duration = rounded).with(FaultPlan.of(started)),
+                "duration " + Durations.format(rounded));
+    }
+
+    private void shortenFaults() {
+        for (int i = 0; i < best.plan.steps().size(); i++) {
+            boolean found = true;
+            while (found && best.plan.steps().get(i).lasting().compareTo(MIN_DURATION) > 0) {
+                FaultStep step = best.plan.steps().get(i);
+                FaultStep shorter = new FaultStep(step.at(), step.lasting().dividedBy(2), step.fault());
+                found = tryCandidate(
+                        best.with(withStep(i, shorter)),
+                        step.fault().verb() + " lasts " + Durations.format(shorter.lasting()));
+            }
+        }
+    }
+
+    /** Halves the gap before each fault by moving it and all later faults forward. */
+    private void closeGaps() {
+        for (int i = 0; i < best.plan.steps().size(); i++) {
+            boolean found = true;
+            while (found) {
+                List<FaultStep> faults = best.plan.steps();
+                Duration previous = i == 0 ? Duration.ZERO : faults.get(i - 1).at();
+                Duration gap = faults.get(i).at().minus(previous);
+                if (gap.compareTo(MIN_DURATION) <= 0) {
+                    break;
+                }
+                Duration earlier = gap.dividedBy(2);
+                List<FaultStep> moved = new ArrayList<>(faults.subList(0, i));
+                for (FaultStep step : faults.subList(i, faults.size())) {
+                    moved.add(new FaultStep(step.at().minus(earlier), step.lasting(), step.fault()));
+                }
+                found = tryCandidate(
+                        best.with(FaultPlan.of(moved)),
+                        "faults " + Durations.formatMs(earlier.toMillis()) + " earlier");
+            }
+        }
+    }
+
+    private void shrinkCluster() {
+        repeat(settings -> settings.topology().replicasPerMaster() > 0
+                ? resized(
+                        settings,
+                        settings.topology().masters(),
+                        settings.topology().replicasPerMaster() - 1)
+                : Optional.empty());
+        repeat(settings -> settings.topology().masters() > 1
+                ? resized(
+                        settings,
+                        settings.topology().masters() - 1,
+                        settings.topology().replicasPerMaster())
+                : Optional.empty());
+    }
+
+    private static Optional<SimulationSettings> resized(
+            SimulationSettings settings, int masters, int replicasPerMaster) {
+        SimulationSettings smaller = settings.copy();
+        smaller.resize(masters, replicasPerMaster);
+        return Optional.of(smaller);
+    }
+
+    private void reduceLoad() {
+        repeat(settings -> withLoad(settings, settings.clients / 2, settings.operations));
+        repeat(settings -> withLoad(settings, settings.clients - 1, settings.operations));
+        repeat(settings -> withLoad(settings, settings.clients, settings.operations / 2));
+        repeat(settings -> withLoad(settings, settings.clients, settings.operations - 1));
+    }
+
+    private static Optional<SimulationSettings> withLoad(SimulationSettings settings, int clients, int operations) {
+        if (clients < 1 || operations < 1) {
+            return Optional.empty();
+        }
+        SimulationSettings reduced = settings.copy();
+        reduced.clients = clients;
+        reduced.operations = operations;
+        return Optional.of(reduced);
+    }
+
+    /** Repeats a reduction while the failure persists. */
+    private void repeat(Function<SimulationSettings, Optional<SimulationSettings>> change) {
+        boolean found = true;
+        while (found) {
+            Optional<SimulationSettings> next = change.apply(best.settings);
+            found = next.isPresent()
+                    && tryCandidate(
+                            new Candidate(
+                                    next.get(), best.plan.within(next.get().topology())),
+                            next.get().size());
+        }
+    }
+
+    /** Replaces jitter with a constant latency. */
+    private void removeJitter() {
+        for (int i = 0; i < best.plan.steps().size(); i++) {
+            FaultStep step = best.plan.steps().get(i);
+            if (step.fault() instanceof FaultSpec.WeakLink link
+                    && link.weakness() instanceof Weakness.Slow slow
+                    && !slow.jitter().isZero()) {
+                Weakness constant =
+                        new Weakness.Slow(slow.latency().plus(slow.jitter().dividedBy(2)), Duration.ZERO);
+                FaultSpec withoutJitter = new FaultSpec.WeakLink(link.a(), link.b(), link.planes(), constant);
+                tryCandidate(
+                        best.with(withStep(i, new FaultStep(step.at(), step.lasting(), withoutJitter))),
+                        "jitter removed");
+            }
+        }
+    }
+
+    private FaultPlan withStep(int index, FaultStep step) {
+        List<FaultStep> changed = new ArrayList<>(best.plan.steps());
+        changed.set(index, step);
+        return FaultPlan.of(changed);
+    }
+}

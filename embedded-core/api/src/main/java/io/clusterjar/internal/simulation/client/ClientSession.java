@@ -1,0 +1,198 @@
+package io.clusterjar.internal.simulation.client;
+
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.check.History;
+import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.client.RespLink;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.CloseCause;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.RespProtocolException;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.internal.launch.RequestClassifier;
+import io.clusterjar.runtime.simthread.VirtualClient;
+import io.clusterjar.simulation.client.NotReachedException;
+import io.clusterjar.simulation.client.UnknownOutcomeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The connections and command routing of one simulated client. Confined to the simulation's running thread. */
+public final class ClientSession {
+    private static final long MAX_CONNECT_MS = 1_000;
+
+    /** The constructors of the API exceptions, which are not public. */
+    final Function<String, NotReachedException> notReached;
+
+    final Function<String, UnknownOutcomeException> unknownOutcome;
+
+    private final RedisDeployment deployment;
+    private final VirtualClient process;
+    private final ClientTopology topology;
+    private final HistoryWriter writer;
+    private final Map<Address, RespLink> links = new LinkedHashMap<>();
+    /** The nodes that have received a write over the current connection. */
+    private final Set<Address> written = new LinkedHashSet<>();
+    /** Key positions and flags of commands; null until a running node provides its command table. */
+    private @Nullable RequestClassifier classifier;
+
+    private Duration timeout;
+
+    public ClientSession(
+            RedisDeployment deployment,
+            VirtualClient process,
+            Duration timeout,
+            Function<String, NotReachedException> notReached,
+            Function<String, UnknownOutcomeException> unknownOutcome) {
+        this.deployment = deployment;
+        this.process = process;
+        this.timeout = timeout;
+        this.notReached = notReached;
+        this.unknownOutcome = unknownOutcome;
+        this.writer = new HistoryWriter(deployment, process.name());
+        this.topology = new ClientTopology(deployment);
+    }
+
+    public String name() {
+        return process.name();
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
+    public void setTimeout(Duration limit) {
+        timeout = limit;
+    }
+
+    public void recordIn(History history) {
+        writer.setHistory(history);
+    }
+
+    /** @param first the node to try first, or null for the owner of the key */
+    public CompletableFuture<@Nullable Object> send(@Nullable Address first, String... args) {
+        byte[][] bytes = RequestArgs.utf8(args);
+        PendingCommand command = new PendingCommand(this, bytes);
+        if (first != null) {
+            command.setTarget(first);
+        }
+        command.addListener((value, failure) -> {
+            if (failure == null && mayWrite(bytes)) {
+                written.add(command.target());
+            }
+        });
+        writer.track(command, args);
+        command.start(timeout);
+        return command.future();
+    }
+
+    /** Sends {@code WAIT} to the owner of a key. */
+    public CompletableFuture<@Nullable Object> sendWait(String key, int replicas, Duration limit) {
+        Address master = topology.ownerOf(Slots.slotOf(Bytes.utf8(key)));
+        if (!written.contains(master)) {
+            throw unknownOutcome.apply(name() + ": WAIT covers only writes on the current connection, and "
+                    + "there are none to " + topology.nameOf(master) + "; write again first");
+        }
+        PendingCommand wait = new PendingCommand(
+                this,
+                Bytes.utf8("WAIT"),
+                Bytes.utf8(Integer.toString(replicas)),
+                Bytes.utf8(Long.toString(limit.toMillis())));
+        wait.setTarget(master);
+        wait.start(timeout.plus(limit));
+        return wait.future();
+    }
+
+    public void disconnect() {
+        new ArrayList<>(links.values()).forEach(link -> link.abort(CloseCause.RESET));
+    }
+
+    /** Returns true if the request can modify data. */
+    private boolean mayWrite(byte[]... args) {
+        RequestClassifier table = classify(args);
+        return table != null && table.mayWrite();
+    }
+
+    /** Returns the slot of the request's first key, or -1 if it has no key. */
+    int slotOf(byte[]... args) {
+        RequestClassifier table = args.length == 0 ? null : classify(args);
+        return table == null ? -1 : table.slotOf(args);
+    }
+
+    /** Looks up a request in the nodes' command table. Returns null if no node has been available yet. */
+    private @Nullable RequestClassifier classify(byte[]... args) {
+        if (classifier == null) {
+            classifier = Internals.launcher(deployment).nodes().stream()
+                    .filter(node ->
+                            node.kind() != NodeDefinition.Kind.SENTINEL && node.state() != ManagedNode.State.DOWN)
+                    .findFirst()
+                    .map(node -> new RequestClassifier(node.commands().get()))
+                    .orElse(null);
+        }
+        if (classifier != null) {
+            classifier.classify(args);
+        }
+        return classifier;
+    }
+
+    public static List<String> toStrings(@Nullable Object reply) {
+        List<String> strings = new ArrayList<>();
+        if (reply instanceof Iterable<?> elements) {
+            elements.forEach(element -> strings.add(String.valueOf(element)));
+        }
+        return strings;
+    }
+
+    Timers.Timer after(long delayMs, Runnable task) {
+        return process.timers().after(delayMs, task);
+    }
+
+    ClientTopology topology() {
+        return topology;
+    }
+
+    /** Removes a connection when it closes. */
+    private final class LinkOwner implements RespLink.Owner {
+        private final Address address;
+
+        LinkOwner(Address address) {
+            this.address = address;
+        }
+
+        @Override
+        public void onEnd(CloseCause cause) {
+            links.remove(address);
+            written.remove(address);
+        }
+
+        @Override
+        public void onProtocolError(RespProtocolException error) {
+            throw error; // a protocol error fails the run
+        }
+    }
+
+    RespLink linkTo(Address address) {
+        RespLink link = links.get(address);
+        if (link == null) {
+            long connectMs = Math.min(MAX_CONNECT_MS, Math.max(1, timeout.toMillis() / 2));
+            link = new RespLink(handler -> process.connect(address, handler), new LinkOwner(address))
+                    .connectWithin(process.timers(), connectMs);
+            links.put(address, link);
+            if (!deployment.password().isEmpty()) {
+                link.submit(new AuthRequest(deployment.password()));
+            }
+        }
+        return link;
+    }
+}

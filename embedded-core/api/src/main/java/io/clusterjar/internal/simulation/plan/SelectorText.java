@@ -1,0 +1,134 @@
+package io.clusterjar.internal.simulation.plan;
+
+import io.clusterjar.simulation.plan.Selector;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses and formats selectors. */
+public final class SelectorText {
+    private static final Pattern NODE = Pattern.compile("node-([1-9]\\d{0,5})");
+    private static final Pattern SENTINEL = Pattern.compile("sentinel-([1-9]\\d{0,5})");
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
+
+    private SelectorText() {}
+
+    public static String nodeName(int index) {
+        return "node-" + (index + 1);
+    }
+
+    public static String sentinelName(int index) {
+        return "sentinel-" + (index + 1);
+    }
+
+    public static int indexOf(String name) {
+        Matcher matcher = NODE.matcher(name);
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException("node=" + name + " must be a node name such as node-1");
+        }
+        return Integer.parseInt(matcher.group(1)) - 1;
+    }
+
+    public static void checkKey(String key) {
+        if (!key.matches("[^\\s;()]+")) {
+            throw new IllegalArgumentException(
+                    "key=" + key + " must not be empty or contain whitespace, ; or parentheses");
+        }
+    }
+
+    public static Selector parse(String text) {
+        List<Selector> parts = new ArrayList<>();
+        for (String part : split(text)) {
+            parts.add(parsePart(text, part));
+        }
+        return union(parts);
+    }
+
+    /** Returns the union of the parts, in its simplest form. */
+    public static Selector union(List<Selector> parts) {
+        List<Selector> all = canonicalOrder(parts);
+        return all.size() == 1 ? all.get(0) : new Selector.Several(all);
+    }
+
+    /** Sorts parts into canonical order: named nodes, named sentinels, then the others. */
+    public static List<Selector> canonicalOrder(List<Selector> parts) {
+        List<Integer> nodes = new ArrayList<>();
+        List<Integer> sentinels = new ArrayList<>();
+        Set<Selector> others = new LinkedHashSet<>();
+        for (Selector part : parts) {
+            for (Selector single : part instanceof Selector.Several several ? several.parts() : List.of(part)) {
+                if (single instanceof Selector.Nodes named) {
+                    nodes.addAll(named.indices());
+                } else if (single instanceof Selector.Sentinels named) {
+                    sentinels.addAll(named.indices());
+                } else {
+                    others.add(single);
+                }
+            }
+        }
+        List<Selector> all = new ArrayList<>(others);
+        if (!sentinels.isEmpty()) {
+            all.add(0, new Selector.Sentinels(sentinels));
+        }
+        if (!nodes.isEmpty()) {
+            all.add(0, new Selector.Nodes(nodes));
+        }
+        return List.copyOf(all);
+    }
+
+    /** Splits at commas outside parentheses. */
+    private static List<String> split(String text) {
+        List<String> parts = new ArrayList<>();
+        int from = 0;
+        boolean inParentheses = false;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '(' || c == ')') {
+                inParentheses = c == '(';
+            } else if (c == ',' && !inParentheses) {
+                parts.add(text.substring(from, i));
+                from = i + 1;
+            }
+        }
+        parts.add(text.substring(from));
+        return parts;
+    }
+
+    private static Selector parsePart(String text, String part) {
+        for (Selector.Group group : Selector.Group.values()) {
+            if (group.toString().equals(part)) {
+                return group;
+            }
+        }
+        if (NODE.matcher(part).matches()) {
+            return Selector.nodes(part);
+        }
+        Matcher sentinel = SENTINEL.matcher(part);
+        if (sentinel.matches()) {
+            return Selector.sentinels(Integer.parseInt(sentinel.group(1)) - 1);
+        }
+        if (NUMBER.matcher(part).matches()) {
+            throw new IllegalArgumentException("selector=" + text + ": select nodes by name, starting at node-1;"
+                    + " the node at index " + part + " is " + nodeName(Integer.parseInt(part)));
+        }
+        int open = part.indexOf('(');
+        if (open > 0 && part.endsWith(")")) {
+            String name = part.substring(open + 1, part.length() - 1);
+            switch (part.substring(0, open)) {
+                case "master":
+                    return Selector.masterOf(name);
+                case "replica":
+                    return Selector.replicaOf(name);
+                case "client":
+                    return Selector.client(name);
+                default:
+                    break;
+            }
+        }
+        throw new IllegalArgumentException("selector=" + text + " is unknown; use node-1, client(name), master(key),"
+                + " replica(key), minority, masters, replicas, sentinel-1, sentinels, all, rest");
+    }
+}
