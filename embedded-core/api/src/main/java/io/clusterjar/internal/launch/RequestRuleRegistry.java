@@ -25,7 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Holds a deployment's request rules and journals, and installs them on every incarnation of its nodes. Changed at safepoints.
+ * Holds a deployment's request rules and journals, and installs them on every incarnation of its nodes. Changed at
+ * safepoints.
  */
 public final class RequestRuleRegistry {
     private static final String PLANE = "client ";

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The link rules and message filters of one runtime, and the resulting conditions of each link. Any thread may change them. A change
- * runs at a safepoint and applies to all links, including data in flight, when the call returns.
+ * The link rules and message filters of one runtime, and the resulting conditions of each link. Any thread may change
+ * them. A change runs at a safepoint and applies to all links, including data in flight, when the call returns.
  */
 public final class VirtualNetwork {
     private static final long NANOS_PER_MILLI = 1_000_000;
