@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command;
 
+import io.clusterjar.engine.profile.ServerProfile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class CommandCatalogue {
     private static final String DIRECTORY = "io/clusterjar/engine/command/";
 
-    public static final CommandCatalogue REDIS_7_2 = new CommandCatalogue(read("redis-7.2.commands"));
+    public static final CommandCatalogue REDIS_7_2 =
+            new CommandCatalogue(read(ServerProfile.REDIS_7_2.commandCatalogue()));
 
     private final Map<String, CommandSpec> byHandlerId = new LinkedHashMap<>(1024);
 
@@ -24,6 +26,12 @@ public final class CommandCatalogue {
                 throw new IllegalArgumentException("handler=" + id + " has two entries in the command catalogue");
             }
         }
+    }
+
+    /** Returns the catalogue of a profile. That of Redis 7.2 is parsed once per JVM, any other on each call. */
+    public static CommandCatalogue of(ServerProfile profile) {
+        String name = profile.commandCatalogue();
+        return name.equals(ServerProfile.REDIS_7_2.commandCatalogue()) ? REDIS_7_2 : new CommandCatalogue(read(name));
     }
 
     /** Returns the command with that {@link CommandDefinition#name}, or null if this version does not have it. */

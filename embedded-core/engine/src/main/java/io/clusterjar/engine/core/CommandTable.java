@@ -7,6 +7,7 @@ import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.CommandRename;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.NameTable;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ public final class CommandTable {
     /** Number of registered commands and subcommands. */
     private int count;
 
+    private final CommandCatalogue catalogue;
     /** Commands without these flags are not registered. */
     private final int requiredFlags;
 
@@ -40,7 +42,8 @@ public final class CommandTable {
      *
      * @param slots a power of two; the table holds {@code slots / 2} commands before it grows
      */
-    CommandTable(int slots, int requiredFlags) {
+    CommandTable(ServerProfile profile, int slots, int requiredFlags) {
+        catalogue = CommandCatalogue.of(profile);
         byOriginalName = new NameTable<>(slots);
         byName = byOriginalName;
         this.requiredFlags = requiredFlags;
@@ -49,7 +52,7 @@ public final class CommandTable {
     /** Registers the commands of a group that the catalogue has. Each subcommand must follow its container. */
     void add(CommandGroup group) {
         for (CommandDefinition definition : group.definitions()) {
-            CommandSpec spec = definition.spec(CommandCatalogue.REDIS_7_2);
+            CommandSpec spec = definition.spec(catalogue);
             if (spec != null) {
                 add(group, definition, spec);
             }

@@ -99,7 +99,8 @@ public final class Engine implements Net.StreamAcceptor {
      */
     public Engine(Ports ports, ServerConfig config, ServerMode mode) {
         this.mode = mode;
-        commands = new CommandTable(COMMAND_SLOTS, mode == ServerMode.SENTINEL ? CommandFlag.SENTINEL : 0);
+        commands = new CommandTable(
+                config.profile(), COMMAND_SLOTS, mode == ServerMode.SENTINEL ? CommandFlag.SENTINEL : 0);
         this.ports = ports;
         this.config = config;
         time = new NodeTime(ports.clock());

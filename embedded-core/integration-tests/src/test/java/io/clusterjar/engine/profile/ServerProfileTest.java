@@ -5,8 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.clusterjar.engine.config.ConfigRewriter;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.NodePorts;
+import io.clusterjar.engine.node.ProcessControl;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.replication.ReplicationFixture;
 import io.clusterjar.engine.replication.ReplicationFixture.Node;
+import io.clusterjar.engine.sentinel.SentinelEnvironment;
+import io.clusterjar.engine.sentinel.SentinelServer;
+import io.clusterjar.engine.sentinel.monitor.SentinelTrace;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.runtime.NodeHost;
+import io.clusterjar.runtime.VirtualTimeRuntime;
+import io.clusterjar.runtime.disk.MemoryDisk;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +36,7 @@ class ServerProfileTest {
         return new ServerProfile(
                 "other",
                 "1.2.3",
+                "made-up.commands",
                 RdbDialect.REDIS_7_0,
                 RdbDialect.REDIS_7_0,
                 absentParameters,
@@ -45,6 +57,37 @@ class ServerProfileTest {
         assertThat(other.call("EVAL \"return {redis.REDIS_VERSION, redis.REDIS_VERSION_NUM}\" 0"))
                 .isEqualTo("*2\r\n$5\r\n1.2.3\r\n:" + 0x010203 + "\r\n");
         assertThat(redis.info("redis_version")).isEqualTo("7.2.8");
+    }
+
+    @Test
+    void shouldTreatACommandAsUnknownWhenTheProfileLacksIt() {
+        assertThat(other.call("SCARD set")).startsWith("-ERR unknown command 'SCARD'");
+        assertThat(other.call("CONFIG RESETSTAT")).startsWith("-ERR unknown subcommand 'RESETSTAT'");
+        assertThat(other.call("EVAL \"redis.call('SCARD', 'set')\" 0")).contains("Unknown Redis command");
+        assertThat(redis.call("SCARD set")).isEqualTo(":0\r\n");
+    }
+
+    @Test
+    void shouldApplyTheProfileToASentinel() {
+        try (VirtualTimeRuntime runtime = new VirtualTimeRuntime(1)) {
+            NodeHost host = runtime.createHost("sentinel");
+            NodePorts ports =
+                    new NodePorts(host.clock(), host.timers(), host.random(), host.net(), new MemoryDisk("/"));
+            SentinelServer sentinel = runtime.call(
+                    host,
+                    () -> new SentinelServer(
+                            ports,
+                            new ServerConfig(OTHER),
+                            new Address("127.0.0.1", 0),
+                            SentinelTrace.NONE,
+                            new UnusedControl(),
+                            SentinelEnvironment.NONE));
+
+            assertThat(Bytes.text(runtime.call(host, () -> sentinel.execute(Args.of(Bytes.latin1("INFO"))))))
+                    .contains("redis_version:1.2.3", "redis_mode:sentinel");
+            assertThat(Bytes.text(runtime.call(host, () -> sentinel.execute(Args.of(Bytes.latin1("COMMAND"))))))
+                    .startsWith("-ERR unknown command 'COMMAND'");
+        }
     }
 
     @Test
@@ -110,6 +153,17 @@ class ServerProfileTest {
     void shouldReplicateBetweenProfiles() {
         other.call("SADD set a");
         assertThat(redis.replicateFrom(other).call("SMEMBERS set")).isEqualTo("*1\r\n$1\r\na\r\n");
+    }
+
+    private static final class UnusedControl implements ProcessControl {
+        @Override
+        public void crash() {}
+
+        @Override
+        public void exit() {}
+
+        @Override
+        public void sleep(long durationMs) {}
     }
 
     /** Returns a {@code DUMP} payload as a quoted argument. */
