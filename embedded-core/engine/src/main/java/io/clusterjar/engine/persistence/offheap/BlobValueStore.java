@@ -1,7 +1,6 @@
 package io.clusterjar.engine.persistence.offheap;
 
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
-import io.clusterjar.engine.persistence.rdb.RdbFormat;
 import io.clusterjar.engine.persistence.rdb.RdbInput;
 import io.clusterjar.engine.persistence.rdb.RdbOutput;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
@@ -13,6 +12,7 @@ import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.OffHeapStore;
+import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
@@ -55,7 +55,7 @@ public final class BlobValueStore implements OffHeapStore {
     @Override
     public long put(byte[] buffer, int offset, int length) {
         chunks.begin();
-        chunks.write(RdbFormat.TYPE_STRING);
+        chunks.write(RdbType.STRING);
         chunks.write(buffer, offset, length);
         return countIfStored(chunks.end());
     }
@@ -74,7 +74,7 @@ public final class BlobValueStore implements OffHeapStore {
 
     private static void encode(Value value, RdbSink sink) {
         if (value instanceof StringValue text) {
-            sink.write(new byte[] {RdbFormat.TYPE_STRING}, 0, 1);
+            sink.write(new byte[] {RdbType.STRING}, 0, 1);
             text.forEachPart(0, text.lengthBytes(), (buffer, offset, length) -> {
                 sink.write(buffer, offset, length);
                 return true;
@@ -91,13 +91,13 @@ public final class BlobValueStore implements OffHeapStore {
     public Value get(long handle) {
         byte[] first = chunks.first(handle);
         boolean single = ChunkedBlobs.isSingleChunk(handle);
-        if (single && first[0] == RdbFormat.TYPE_STRING) {
+        if (single && first[0] == RdbType.STRING) {
             return StringValue.text(first, 1, first.length - 1);
         }
         try (ByteSource source = single ? ByteSource.of(first) : chunks.open(first)) {
             RdbInput in = new RdbInput(source, bytes -> {});
             int type = in.raw();
-            if (type == RdbFormat.TYPE_STRING) {
+            if (type == RdbType.STRING) {
                 return StringValue.raw(in.raw(Math.toIntExact(source.lengthBytes() - 1)));
             }
             Value value = RdbValueReader.read(in, type, limits.get());

@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.store.CorruptEncodingException;
 import io.clusterjar.engine.store.Listpack;
+import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.StreamConsumer;
 import io.clusterjar.engine.store.StreamDelivery;
 import io.clusterjar.engine.store.StreamGroup;
@@ -74,7 +75,7 @@ final class RdbStreamCodec {
         }
         long length = in.length();
         StreamId lastId = id(in);
-        if (type == RdbFormat.TYPE_STREAM_LISTPACKS) {
+        if (type == RdbType.STREAM_LISTPACKS) {
             StreamId first = stream.edgeId(true);
             stream.restore(length, lastId, first == null ? StreamId.MIN : first, StreamId.MIN, length);
         } else {
@@ -116,7 +117,7 @@ final class RdbStreamCodec {
     private static void group(RdbInput in, StreamValue stream, int type) {
         byte[] name = in.string();
         StreamId lastId = id(in);
-        long read = type == RdbFormat.TYPE_STREAM_LISTPACKS ? stream.estimateEntriesUpTo(lastId) : in.length();
+        long read = type == RdbType.STREAM_LISTPACKS ? stream.estimateEntriesUpTo(lastId) : in.length();
         if (stream.group(name) != null) {
             throw in.corrupt("duplicate consumer group in stream");
         }
@@ -140,7 +141,7 @@ final class RdbStreamCodec {
     private static void consumer(RdbInput in, StreamGroup group, TreeMap<StreamId, Pending> unowned, int type) {
         byte[] name = in.string();
         long seenAtMs = in.longLe();
-        long activeAtMs = type == RdbFormat.TYPE_STREAM_LISTPACKS_3 ? in.longLe() : seenAtMs;
+        long activeAtMs = type == RdbType.STREAM_LISTPACKS_3 ? in.longLe() : seenAtMs;
         if (group.consumer(name) != null) {
             throw in.corrupt("duplicate consumer in consumer group");
         }

@@ -6,6 +6,7 @@ import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.Intset;
 import io.clusterjar.engine.store.ListValue;
 import io.clusterjar.engine.store.Listpack;
+import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.SetValue;
 import io.clusterjar.engine.store.SortedSetValue;
 import io.clusterjar.engine.store.StringValue;
@@ -40,29 +41,27 @@ public final class RdbValueReader {
 
     private @Nullable Value read(int type) {
         return switch (type) {
-            case RdbFormat.TYPE_STRING -> string(in.string());
-            case RdbFormat.TYPE_LIST -> list();
-            case RdbFormat.TYPE_LIST_ZIPLIST -> list(List.of(pack(type)));
-            case RdbFormat.TYPE_LIST_QUICKLIST, RdbFormat.TYPE_LIST_QUICKLIST_2 -> list(nodes(type));
-            case RdbFormat.TYPE_SET -> set();
-            case RdbFormat.TYPE_SET_INTSET -> intset();
-            case RdbFormat.TYPE_SET_LISTPACK -> set(pack(type));
-            case RdbFormat.TYPE_ZSET, RdbFormat.TYPE_ZSET_2 -> sortedSet(type);
-            case RdbFormat.TYPE_ZSET_LISTPACK, RdbFormat.TYPE_ZSET_ZIPLIST -> sortedSet(pack(type));
-            case RdbFormat.TYPE_HASH -> hash();
-            case RdbFormat.TYPE_HASH_LISTPACK, RdbFormat.TYPE_HASH_ZIPLIST, RdbFormat.TYPE_HASH_ZIPMAP ->
-                hash(pack(type));
-            case RdbFormat.TYPE_STREAM_LISTPACKS,
-                    RdbFormat.TYPE_STREAM_LISTPACKS_2,
-                    RdbFormat.TYPE_STREAM_LISTPACKS_3 -> RdbStreamCodec.read(in, type);
-            case RdbFormat.TYPE_MODULE_PRE_GA, RdbFormat.TYPE_MODULE_2 ->
+            case RdbType.STRING -> string(in.string());
+            case RdbType.LIST -> list();
+            case RdbType.LIST_ZIPLIST -> list(List.of(pack(type)));
+            case RdbType.LIST_QUICKLIST, RdbType.LIST_QUICKLIST_2 -> list(nodes(type));
+            case RdbType.SET -> set();
+            case RdbType.SET_INTSET -> intset();
+            case RdbType.SET_LISTPACK -> set(pack(type));
+            case RdbType.ZSET, RdbType.ZSET_2 -> sortedSet(type);
+            case RdbType.ZSET_LISTPACK, RdbType.ZSET_ZIPLIST -> sortedSet(pack(type));
+            case RdbType.HASH -> hash();
+            case RdbType.HASH_LISTPACK, RdbType.HASH_ZIPLIST, RdbType.HASH_ZIPMAP -> hash(pack(type));
+            case RdbType.STREAM_LISTPACKS, RdbType.STREAM_LISTPACKS_2, RdbType.STREAM_LISTPACKS_3 ->
+                RdbStreamCodec.read(in, type);
+            case RdbType.MODULE_PRE_GA, RdbType.MODULE_2 ->
                 throw in.corrupt("modules are not supported: value of type " + type);
             default -> throw in.corrupt(unknown(type));
         };
     }
 
     private static String unknown(int type) {
-        boolean fieldsExpire = type >= RdbFormat.TYPE_HASH_METADATA_PRE_GA && type <= RdbFormat.TYPE_HASH_LISTPACK_EX;
+        boolean fieldsExpire = type >= RdbType.HASH_METADATA_PRE_GA && type <= RdbType.HASH_LISTPACK_EX;
         return (fieldsExpire ? "hash field expiration (Redis 7.4) is not supported: " : "") + "value of unknown type "
                 + type;
     }
@@ -88,12 +87,12 @@ public final class RdbValueReader {
         int count = in.count();
         List<Listpack> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            int container = type == RdbFormat.TYPE_LIST_QUICKLIST_2 ? in.count() : RdbFormat.CONTAINER_PACKED;
-            if (container == RdbFormat.CONTAINER_PLAIN) {
+            int container = type == RdbType.LIST_QUICKLIST_2 ? in.count() : RdbType.CONTAINER_PACKED;
+            if (container == RdbType.CONTAINER_PLAIN) {
                 Listpack plain = new Listpack();
                 plain.append(in.string());
                 nodes.add(plain);
-            } else if (container == RdbFormat.CONTAINER_PACKED) {
+            } else if (container == RdbType.CONTAINER_PACKED) {
                 nodes.add(pack(type));
             } else {
                 throw in.corrupt("list node of unknown container " + container);
@@ -147,7 +146,7 @@ public final class RdbValueReader {
         }
         for (int i = 0; i < count; i++) {
             byte[] member = in.string();
-            double score = type == RdbFormat.TYPE_ZSET_2 ? in.doubleLe() : in.doubleText();
+            double score = type == RdbType.ZSET_2 ? in.doubleLe() : in.doubleText();
             if (Double.isNaN(score)) {
                 throw in.corrupt("sorted set score is not a number");
             }
@@ -221,11 +220,9 @@ public final class RdbValueReader {
         byte[] blob = in.string();
         try {
             return switch (type) {
-                case RdbFormat.TYPE_HASH_ZIPMAP -> Zipmap.read(blob);
-                case RdbFormat.TYPE_HASH_ZIPLIST,
-                        RdbFormat.TYPE_ZSET_ZIPLIST,
-                        RdbFormat.TYPE_LIST_ZIPLIST,
-                        RdbFormat.TYPE_LIST_QUICKLIST -> Ziplist.read(blob);
+                case RdbType.HASH_ZIPMAP -> Zipmap.read(blob);
+                case RdbType.HASH_ZIPLIST, RdbType.ZSET_ZIPLIST, RdbType.LIST_ZIPLIST, RdbType.LIST_QUICKLIST ->
+                    Ziplist.read(blob);
                 default -> Listpack.wrap(blob);
             };
         } catch (CorruptEncodingException corrupt) {

@@ -5,6 +5,7 @@ import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.Intset;
 import io.clusterjar.engine.store.ListValue;
 import io.clusterjar.engine.store.Listpack;
+import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.SetValue;
 import io.clusterjar.engine.store.SortedSetValue;
 import io.clusterjar.engine.store.StreamValue;
@@ -17,27 +18,25 @@ public final class RdbValueWriter {
 
     public static int type(Value value, RdbDialect dialect) {
         if (value instanceof StringValue) {
-            return RdbFormat.TYPE_STRING;
+            return RdbType.STRING;
         }
         if (value instanceof ListValue) {
-            return RdbFormat.TYPE_LIST_QUICKLIST_2;
+            return RdbType.LIST_QUICKLIST_2;
         }
         if (value instanceof HashValue hash) {
-            return hash.listpack() != null ? RdbFormat.TYPE_HASH_LISTPACK : RdbFormat.TYPE_HASH;
+            return hash.listpack() != null ? RdbType.HASH_LISTPACK : RdbType.HASH;
         }
         if (value instanceof SortedSetValue sorted) {
-            return sorted.listpack() != null ? RdbFormat.TYPE_ZSET_LISTPACK : RdbFormat.TYPE_ZSET_2;
+            return sorted.listpack() != null ? RdbType.ZSET_LISTPACK : RdbType.ZSET_2;
         }
         if (value instanceof StreamValue) {
-            return dialect.hasConsumerActiveTimes()
-                    ? RdbFormat.TYPE_STREAM_LISTPACKS_3
-                    : RdbFormat.TYPE_STREAM_LISTPACKS_2;
+            return dialect.hasConsumerActiveTimes() ? RdbType.STREAM_LISTPACKS_3 : RdbType.STREAM_LISTPACKS_2;
         }
         SetValue set = (SetValue) value;
         if (set.intset() != null) {
-            return RdbFormat.TYPE_SET_INTSET;
+            return RdbType.SET_INTSET;
         }
-        return set.listpack() != null && dialect.hasListpackSets() ? RdbFormat.TYPE_SET_LISTPACK : RdbFormat.TYPE_SET;
+        return set.listpack() != null && dialect.hasListpackSets() ? RdbType.SET_LISTPACK : RdbType.SET;
     }
 
     public static void write(RdbOutput out, Value value, RdbDialect dialect) {
@@ -87,7 +86,7 @@ public final class RdbValueWriter {
     private static void writeList(RdbOutput out, ListValue list) {
         out.length(list.nodeCount());
         for (Listpack node : list.nodes()) {
-            out.length(RdbFormat.CONTAINER_PACKED);
+            out.length(RdbType.CONTAINER_PACKED);
             writePack(out, node);
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.BesideRedis;
@@ -48,7 +49,7 @@ class DumpLikeRedisTest {
         assertThat(value).isNotNull();
         assertThat(value.encoding()).isEqualTo(encoding);
         byte[] embedded = DumpPayload.encode(RdbDialect.REDIS_7_2, value);
-        if (embedded[0] == RdbFormat.TYPE_SET_LISTPACK) {
+        if (embedded[0] == RdbType.SET_LISTPACK) {
             return value; // Redis 7.0 does not support this type
         }
         assertThat(RedisDumps.restore(client, "copy", embedded)).isEqualTo("+OK\r\n");

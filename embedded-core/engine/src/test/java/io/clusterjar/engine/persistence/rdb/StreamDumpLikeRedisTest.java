@@ -11,6 +11,7 @@ import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Keyspace;
+import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.StreamConsumer;
 import io.clusterjar.engine.store.StreamGroup;
 import io.clusterjar.engine.store.StreamId;
@@ -69,9 +70,9 @@ class StreamDumpLikeRedisTest {
 
     /** Converts a payload to the Redis 7.0 format by dropping each consumer's active time. */
     private static byte[] toVersion2(byte[] payload) {
-        assertThat(payload[0]).isEqualTo((byte) RdbFormat.TYPE_STREAM_LISTPACKS_3);
+        assertThat(payload[0]).isEqualTo((byte) RdbType.STREAM_LISTPACKS_3);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.write(RdbFormat.TYPE_STREAM_LISTPACKS_2);
+        out.write(RdbType.STREAM_LISTPACKS_2);
         int at = 1;
         while (at < payload.length) {
             if (at + 16 <= payload.length && isRecent(payload, at) && isActiveTime(payload, at + 8)) {
@@ -94,8 +95,7 @@ class StreamDumpLikeRedisTest {
 
     private StreamValue assertSameDump() {
         byte[] real = RedisDumps.dump(client, "k");
-        assertThat(real[0])
-                .isEqualTo((byte) (isRedis70 ? RdbFormat.TYPE_STREAM_LISTPACKS_2 : RdbFormat.TYPE_STREAM_LISTPACKS_3));
+        assertThat(real[0]).isEqualTo((byte) (isRedis70 ? RdbType.STREAM_LISTPACKS_2 : RdbType.STREAM_LISTPACKS_3));
         Value value = DumpPayload.decode(real, EncodingLimits.DEFAULT);
         assertThat(value).isInstanceOf(StreamValue.class);
         byte[] embedded = DumpPayload.encode(RdbDialect.REDIS_7_2, value);
@@ -168,7 +168,7 @@ class StreamDumpLikeRedisTest {
         embedded.run("XADD k 4-4 a b");
         StreamValue made = valueOf(embedded);
         RdbOutput out = new RdbOutput(null, true, bytes -> true);
-        out.raw(RdbFormat.TYPE_STREAM_LISTPACKS);
+        out.raw(RdbType.STREAM_LISTPACKS);
         out.length(1);
         out.string(made.nodeId(0).toBytes());
         out.string(made.nodePack(0).bytes());

@@ -1,0 +1,34 @@
+package io.clusterjar.engine.store;
+
+/** The type bytes of RDB values, under Redis' names. */
+public final class RdbType {
+    public static final int STRING = 0;
+    public static final int LIST = 1;
+    public static final int SET = 2;
+    public static final int ZSET = 3;
+    public static final int HASH = 4;
+    public static final int ZSET_2 = 5;
+    public static final int MODULE_PRE_GA = 6;
+    public static final int MODULE_2 = 7;
+    public static final int HASH_ZIPMAP = 9;
+    public static final int LIST_ZIPLIST = 10;
+    public static final int SET_INTSET = 11;
+    public static final int ZSET_ZIPLIST = 12;
+    public static final int HASH_ZIPLIST = 13;
+    public static final int LIST_QUICKLIST = 14;
+    public static final int STREAM_LISTPACKS = 15;
+    public static final int HASH_LISTPACK = 16;
+    public static final int ZSET_LISTPACK = 17;
+    public static final int LIST_QUICKLIST_2 = 18;
+    public static final int STREAM_LISTPACKS_2 = 19;
+    public static final int SET_LISTPACK = 20;
+    public static final int STREAM_LISTPACKS_3 = 21;
+    public static final int HASH_METADATA_PRE_GA = 22;
+    public static final int HASH_LISTPACK_EX = 25;
+
+    // The kinds of node in a LIST_QUICKLIST_2.
+    public static final int CONTAINER_PLAIN = 1;
+    public static final int CONTAINER_PACKED = 2;
+
+    private RdbType() {}
+}
