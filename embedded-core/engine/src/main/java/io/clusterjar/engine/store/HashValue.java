@@ -38,7 +38,8 @@ public final class HashValue extends Value {
     }
 
     /** Returns the listpack for reading, or null if the hash is a table. */
-    public @Nullable Listpack listpack() {
+    @Nullable
+    Listpack listpack() {
         return pack;
     }
 

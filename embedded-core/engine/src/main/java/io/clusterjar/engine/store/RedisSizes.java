@@ -87,6 +87,16 @@ public final class RedisSizes {
         return entries == 0 ? 0 : (long) POINTER * tableSlots(entries);
     }
 
+    /** Returns the size of a hash table value with {@code size} entries, extrapolated from a sample of them. */
+    static long sampledTable(long sampledBytes, long sampledCount, int size) {
+        return OBJECT + TABLE + table(size) + scaled(sampledBytes + sampledCount * TABLE_ENTRY, sampledCount, size);
+    }
+
+    /** Extrapolates the total of {@code count} sampled elements to {@code all} elements. */
+    static long scaled(long sampled, long count, long all) {
+        return count == 0 ? 0 : (long) ((double) sampled / count * all);
+    }
+
     /** Returns the size of a pending stream entry, which is indexed by its group and by its consumer. */
     static int delivery(StreamId id) {
         return STREAM_DELIVERY + 2 * (id.seq() == 0 || id.seq() == 1 ? RADIX_KEY : RADIX_LEAF);

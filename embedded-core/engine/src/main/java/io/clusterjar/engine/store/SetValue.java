@@ -121,7 +121,8 @@ public final class SetValue extends Value {
     }
 
     /** Returns the listpack, or null in another encoding. */
-    public @Nullable Listpack listpack() {
+    @Nullable
+    Listpack listpack() {
         return pack;
     }
 

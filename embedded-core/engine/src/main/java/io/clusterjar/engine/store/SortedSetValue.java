@@ -97,7 +97,8 @@ public final class SortedSetValue extends Value {
     }
 
     /** Returns the listpack, or null in the other encoding. */
-    public @Nullable Listpack listpack() {
+    @Nullable
+    Listpack listpack() {
         return pack;
     }
 

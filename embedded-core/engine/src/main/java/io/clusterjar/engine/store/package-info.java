@@ -2,8 +2,8 @@
  * The in-memory data set: databases, TTLs, the per-slot key index, and the value types with their encodings.
  *
  * <p>{@link Keyspace} holds the {@link Database}s of a node. A lookup returns a {@link KeyEntry}, which gives access to
- * the {@link Value}. {@link KeyspaceSnapshot} takes point-in-time snapshots. This package must not depend on
- * connections, commands or I/O.
+ * the {@link Value}. {@link TypeOps} persists, digests and measures each value type. {@link KeyspaceSnapshot} takes
+ * point-in-time snapshots. This package must not depend on connections, commands or I/O.
  */
 @NullMarked
 package io.clusterjar.engine.store;

@@ -5,7 +5,6 @@ import io.clusterjar.engine.persistence.rdb.RdbInput;
 import io.clusterjar.engine.persistence.rdb.RdbOutput;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.persistence.rdb.RdbValueReader;
-import io.clusterjar.engine.persistence.rdb.RdbValueWriter;
 import io.clusterjar.engine.port.disk.BlobStore;
 import io.clusterjar.engine.port.disk.BlobStore.CorruptBlobStoreException;
 import io.clusterjar.engine.port.disk.ByteSource;
@@ -81,8 +80,7 @@ public final class BlobValueStore implements OffHeapStore {
             });
         } else {
             RdbOutput out = new RdbOutput(sink, false, bytes -> false);
-            out.raw(RdbValueWriter.type(value, RdbDialect.REDIS_7_2));
-            RdbValueWriter.write(out, value, RdbDialect.REDIS_7_2);
+            out.value(value, RdbDialect.REDIS_7_2);
             out.flush();
         }
     }

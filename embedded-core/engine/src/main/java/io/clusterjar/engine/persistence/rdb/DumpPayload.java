@@ -30,8 +30,7 @@ public final class DumpPayload {
      */
     public static byte[] encode(RdbDialect dialect, Value value, boolean compress, LongPredicate canAllocate) {
         RdbOutput out = new RdbOutput(null, compress, canAllocate);
-        out.raw(RdbValueWriter.type(value, dialect));
-        RdbValueWriter.write(out, value, dialect);
+        out.value(value, dialect);
         end(out, dialect);
         return out.toBytes();
     }

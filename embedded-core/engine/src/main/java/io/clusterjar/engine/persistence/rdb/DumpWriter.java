@@ -30,8 +30,7 @@ public final class DumpWriter {
         RdbDialect fallback = profile.fallbackRdbDialect();
         RdbDialect dialect = hasGroups && !fallback.hasConsumerActiveTimes() ? profile.rdbDialect() : fallback;
         clear();
-        out.raw(RdbValueWriter.type(value, dialect));
-        RdbValueWriter.write(out, value, dialect);
+        out.value(value, dialect);
         DumpPayload.end(out, dialect);
     }
 

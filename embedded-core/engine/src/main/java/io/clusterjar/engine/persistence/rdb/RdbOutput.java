@@ -2,6 +2,10 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.store.RdbEncoder;
+import io.clusterjar.engine.store.TypeOps;
+import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.ChunkedBuffer;
 import io.clusterjar.engine.util.Numbers;
@@ -13,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Writes RDB primitives and computes their checksum. Output goes to a sink in chunks, or accumulates in memory if there
  * is no sink.
  */
-public final class RdbOutput {
+public final class RdbOutput implements RdbEncoder {
     private static final int INITIAL_BYTES = 256;
     private static final int CHUNK_BYTES = 16 * 1024;
     private static final int COMPRESS_ABOVE_BYTES = 20;
@@ -46,12 +50,20 @@ public final class RdbOutput {
         compress = on;
     }
 
-    public void raw(int value) {
+    /** Writes the type byte and the body of a value. */
+    public void value(Value value, RdbDialect dialect) {
+        TypeOps<Value> ops = TypeOps.of(value);
+        raw(ops.rdbType(value, dialect));
+        ops.writeRdb(value, dialect, this);
+    }
+
+    void raw(int value) {
         reserve(1);
         buffer[length++] = (byte) value;
     }
 
-    void raw(byte[] bytes, int offset, int count) {
+    @Override
+    public void raw(byte[] bytes, int offset, int count) {
         if (sink != null && count >= CHUNK_BYTES) {
             flush();
             crc = Crc64.update(crc, bytes, offset, count);
@@ -76,18 +88,15 @@ public final class RdbOutput {
         length += 4;
     }
 
-    void longLe(long value) {
+    @Override
+    public void longLe(long value) {
         reserve(8);
         Bytes.putLongLe(buffer, length, value);
         length += 8;
     }
 
-    void doubleLe(double value) {
-        longLe(Double.doubleToRawLongBits(value));
-    }
-
-    /** Writes an unsigned length in its shortest form. */
-    void length(long value) {
+    @Override
+    public void length(long value) {
         reserve(9);
         if (value >= 0 && value < 1 << 6) {
             buffer[length++] = (byte) value;
@@ -105,12 +114,8 @@ public final class RdbOutput {
         }
     }
 
-    void string(byte[] bytes) {
-        string(bytes, 0, bytes.length);
-    }
-
-    /** Writes a string, as an integer or compressed where that is shorter. */
-    void string(byte[] bytes, int offset, int count) {
+    @Override
+    public void string(byte[] bytes, int offset, int count) {
         if (count <= LONGEST_ENCODED_INTEGER && Numbers.isLong(bytes, offset, count)) {
             long value = Numbers.parseLong(bytes, offset, count);
             if (value == (int) value) {
@@ -125,7 +130,8 @@ public final class RdbOutput {
         raw(bytes, offset, count);
     }
 
-    boolean canAllocate(long bytes) {
+    @Override
+    public boolean canAllocate(long bytes) {
         return canAllocate.test(bytes);
     }
 

@@ -4,69 +4,19 @@ import io.clusterjar.engine.store.CorruptEncodingException;
 import io.clusterjar.engine.store.Listpack;
 import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.StreamConsumer;
-import io.clusterjar.engine.store.StreamDelivery;
 import io.clusterjar.engine.store.StreamGroup;
 import io.clusterjar.engine.store.StreamId;
 import io.clusterjar.engine.store.StreamValue;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The RDB encoding of streams: the raw nodes, then the counters and consumer groups. Version 1 lacks some counters, and
+ * Reads RDB streams: the raw nodes, then the counters and consumer groups. Version 1 lacks some counters, and
  * versions 1 and 2 lack the consumers' active times. Missing values are derived from the rest.
  */
 final class RdbStreamCodec {
     private static final int ID_BYTES = 16;
 
     private RdbStreamCodec() {}
-
-    /** Writes a stream in version 3 if {@code activeTimes} is set, otherwise in version 2. */
-    static void write(RdbOutput out, StreamValue stream, boolean activeTimes) {
-        out.length(stream.nodeCount());
-        for (int i = 0; i < stream.nodeCount(); i++) {
-            Listpack pack = stream.nodePack(i);
-            out.string(stream.nodeId(i).toBytes());
-            out.string(pack.array(), pack.offset(), pack.lengthBytes());
-        }
-        out.length(stream.length());
-        id(out, stream.lastId());
-        id(out, stream.firstId());
-        id(out, stream.maxDeletedId());
-        out.length(stream.entriesAdded());
-        out.length(stream.groups().size());
-        for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
-            out.string(entry.getKey());
-            group(out, entry.getValue(), activeTimes);
-        }
-    }
-
-    private static void id(RdbOutput out, StreamId id) {
-        out.length(id.ms());
-        out.length(id.seq());
-    }
-
-    private static void group(RdbOutput out, StreamGroup group, boolean activeTimes) {
-        id(out, group.lastId());
-        out.length(group.entriesRead());
-        out.length(group.pending().size());
-        for (Map.Entry<StreamId, StreamDelivery> pending : group.pending().entrySet()) {
-            out.raw(pending.getKey().toBytes(), 0, ID_BYTES);
-            out.longLe(pending.getValue().deliveredAtMs());
-            out.length(pending.getValue().count());
-        }
-        out.length(group.consumers().size());
-        for (StreamConsumer consumer : group.consumers()) {
-            out.string(consumer.name());
-            out.longLe(consumer.seenAtMs());
-            if (activeTimes) {
-                out.longLe(consumer.activeAtMs());
-            }
-            out.length(consumer.pending().size());
-            for (StreamId pending : consumer.pending().keySet()) {
-                out.raw(pending.toBytes(), 0, ID_BYTES);
-            }
-        }
-    }
 
     static StreamValue read(RdbInput in, int type) {
         StreamValue stream = new StreamValue();

@@ -6,6 +6,7 @@ import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.LfuCounter;
+import io.clusterjar.engine.store.TypeOps;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import java.util.Map;
@@ -88,9 +89,10 @@ public final class RdbWriter implements KeyspaceWriter {
             out.raw(LfuCounter.counter(entry.access(), nowMs, decayMinutes));
         }
         Value value = entry.value();
-        out.raw(RdbValueWriter.type(value, dialect));
+        TypeOps<Value> ops = TypeOps.of(value);
+        out.raw(ops.rdbType(value, dialect));
         out.string(entry.key());
-        RdbValueWriter.write(out, value, dialect);
+        ops.writeRdb(value, dialect, out);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.StringValue;
@@ -35,5 +36,20 @@ class AofCommandWriterTest {
         AofCommandWriter commands = new AofCommandWriter((bytes, offset, length) -> {});
         assertThat(Allocated.bytes(() -> commands.entry(entry))).isLessThan(1_000_000);
         assertThat(commands.lengthBytes()).isGreaterThan(1 << 29);
+    }
+
+    @Test
+    void shouldSplitCommandAfter64Elements() {
+        HashValue hash = new HashValue();
+        for (int i = 0; i < 65; i++) {
+            hash.set(Bytes.latin1("f" + i), Bytes.decimal(i));
+        }
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        AofCommandWriter commands = new AofCommandWriter(written::write);
+        commands.entry(new Keyspace(1, 1, false).db(0).put(Bytes.latin1("k"), hash, false));
+        commands.end();
+        assertThat(Bytes.text(written.toByteArray()).replace("\r\n", " "))
+                .startsWith("*130 $5 HMSET $1 k $2 f0 $1 0 ")
+                .endsWith("*4 $5 HMSET $1 k $3 f64 $2 64 ");
     }
 }

@@ -1,0 +1,56 @@
+package io.clusterjar.engine.store;
+
+import io.clusterjar.engine.util.Bytes;
+import java.security.MessageDigest;
+
+/** A digest as Redis computes it: ordered data is mixed in (XOR, then SHA-1), and unordered data is only XORed. */
+public final class Digest {
+    static final int LENGTH_BYTES = 20;
+
+    private final MessageDigest sha1;
+    private final byte[] state = new byte[LENGTH_BYTES];
+
+    Digest(MessageDigest sha1) {
+        this.sha1 = sha1;
+    }
+
+    byte[] bytes() {
+        return state;
+    }
+
+    void xor(byte[] bytes) {
+        byte[] hash = sha1.digest(bytes);
+        for (int i = 0; i < LENGTH_BYTES; i++) {
+            state[i] ^= hash[i];
+        }
+    }
+
+    /** Adds one of several unordered pairs, such as a field and its value. */
+    void xorPair(byte[] first, byte[] second) {
+        Digest pair = new Digest(sha1);
+        pair.mix(first);
+        pair.mix(second);
+        xor(pair.state);
+    }
+
+    void mix(byte[] bytes) {
+        xor(bytes);
+        System.arraycopy(sha1.digest(state), 0, state, 0, LENGTH_BYTES);
+    }
+
+    /** Mixes in a number in network byte order. */
+    void mix(int number) {
+        byte[] bytes = new byte[Integer.BYTES];
+        Bytes.putIntBe(bytes, 0, number);
+        mix(bytes);
+    }
+
+    /** Mixes in a string without copying it. */
+    void mix(StringValue text) {
+        text.forEachPart(0, text.lengthBytes(), (buffer, offset, length) -> {
+            sha1.update(buffer, offset, length);
+            return true;
+        });
+        mix(Bytes.EMPTY); // completes the pending SHA-1 input
+    }
+}

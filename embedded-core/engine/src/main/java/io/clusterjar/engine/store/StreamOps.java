@@ -1,0 +1,197 @@
+package io.clusterjar.engine.store;
+
+import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.util.Bytes;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The operations on streams. */
+final class StreamOps implements TypeOps<StreamValue> {
+    static final StreamOps INSTANCE = new StreamOps();
+
+    private static final int ID_BYTES = 16;
+    private static final int RADIX_NODE_BYTES = 4 + 30 * RedisSizes.POINTER;
+    /** Maximum IDs sampled to estimate the shape of a radix tree. */
+    private static final int MAX_IDS = 512;
+
+    @Override
+    public int rdbType(StreamValue stream, RdbDialect dialect) {
+        return dialect.hasConsumerActiveTimes() ? RdbType.STREAM_LISTPACKS_3 : RdbType.STREAM_LISTPACKS_2;
+    }
+
+    /** Writes the raw nodes, then the counters and consumer groups. */
+    @Override
+    public void writeRdb(StreamValue stream, RdbDialect dialect, RdbEncoder out) {
+        out.length(stream.nodeCount());
+        for (int i = 0; i < stream.nodeCount(); i++) {
+            out.string(stream.nodeId(i).toBytes());
+            out.listpack(stream.nodePack(i));
+        }
+        out.length(stream.length());
+        writeId(out, stream.lastId());
+        writeId(out, stream.firstId());
+        writeId(out, stream.maxDeletedId());
+        out.length(stream.entriesAdded());
+        out.length(stream.groups().size());
+        for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
+            out.string(entry.getKey());
+            writeGroup(out, entry.getValue(), dialect.hasConsumerActiveTimes());
+        }
+    }
+
+    private static void writeId(RdbEncoder out, StreamId id) {
+        out.length(id.ms());
+        out.length(id.seq());
+    }
+
+    private static void writeGroup(RdbEncoder out, StreamGroup group, boolean activeTimes) {
+        writeId(out, group.lastId());
+        out.length(group.entriesRead());
+        out.length(group.pending().size());
+        for (Map.Entry<StreamId, StreamDelivery> pending : group.pending().entrySet()) {
+            out.raw(pending.getKey().toBytes(), 0, ID_BYTES);
+            out.longLe(pending.getValue().deliveredAtMs());
+            out.length(pending.getValue().count());
+        }
+        out.length(group.consumers().size());
+        for (StreamConsumer consumer : group.consumers()) {
+            out.string(consumer.name());
+            out.longLe(consumer.seenAtMs());
+            if (activeTimes) {
+                out.longLe(consumer.activeAtMs());
+            }
+            out.length(consumer.pending().size());
+            for (StreamId pending : consumer.pending().keySet()) {
+                out.raw(pending.toBytes(), 0, ID_BYTES);
+            }
+        }
+    }
+
+    @Override
+    public void rewriteAof(StreamValue stream, byte[] key, CommandSink out) {
+        StreamCursor entries = stream.cursor(StreamId.MIN, StreamId.MAX, false);
+        while (entries.next()) {
+            List<Object> args =
+                    new ArrayList<>(List.of("XADD", key, entries.id().text()));
+            while (entries.nextField()) {
+                args.add(entries.pack().get(entries.field()));
+                args.add(entries.pack().get(entries.value()));
+            }
+            out.command(args.toArray());
+        }
+        if (stream.length() == 0) { // create the empty stream by adding an entry with MAXLEN 0
+            out.command("XADD", key, "MAXLEN", "0", "0-1", "x", "y");
+        }
+        out.command(
+                "XSETID",
+                key,
+                stream.lastId().text(),
+                "ENTRIESADDED",
+                stream.entriesAdded(),
+                "MAXDELETEDID",
+                stream.maxDeletedId().text());
+        for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
+            rewriteGroup(key, entry.getKey(), entry.getValue(), out);
+        }
+    }
+
+    private static void rewriteGroup(byte[] key, byte[] name, StreamGroup group, CommandSink out) {
+        out.command("XGROUP", "CREATE", key, name, group.lastId().text(), "ENTRIESREAD", group.entriesRead());
+        for (StreamConsumer consumer : group.consumers()) {
+            if (consumer.pending().isEmpty()) {
+                out.command("XGROUP", "CREATECONSUMER", key, name, consumer.name());
+            }
+            for (Map.Entry<StreamId, StreamDelivery> pending :
+                    consumer.pending().entrySet()) {
+                out.command(
+                        "XCLAIM",
+                        key,
+                        name,
+                        consumer.name(),
+                        "0",
+                        pending.getKey().text(),
+                        "TIME",
+                        pending.getValue().deliveredAtMs(),
+                        "RETRYCOUNT",
+                        pending.getValue().count(),
+                        "JUSTID",
+                        "FORCE");
+            }
+        }
+    }
+
+    /** Digests the entries only. Consumer groups are not included. */
+    @Override
+    public void digest(StreamValue stream, Digest digest) {
+        digest.mix(6);
+        StreamCursor cursor = stream.cursor(StreamId.MIN, StreamId.MAX, false);
+        while (cursor.next()) {
+            digest.mix(Bytes.latin1(cursor.id().toString().replace('-', '.')));
+            while (cursor.nextField()) {
+                digest.mix(cursor.pack().get(cursor.field()));
+                digest.mix(cursor.pack().get(cursor.value()));
+            }
+        }
+    }
+
+    @Override
+    public long memoryUsage(StreamValue stream, long samples) {
+        int nodes = stream.nodeCount();
+        long bytes = RedisSizes.OBJECT
+                + RedisSizes.STREAM
+                + radixTreeBytes(
+                        nodes,
+                        IntStream.range(0, nodes).mapToObj(stream::nodeId).iterator());
+        if (nodes > 0) {
+            long sampled = 0;
+            long count = Math.min(samples, nodes - 1L);
+            for (int i = 0; i < count; i++) {
+                sampled += RedisSizes.allocated(stream.nodePack(i).lengthBytes());
+            }
+            int last = stream.nodePack(nodes - 1).lengthBytes();
+            bytes += RedisSizes.scaled(sampled, count, nodes - 1L)
+                    + RedisSizes.allocated(Math.max(RedisSizes.STREAM_NODE_SPACE, last));
+        }
+        for (StreamGroup group : stream.groups().values()) {
+            bytes += groupBytes(group);
+        }
+        return bytes;
+    }
+
+    private static long groupBytes(StreamGroup group) {
+        int pending = group.pending().size();
+        long bytes = RedisSizes.STREAM_GROUP + (long) RedisSizes.STREAM_DELIVERY * pending;
+        bytes += radixTreeBytes(pending, group.pending().keySet().iterator());
+        for (StreamConsumer consumer : group.consumers()) {
+            bytes += RedisSizes.STREAM_CONSUMER + consumer.name().length;
+            bytes += radixTreeBytes(
+                    consumer.pending().size(), consumer.pending().keySet().iterator());
+        }
+        return bytes;
+    }
+
+    /** Returns the size of a radix tree with {@code size} IDs, extrapolated from the first ones. */
+    private static long radixTreeBytes(int size, Iterator<StreamId> ids) {
+        int count = Math.min(size, MAX_IDS);
+        byte[][] keys = new byte[count][];
+        for (int i = 0; i < count; i++) {
+            keys[i] = ids.next().toBytes();
+        }
+        long nodes = RadixTreeSize.nodes(keys, count);
+        return (long) ID_BYTES * size
+                + RADIX_NODE_BYTES * (count == size ? nodes : RedisSizes.scaled(nodes, count, size));
+    }
+
+    @Override
+    public long freeEffort(StreamValue stream) {
+        if (stream.groups().isEmpty()) {
+            return stream.radixTreeNodes();
+        }
+        StreamGroup first = stream.groups().firstEntry().getValue(); // assume that all groups are like the first
+        return stream.radixTreeNodes()
+                + stream.groups().size() * (1L + first.pending().size());
+    }
+}
