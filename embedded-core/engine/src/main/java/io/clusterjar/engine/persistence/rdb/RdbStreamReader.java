@@ -13,10 +13,10 @@ import java.util.TreeMap;
  * Reads RDB streams: the raw nodes, then the counters and consumer groups. Version 1 lacks some counters, and
  * versions 1 and 2 lack the consumers' active times. Missing values are derived from the rest.
  */
-final class RdbStreamCodec {
+final class RdbStreamReader {
     private static final int ID_BYTES = 16;
 
-    private RdbStreamCodec() {}
+    private RdbStreamReader() {}
 
     static StreamValue read(RdbInput in, int type) {
         StreamValue stream = new StreamValue();
