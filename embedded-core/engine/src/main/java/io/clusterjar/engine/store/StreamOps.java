@@ -71,6 +71,11 @@ final class StreamOps implements TypeOps<StreamValue> {
     }
 
     @Override
+    public boolean losesData(StreamValue stream, RdbDialect dialect) {
+        return !dialect.hasConsumerActiveTimes() && !stream.groups().isEmpty();
+    }
+
+    @Override
     public void rewriteAof(StreamValue stream, byte[] key, CommandSink out) {
         StreamCursor entries = stream.cursor(StreamId.MIN, StreamId.MAX, false);
         while (entries.next()) {

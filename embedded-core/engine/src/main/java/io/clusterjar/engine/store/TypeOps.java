@@ -37,6 +37,11 @@ public interface TypeOps<V extends Value> {
     /** Writes the value for an RDB file, a {@code DUMP} payload or the off-heap store, without the type byte. */
     void writeRdb(V value, RdbDialect dialect, RdbEncoder out);
 
+    /** Returns true if the dialect cannot store all of the value, so that {@code MIGRATE} must use a newer one. */
+    default boolean losesData(V value, RdbDialect dialect) {
+        return false;
+    }
+
     /** Writes the commands that recreate the value, for an AOF rewrite. */
     void rewriteAof(V value, byte[] key, CommandSink out);
 

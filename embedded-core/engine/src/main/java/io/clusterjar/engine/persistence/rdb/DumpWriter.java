@@ -2,7 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.engine.store.StreamValue;
+import io.clusterjar.engine.store.TypeOps;
 import io.clusterjar.engine.store.Value;
 
 /**
@@ -25,10 +25,8 @@ public final class DumpWriter {
 
     /** Encodes a value, replacing the previous payload. */
     public void write(Value value) {
-        boolean hasGroups =
-                value instanceof StreamValue stream && !stream.groups().isEmpty();
         RdbDialect fallback = profile.fallbackRdbDialect();
-        RdbDialect dialect = hasGroups && !fallback.hasConsumerActiveTimes() ? profile.rdbDialect() : fallback;
+        RdbDialect dialect = TypeOps.of(value).losesData(value, fallback) ? profile.rdbDialect() : fallback;
         clear();
         out.value(value, dialect);
         DumpPayload.end(out, dialect);
