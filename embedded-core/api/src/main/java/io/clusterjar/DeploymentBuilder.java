@@ -8,6 +8,7 @@ import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.ConfigValues;
 import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.RedisServerSpecs;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

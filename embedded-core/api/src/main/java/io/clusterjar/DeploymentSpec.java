@@ -4,6 +4,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.time.SeededRandom;
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.DeploymentLayout;
 import io.clusterjar.internal.launch.LaunchSpec;
@@ -14,16 +15,15 @@ import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
 import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.RedisServerSpecs;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
-import io.clusterjar.runtime.DiskFactory;
+import io.clusterjar.internal.settings.StartChecks;
 import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.tls.KeyRing;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -186,7 +186,7 @@ public final class DeploymentSpec {
 
     private RedisDeployment startRedisServers() {
         NodeEngine selectedEngine = engine();
-        requireSupported(selectedEngine);
+        RedisServerSpecs.requireSupported(selectedEngine, launch, shape, sentinels != null);
         boolean external = selectedEngine == NodeEngine.EXTERNAL;
         LaunchSpec servers =
                 external ? RedisServerSpecs.forExternal(launch, shape, engine) : RedisServerSpecs.forProcesses(launch);
@@ -204,26 +204,6 @@ public final class DeploymentSpec {
                 formation,
                 new RealTimeRuntime(launch.name(), seed == null ? RealTimeRuntime.randomSeed() : seed),
                 null);
-    }
-
-    /** Rejects options that real servers do not support. */
-    private void requireSupported(NodeEngine selectedEngine) {
-        Map<String, Boolean> features = new LinkedHashMap<>();
-        features.put("sentinels", sentinels != null);
-        features.put("tls()", config().number(ConfigKey.PORT) == 0);
-        features.put("journal(true)", launch.journal());
-        features.put("openBus()", launch.openBus());
-        features.put("storage(..)", !launch.disks().equals(DiskFactory.memory()));
-        features.put("rename-command", !config().commandRenames().isEmpty());
-        features.put("unformed(..)", selectedEngine == NodeEngine.EXTERNAL && !shape.joined());
-        features.forEach((feature, used) -> {
-            if (used) {
-                throw EngineLimitException.embeddedOnly(feature, selectedEngine);
-            }
-        });
-        if (selectedEngine == NodeEngine.PROCESS) {
-            StartChecks.requireNoAddressParameters(config());
-        }
     }
 
     private LaunchSpec launchWithSentinels(boolean realTime) {
@@ -256,7 +236,7 @@ public final class DeploymentSpec {
     public RedisDeployment startStepped(long seed) {
         NodeEngine requested = engine.engine();
         if (requested != null && requested != NodeEngine.EMBEDDED) {
-            throw EngineLimitException.embeddedOnly("virtual time", requested);
+            throw EngineLimits.embeddedOnly("virtual time", requested);
         }
         return start(launchWithSentinels(false), formation(), new VirtualTimeRuntime(seed), null);
     }
@@ -277,7 +257,7 @@ public final class DeploymentSpec {
         } catch (IllegalArgumentException e) {
             throw e; // an invalid option that is detected only at the start
         } catch (ExternalServerException e) {
-            throw EngineLimitException.of(e);
+            throw EngineLimits.of(e);
         } catch (RuntimeException e) {
             throw new StartFailedException(launch.name() + " cannot start: " + e.getMessage(), e);
         }

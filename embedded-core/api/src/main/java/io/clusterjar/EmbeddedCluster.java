@@ -6,6 +6,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
@@ -177,14 +178,14 @@ public final class EmbeddedCluster extends RedisDeployment {
         if (slots < 1 || slots > Slots.COUNT) {
             throw new IllegalArgumentException("slots=" + slots + " is not within 1 to " + Slots.COUNT);
         }
-        requireEmbedded("reshard(..)");
+        EngineLimits.requireEmbedded(this, "reshard(..)");
         return Reshard.of(this, slots);
     }
 
     /** Prepares the migration of the key's slot. */
     public Reshard reshard(String key) {
         Objects.requireNonNull(key, "key");
-        requireEmbedded("reshard(..)");
+        EngineLimits.requireEmbedded(this, "reshard(..)");
         return Reshard.of(this, List.of(slotOf(key)));
     }
 
@@ -199,7 +200,7 @@ public final class EmbeddedCluster extends RedisDeployment {
         }
         List<Integer> all = new ArrayList<>(slots.count());
         slots.forEach(all::add);
-        requireEmbedded("reshard(..)");
+        EngineLimits.requireEmbedded(this, "reshard(..)");
         return Reshard.of(this, all);
     }
 
@@ -222,7 +223,7 @@ public final class EmbeddedCluster extends RedisDeployment {
     public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
         Objects.requireNonNull(weights, "weights");
         Objects.requireNonNull(listener, "listener");
-        requireEmbedded("rebalance()");
+        EngineLimits.requireEmbedded(this, "rebalance()");
         return operator().rebalance(weights, listener);
     }
 
@@ -236,7 +237,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @throws IllegalStateException if no node is running
      */
     public ClusterNode addMaster() {
-        requireEmbedded("addMaster()");
+        EngineLimits.requireEmbedded(this, "addMaster()");
         return operator().add(null);
     }
 
@@ -249,7 +250,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      */
     public ClusterNode addReplica(ClusterNode master) {
         ClusterNode.requireIn(this, "master", master);
-        requireEmbedded("addReplica(..)");
+        EngineLimits.requireEmbedded(this, "addReplica(..)");
         return operator().add(master);
     }
 
@@ -263,7 +264,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      */
     public void removeNode(ClusterNode node) {
         ClusterNode.requireIn(this, "node", node);
-        requireEmbedded("removeNode(..)");
+        EngineLimits.requireEmbedded(this, "removeNode(..)");
         operator().remove(node);
     }
 

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
@@ -22,11 +23,6 @@ final class InternalAccess implements Internals.Access {
     }
 
     @Override
-    public String stateText(ServerNode node) {
-        return node.stateText();
-    }
-
-    @Override
     public void checkOpen(RedisDeployment deployment) {
         deployment.checkOpen();
     }
@@ -37,15 +33,13 @@ final class InternalAccess implements Internals.Access {
     }
 
     @Override
-    public boolean isSeparated(ServerNode node, @Nullable ClientView view) {
-        RedisDeployment deployment = node.deployment();
-        String client = view == null ? ViewPorts.DEFAULT_ENDPOINT : deployment.endpointName(view);
-        return deployment.network().separates(client, node.name());
+    public FaultRegistry faults(RedisDeployment deployment) {
+        return deployment.faultRegistry();
     }
 
     @Override
-    public FaultRegistry faults(RedisDeployment deployment) {
-        return deployment.faultRegistry();
+    public ClientView newView(RedisDeployment deployment, String name, ViewPorts ports) {
+        return new ClientView(deployment, name, ports);
     }
 
     @Override
@@ -61,11 +55,21 @@ final class InternalAccess implements Internals.Access {
     @Override
     public ClusterjarException translate(IllegalStateException failure) {
         if (failure instanceof ExternalServerException notAllowed) {
-            return EngineLimitException.of(notAllowed);
+            return EngineLimits.of(notAllowed);
         }
         String message = String.valueOf(failure.getMessage());
         return failure instanceof RuntimeClosedException
                 ? new DeploymentClosedException(message)
                 : new ClusterjarException(message, failure);
+    }
+
+    @Override
+    public EngineLimitException engineLimit(String message) {
+        return new EngineLimitException(message);
+    }
+
+    @Override
+    public StartFailedException startFailure(String message, @Nullable Throwable cause) {
+        return new StartFailedException(message, cause);
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A record of client requests and their replies, created by {@link RedisDeployment#journal()}.
@@ -146,14 +145,6 @@ public final class Journal implements AutoCloseable {
             });
         }
         return found;
-    }
-
-    /** Formats the last {@code count} entries and the pending requests, one per line. */
-    List<String> lastLines(int count) {
-        List<JournalEntry> all = entries();
-        return Stream.concat(all.subList(Math.max(0, all.size() - count), all.size()).stream(), waiting().stream())
-                .map(JournalEntry::toString)
-                .toList();
     }
 
     /** Returns the number of entries that were dropped because the journal was full. */

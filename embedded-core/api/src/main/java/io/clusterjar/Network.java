@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
@@ -11,7 +11,6 @@ import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.runtime.virtualnet.Endpoints;
-import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.LinkRule;
 import io.clusterjar.runtime.virtualnet.LinkRules;
 import io.clusterjar.runtime.virtualnet.Links;
@@ -221,20 +220,14 @@ public final class Network {
         return all;
     }
 
-    /** Returns true if client traffic between two endpoints is cut in either direction. */
-    boolean separates(String client, String node) {
-        return network.isCutUntilHealed(new LinkId(client, node, StreamPlane.CLIENT))
-                || network.isCutUntilHealed(new LinkId(node, client, StreamPlane.CLIENT));
-    }
-
     /** Rejects external servers, whose traffic does not pass through this network. */
     private void checkFaultsSupported() {
         deployment.checkOpen();
-        deployment.requireManaged("a fault of the network");
+        EngineLimits.requireManaged(deployment, "a fault of the network");
         if (deployment.engine() == NodeEngine.PROCESS) {
             SourceAddresses.firstMissing(deployment.nodes().size(), isLocalAddress)
                     .ifPresent(address -> {
-                        throw EngineLimitException.missingLoopbackAddress(address);
+                        throw EngineLimits.missingLoopbackAddress(address);
                     });
         }
     }

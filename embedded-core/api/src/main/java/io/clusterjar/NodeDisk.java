@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.MachineFaults;
@@ -61,7 +62,7 @@ public final class NodeDisk {
 
     private Fault inject(NodeFault.Kind kind, String label, Toggle toggle) {
         deployment.checkOpen();
-        deployment.requireEmbedded(label);
+        EngineLimits.requireEmbedded(deployment, label);
         Launcher launcher = deployment.launcher();
         return deployment
                 .faultRegistry()

@@ -3,10 +3,14 @@ package io.clusterjar;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.deployment.ClientViews;
+import io.clusterjar.internal.deployment.DefaultClusterClock;
+import io.clusterjar.internal.deployment.DeploymentReport;
+import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
-import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -368,7 +372,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public When when(RequestPattern requests) {
         Objects.requireNonNull(requests, "requests");
         checkOpen();
-        requireEmbedded("when(..)");
+        EngineLimits.requireEmbedded(this, "when(..)");
         requests.requireIn(this);
         return new When(this, requests);
     }
@@ -379,7 +383,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public Journal journal() {
         checkOpen();
-        requireEmbedded("journal()");
+        EngineLimits.requireEmbedded(this, "journal()");
         return journal != null ? journal : new Journal(this, false);
     }
 
@@ -392,7 +396,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public ClientView clientView(String name) {
         Objects.requireNonNull(name, "name");
         checkOpen();
-        requireEmbedded("clientView(..)");
+        EngineLimits.requireEmbedded(this, "clientView(..)");
         return views.getOrCreate(name);
     }
 
@@ -406,31 +410,11 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public void healAll() {
         checkOpen();
-        List<ServerNode> down = new ArrayList<>();
-        List<RuntimeException> failures = new ArrayList<>();
-        InternalCalls.atSafepoint(launcher, () -> {
-            healExceptCrashes();
-            servers.stream().filter(node -> node.state() == NodeState.DOWN).forEach(down::add);
-            down.forEach(node -> runCollectingFailure(() -> nodeController.start(node, false), failures));
-        });
-        down.forEach(node -> runCollectingFailure(() -> nodeController.awaitLoaded(node), failures));
-        if (!failures.isEmpty()) {
-            RuntimeException first = failures.remove(0);
-            failures.forEach(first::addSuppressed);
-            throw first;
-        }
+        nodeController.healAll();
         List<Resharding> migrations = pausedMigrations();
         if (!migrations.isEmpty()) {
             await().clusterOk(); // restarted nodes do not accept keys immediately
             migrations.forEach(Resharding::close);
-        }
-    }
-
-    private static void runCollectingFailure(Runnable step, List<RuntimeException> failures) {
-        try {
-            step.run();
-        } catch (RuntimeException e) {
-            failures.add(e);
         }
     }
 
@@ -443,32 +427,12 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return migrations;
     }
 
-    /** Heals all faults except crashes. Called at a safepoint. */
-    private void healExceptCrashes() {
-        network.heal();
-        faultRegistry.healDisksAndClocks();
-        servers.forEach(nodeController::resume);
-    }
-
     /**
      * Returns descriptions of the active faults, network faults first. Nodes that are not running for another reason
      * are listed as well.
      */
     public List<String> faults() {
-        List<String> all = new ArrayList<>();
-        launcher.ifOpen(() -> {
-            all.addAll(network.faults());
-            faultRegistry.active(Category.NODE).forEach(fault -> all.add(fault.description()));
-            for (ServerNode node : servers) {
-                if (!node.isRunning()
-                        && faultRegistry.find(NodeFault.Kind.PAUSE, node) == null
-                        && faultRegistry.find(NodeFault.Kind.CRASH, node) == null) {
-                    all.add(node.name() + " is " + node.stateText());
-                }
-            }
-            faultRegistry.active(Category.MIGRATION).forEach(fault -> all.add(fault.description()));
-        });
-        return all;
+        return DeploymentReport.faults(this);
     }
 
     /**
@@ -486,7 +450,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns a multi-line report of roles, epochs, offsets, active faults and recent events. */
     public String describe() {
-        return DeploymentReport.of(this);
+        return DeploymentReport.of(this, journal);
     }
 
     FaultRegistry faultRegistry() {
@@ -520,7 +484,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
             flushDelayedRequests();
         }
         InternalCalls.atSafepoint(launcher, () -> {
-            healExceptCrashes();
+            nodeController.healExceptCrashes();
             pausedMigrations().forEach(Resharding::release);
             views.resetPlacements();
             launcher.reset();
@@ -536,7 +500,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Delivers requests that a fault has delayed, so that they execute before the reset and not after it. */
     private void flushDelayedRequests() {
-        InternalCalls.atSafepoint(launcher, this::healExceptCrashes);
+        InternalCalls.atSafepoint(launcher, nodeController::healExceptCrashes);
         InternalCalls.run(() -> launcher.runtime().time().settle());
     }
 
@@ -594,20 +558,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return engine() != NodeEngine.EMBEDDED;
     }
 
-    /** Throws unless the nodes are embedded. */
-    void requireEmbedded(String feature) {
-        if (usesRedisServer()) {
-            throw EngineLimitException.embeddedOnly(feature, engine());
-        }
-    }
-
-    /** Throws if the nodes are external servers. */
-    void requireManaged(String feature) {
-        if (engine() == NodeEngine.EXTERNAL) {
-            throw EngineLimitException.managedOnly(feature);
-        }
-    }
-
     String endpointName(Endpoint endpoint) {
         if (endpoint.deployment() != this) {
             throw new IllegalArgumentException("endpoint=" + endpoint.name() + " belongs to another deployment");
@@ -632,12 +582,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     ClientViews views() {
         return views;
-    }
-
-    /** Returns the journal enabled on the builder, or null. */
-    @Nullable
-    Journal permanentJournal() {
-        return journal;
     }
 
     @Nullable

@@ -1,10 +1,10 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.deployment.DefaultNodeClock;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -30,7 +30,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
     ServerNode(RedisDeployment deployment, ManagedNode managedNode) {
         this.deployment = deployment;
         this.managedNode = managedNode;
-        this.clock = new DefaultNodeClock(deployment, this);
+        this.clock = new DefaultNodeClock(deployment, this, managedNode);
         this.disk = new NodeDisk(deployment, this);
     }
 
@@ -93,11 +93,6 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
             case PAUSED -> NodeState.PAUSED;
             case DOWN -> NodeState.DOWN;
         };
-    }
-
-    /** Returns the state for messages, distinguishing a sleep from a pause. */
-    String stateText() {
-        return managedNode.isAsleep() ? "asleep" : state().name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns whether the node is neither paused nor down. */

@@ -1,6 +1,7 @@
 package io.clusterjar.internal;
 
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.internal.launch.Launcher;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ public final class InternalCalls {
 
     public static ClusterjarException failure(String message) {
         return failure(message, null);
+    }
+
+    /** Creates the public exception for a deployment or node that cannot start. */
+    public static StartFailedException startFailure(String message, @Nullable Throwable cause) {
+        return Internals.access().startFailure(message, cause);
     }
 
     /** Runs an action while all nodes are suspended. */

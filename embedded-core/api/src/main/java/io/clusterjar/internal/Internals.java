@@ -4,20 +4,27 @@ import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
+import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeState;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.RequestFault;
 import io.clusterjar.ServerNode;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.internal.fault.DefaultRequestFault;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.settings.SystemSettings;
+import io.clusterjar.runtime.ViewPorts;
+import io.clusterjar.runtime.virtualnet.LinkId;
+import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.lang.reflect.Constructor;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,18 +41,20 @@ public final class Internals {
 
         ManagedNode managedNode(ServerNode node);
 
-        String stateText(ServerNode node);
-
         void checkOpen(RedisDeployment deployment);
 
         @Nullable
         ClusterNode masterOfSlot(RedisDeployment deployment, int slot);
 
-        boolean isSeparated(ServerNode node, @Nullable ClientView view);
+        ClientView newView(RedisDeployment deployment, String name, ViewPorts ports);
 
         FaultRegistry faults(RedisDeployment deployment);
 
         ClusterjarException failure(String message, @Nullable Throwable cause);
+
+        EngineLimitException engineLimit(String message);
+
+        StartFailedException startFailure(String message, @Nullable Throwable cause);
 
         RedisErrorException errorReply(String error);
 
@@ -82,6 +91,11 @@ public final class Internals {
         return ACCESS.managedNode(node);
     }
 
+    /** Creates the handle of a client view. */
+    public static ClientView newView(RedisDeployment deployment, String name, ViewPorts ports) {
+        return ACCESS.newView(deployment, name, ports);
+    }
+
     /** Throws {@link DeploymentClosedException} if the deployment is closed. */
     public static void checkOpen(RedisDeployment deployment) {
         ACCESS.checkOpen(deployment);
@@ -108,12 +122,16 @@ public final class Internals {
      * @param view the view of the client, or null for a client that uses the node's own address
      */
     public static boolean isReachable(ServerNode node, @Nullable ClientView view) {
-        return !ACCESS.isSeparated(node, view) && node.isRunning();
+        String client = view == null ? ViewPorts.DEFAULT_ENDPOINT : ViewPorts.endpoint(view.name());
+        VirtualNetwork network = launcher(node.deployment()).runtime().network();
+        return node.isRunning()
+                && !network.isCutUntilHealed(new LinkId(client, node.name(), StreamPlane.CLIENT))
+                && !network.isCutUntilHealed(new LinkId(node.name(), client, StreamPlane.CLIENT));
     }
 
-    /** Returns the node's state in lower case, for messages. */
+    /** Returns the node's state for messages, distinguishing a sleep from a pause. */
     public static String stateText(ServerNode node) {
-        return ACCESS.stateText(node);
+        return managedNode(node).isAsleep() ? "asleep" : node.state().name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns true if the node is down and no active crash fault stopped it. */

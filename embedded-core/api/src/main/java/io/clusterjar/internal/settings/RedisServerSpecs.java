@@ -1,30 +1,34 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
+import io.clusterjar.ExternalData;
+import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.EngineLimits;
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ExternalServers;
 import io.clusterjar.internal.process.ProcessServers;
-import io.clusterjar.internal.settings.EngineOptions;
-import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.runtime.DiskFactory;
 import java.io.File;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Adapts a launch specification to the engines PROCESS and EXTERNAL.
  */
-final class RedisServerSpecs {
+public final class RedisServerSpecs {
     private static final List<String> EXECUTABLES = List.of("redis-server", "valkey-server");
 
     private RedisServerSpecs() {}
@@ -40,7 +44,7 @@ final class RedisServerSpecs {
                                 .map(directory -> Path.of(directory, executable)))
                         .filter(Files::isExecutable)
                         .findFirst();
-        return found.orElseThrow(() -> new StartFailedException(
+        return found.orElseThrow(() -> InternalCalls.startFailure(
                 configured != null
                         ? NodeEngine.BINARY_PROPERTY + "=" + configured + " is not an executable file"
                         : "engine PROCESS: found none of " + EXECUTABLES + " on the PATH. Install one, or set "
@@ -49,7 +53,7 @@ final class RedisServerSpecs {
     }
 
     /** Returns a specification that runs each node as a child process. */
-    static LaunchSpec forProcesses(LaunchSpec planned) {
+    public static LaunchSpec forProcesses(LaunchSpec planned) {
         ProcessServers processes = new ProcessServers(findExecutable());
         return new LaunchSpec(
                 planned.name(),
@@ -62,13 +66,13 @@ final class RedisServerSpecs {
     }
 
     /** Returns a specification for the external servers, in the same order as embedded nodes. */
-    static LaunchSpec forExternal(LaunchSpec planned, ClusterLayout shape, EngineOptions options) {
+    public static LaunchSpec forExternal(LaunchSpec planned, ClusterLayout shape, EngineOptions options) {
         String configured = SystemSettings.find(NodeEngine.EXTERNAL_PROPERTY);
         List<String> seeds = !options.addresses().isEmpty() || configured == null
                 ? options.addresses()
                 : List.of(configured.strip().split("\\s*,\\s*"));
         if (seeds.isEmpty()) {
-            throw new StartFailedException(
+            throw InternalCalls.startFailure(
                     "engine EXTERNAL: " + NodeEngine.EXTERNAL_PROPERTY
                             + " is not set. Set it to host:port, or call external(..)",
                     null);
@@ -97,14 +101,14 @@ final class RedisServerSpecs {
                     planned.seed(),
                     1);
         } catch (ExternalServerException e) {
-            throw EngineLimitException.of(e);
+            throw EngineLimits.of(e);
         } catch (UncheckedIOException e) {
-            throw new StartFailedException("engine EXTERNAL: " + e.getMessage(), e);
+            throw InternalCalls.startFailure("engine EXTERNAL: " + e.getMessage(), e);
         }
     }
 
     /** Parses {@code host:port} addresses. */
-    static List<Address> parseAddresses(String parameter, List<String> texts) {
+    public static List<Address> parseAddresses(String parameter, List<String> texts) {
         List<Address> addresses = new ArrayList<>();
         for (String text : texts) {
             int colon = text.lastIndexOf(':');
@@ -121,5 +125,27 @@ final class RedisServerSpecs {
             }
         }
         return addresses;
+    }
+
+    /** Rejects options that real servers do not support. */
+    public static void requireSupported(
+            NodeEngine engine, LaunchSpec launch, ClusterLayout shape, boolean hasSentinels) {
+        ServerConfig config = launch.definitions().get(0).config();
+        Map<String, Boolean> features = new LinkedHashMap<>();
+        features.put("sentinels", hasSentinels);
+        features.put("tls()", config.number(ConfigKey.PORT) == 0);
+        features.put("journal(true)", launch.journal());
+        features.put("openBus()", launch.openBus());
+        features.put("storage(..)", !launch.disks().equals(DiskFactory.memory()));
+        features.put("rename-command", !config.commandRenames().isEmpty());
+        features.put("unformed(..)", engine == NodeEngine.EXTERNAL && !shape.joined());
+        features.forEach((feature, used) -> {
+            if (used) {
+                throw EngineLimits.embeddedOnly(feature, engine);
+            }
+        });
+        if (engine == NodeEngine.PROCESS) {
+            StartChecks.requireNoAddressParameters(config);
+        }
     }
 }

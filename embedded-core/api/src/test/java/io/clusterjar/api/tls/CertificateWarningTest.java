@@ -1,7 +1,12 @@
-package io.clusterjar;
+package io.clusterjar.api.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.DeploymentBuilder;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.internal.settings.StartChecks;
 import io.clusterjar.runtime.tls.KeyRing;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

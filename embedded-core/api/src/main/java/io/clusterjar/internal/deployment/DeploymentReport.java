@@ -1,24 +1,40 @@
-package io.clusterjar;
+package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.Journal;
+import io.clusterjar.JournalEntry;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.SentinelNode;
+import io.clusterjar.ServerNode;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.NodeFault;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Formats the state of a deployment for failure messages. */
-final class DeploymentReport {
+/** Formats the state of a deployment and its faults, for failure messages. */
+public final class DeploymentReport {
     private static final int MAX_REQUESTS = 20;
 
     private DeploymentReport() {}
 
-    static String of(RedisDeployment deployment) {
+    /** Returns the report, with the last requests if there is a journal. */
+    public static String of(RedisDeployment deployment, @Nullable Journal journal) {
         StringBuilder out = new StringBuilder(1024);
-        if (deployment.launcher().isClosed()) {
+        if (Internals.launcher(deployment).isClosed()) {
             out.append("closed; final state:\n");
         }
         out.append("nodes:\n");
-        deployment.queryEvenIfClosed(() -> {
+        Internals.launcher(deployment).query(() -> {
             for (ClusterNode node : deployment.nodes()) {
                 append(out, node);
             }
@@ -27,7 +43,7 @@ final class DeploymentReport {
                     out.append("proxy ")
                             .append(server)
                             .append(' ')
-                            .append(server.stateText())
+                            .append(Internals.stateText(server))
                             .append('\n');
                 }
             }
@@ -42,17 +58,35 @@ final class DeploymentReport {
         out.append("time: ").append(deployment.clock().now()).append('\n');
         appendSection(out, "active faults", deployment.faults());
         appendSection(out, "last events", deployment.recentEvents());
-        Journal journal = deployment.permanentJournal();
         if (journal != null) {
-            appendSection(out, "last requests", journal.lastLines(MAX_REQUESTS));
+            appendSection(out, "last requests", lastRequests(journal));
         }
         return out.toString();
     }
 
+    /** Describes the active faults, and the nodes that are not running for another reason. */
+    public static List<String> faults(RedisDeployment deployment) {
+        FaultRegistry registry = Internals.faults(deployment);
+        List<String> all = new ArrayList<>();
+        Internals.launcher(deployment).ifOpen(() -> {
+            all.addAll(deployment.network().faults());
+            registry.active(Category.NODE).forEach(fault -> all.add(fault.description()));
+            for (ServerNode node : deployment.servers()) {
+                if (!node.isRunning()
+                        && registry.find(NodeFault.Kind.PAUSE, node) == null
+                        && registry.find(NodeFault.Kind.CRASH, node) == null) {
+                    all.add(node.name() + " is " + Internals.stateText(node));
+                }
+            }
+            registry.active(Category.MIGRATION).forEach(fault -> all.add(fault.description()));
+        });
+        return all;
+    }
+
     private static void append(StringBuilder out, ClusterNode node) {
-        NodeStatus status = node.status();
+        NodeStatus status = Internals.managedNode(node).status();
         out.append("  ").append(node.name()).append(' ').append(node.address()).append(' ');
-        out.append(node.stateText()).append(' ');
+        out.append(Internals.stateText(node)).append(' ');
         out.append(
                 status.master()
                         ? "master"
@@ -82,7 +116,7 @@ final class DeploymentReport {
                 .append(' ')
                 .append(sentinel.address())
                 .append(' ');
-        out.append(sentinel.stateText()).append(sentinel.isTilted() ? " tilted" : "");
+        out.append(Internals.stateText(sentinel)).append(sentinel.isTilted() ? " tilted" : "");
         out.append(" epoch ").append(sentinel.currentEpoch());
         for (String master : masters) {
             out.append(' ').append(master).append('=');
@@ -97,8 +131,9 @@ final class DeploymentReport {
     /** Returns the names of the nodes at these addresses, or the address of a node outside the deployment. */
     private static String names(ClusterNode observer, Collection<Address> addresses) {
         return addresses.stream()
-                .map(address -> observer.deployment()
-                        .nodeAt(address)
+                .map(address -> observer.deployment().nodes().stream()
+                        .filter(node -> Internals.managedNode(node).isAt(address))
+                        .findFirst()
                         .map(ClusterNode::name)
                         .orElseGet(address::toString))
                 .collect(Collectors.joining(","));
@@ -109,5 +144,13 @@ final class DeploymentReport {
         for (String line : lines) {
             out.append("  ").append(line).append('\n');
         }
+    }
+
+    /** Returns the last completed requests, followed by those that are still blocked. */
+    private static List<String> lastRequests(Journal journal) {
+        List<JournalEntry> all = journal.entries();
+        return Stream.concat(all.stream().skip(Math.max(0, all.size() - MAX_REQUESTS)), journal.waiting().stream())
+                .map(JournalEntry::toString)
+                .toList();
     }
 }

@@ -1,8 +1,16 @@
-package io.clusterjar;
+package io.clusterjar.api.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.DeploymentSpec;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedRedisBuilder;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.NodeEngine;
+import io.clusterjar.ServerNode;
+import io.clusterjar.internal.settings.StartChecks;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;

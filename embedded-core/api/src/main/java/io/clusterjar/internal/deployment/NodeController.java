@@ -1,20 +1,31 @@
-package io.clusterjar;
+package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.CrashMode;
+import io.clusterjar.Fault;
+import io.clusterjar.NodeState;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerNode;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Starts, stops, pauses and crashes nodes, and registers the corresponding faults. */
-final class NodeController {
+public final class NodeController {
     private final RedisDeployment deployment;
     private final Launcher launcher;
     private final FaultRegistry faults;
 
-    NodeController(RedisDeployment deployment, Launcher launcher, FaultRegistry faults) {
+    public NodeController(RedisDeployment deployment, Launcher launcher, FaultRegistry faults) {
         this.deployment = deployment;
         this.launcher = launcher;
         this.faults = faults;
@@ -22,24 +33,24 @@ final class NodeController {
 
     /** Rejects Redis nodes that this deployment did not start. */
     private void requireManaged(ServerNode node, String operation) {
-        deployment.checkOpen();
+        Internals.checkOpen(deployment);
         if (node instanceof ClusterNode) {
-            deployment.requireManaged(operation);
+            EngineLimits.requireManaged(deployment, operation);
         }
     }
 
-    Fault pause(ServerNode node) {
+    public Fault pause(ServerNode node) {
         requireManaged(node, "pause()");
         return faults.inject(
                 NodeFault.Kind.PAUSE,
                 node,
                 "pause of " + node.name(),
-                () -> launcher.lifecycle().pause(node.managedNode()),
-                () -> launcher.lifecycle().resume(node.managedNode()));
+                () -> launcher.lifecycle().pause(Internals.managedNode(node)),
+                () -> launcher.lifecycle().resume(Internals.managedNode(node)));
     }
 
-    Fault pause(ServerNode node, Duration duration) {
-        deployment.checkOpen();
+    public Fault pause(ServerNode node, Duration duration) {
+        Internals.checkOpen(deployment);
         if (duration.isNegative() || duration.isZero()) {
             throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be positive");
         }
@@ -52,18 +63,18 @@ final class NodeController {
         return fault[0];
     }
 
-    void resume(ServerNode node) {
-        deployment.checkOpen();
+    public void resume(ServerNode node) {
+        Internals.checkOpen(deployment);
         InternalCalls.atSafepoint(launcher, () -> {
-            launcher.lifecycle().resume(node.managedNode());
+            launcher.lifecycle().resume(Internals.managedNode(node));
             faults.unregister(NodeFault.Kind.PAUSE, node);
         });
     }
 
-    Fault crash(ServerNode node, CrashMode mode) {
+    public Fault crash(ServerNode node, CrashMode mode) {
         requireManaged(node, "crash()");
         if (mode == CrashMode.POWER_LOSS && node instanceof ClusterNode) {
-            deployment.requireEmbedded("crash(POWER_LOSS)");
+            EngineLimits.requireEmbedded(deployment, "crash(POWER_LOSS)");
         }
         Fault[] fault = new Fault[1];
         InternalCalls.atSafepoint(launcher, () -> {
@@ -80,8 +91,8 @@ final class NodeController {
         }
         return fault.inject(() -> {
             switch (mode) {
-                case PROCESS -> launcher.lifecycle().crash(node.managedNode());
-                case POWER_LOSS -> launcher.lifecycle().losePower(node.managedNode());
+                case PROCESS -> launcher.lifecycle().crash(Internals.managedNode(node));
+                case POWER_LOSS -> launcher.lifecycle().losePower(Internals.managedNode(node));
             }
             faults.unregister(NodeFault.Kind.PAUSE, node);
         });
@@ -99,60 +110,60 @@ final class NodeController {
     }
 
     /** Registers a crash caused by a request fault. Called on the node's event loop. */
-    void onKilled(ServerNode node) {
+    public void onKilled(ServerNode node) {
         launcher.ifOpen(
                 () -> crashFault(node, "crash of ").inject(() -> faults.unregister(NodeFault.Kind.PAUSE, node)));
     }
 
-    void stop(ServerNode node) {
+    public void stop(ServerNode node) {
         requireManaged(node, "stop()");
         InternalCalls.atSafepoint(launcher, () -> {
-            launcher.lifecycle().stop(node.managedNode());
+            launcher.lifecycle().stop(Internals.managedNode(node));
             faults.unregister(NodeFault.Kind.PAUSE, node);
         });
     }
 
-    void restartManaged(ServerNode node, boolean withoutData) {
+    public void restartManaged(ServerNode node, boolean withoutData) {
         requireManaged(node, withoutData ? "restartWithoutData()" : "restart()");
         restart(node, withoutData);
     }
 
-    void restart(ServerNode node, boolean withoutData) {
-        deployment.checkOpen();
+    private void restart(ServerNode node, boolean withoutData) {
+        Internals.checkOpen(deployment);
         InternalCalls.atSafepoint(launcher, () -> start(node, withoutData));
         if (!awaitLoaded(node)) {
-            deployment.checkOpen();
+            Internals.checkOpen(deployment);
         }
     }
 
     /** Starts the node at a safepoint. The caller must then call {@link #awaitLoaded}. */
-    void start(ServerNode node, boolean withoutData) {
-        runStartStep(node, () -> launcher.restart(node.managedNode(), withoutData));
+    private void start(ServerNode node, boolean withoutData) {
+        runStartStep(node, () -> launcher.restart(Internals.managedNode(node), withoutData));
         clearProcessFaults(node);
     }
 
     /**
      * Waits until the node has loaded its data, while other nodes run. Returns false if the deployment closes first.
      */
-    boolean awaitLoaded(ServerNode node) {
+    private boolean awaitLoaded(ServerNode node) {
         boolean[] started = new boolean[1];
         boolean open = true;
         while (open && !started[0]) {
             open = launcher.ifOpen(
-                    () -> runStartStep(node, () -> started[0] = launcher.continueStart(node.managedNode())));
+                    () -> runStartStep(node, () -> started[0] = launcher.continueStart(Internals.managedNode(node))));
         }
-        if (open && launcher.query(node.managedNode()::isLoading)) {
-            InternalCalls.run(() -> launcher.delayedStarts().await(node.managedNode()));
+        if (open && launcher.query(Internals.managedNode(node)::isLoading)) {
+            InternalCalls.run(() -> launcher.delayedStarts().await(Internals.managedNode(node)));
         }
         return started[0];
     }
 
-    /** Removes a proxy permanently. */
-    void removeProxy(ProxyNode proxy) {
+    /** Removes a proxy permanently, and runs {@code refreshServers} at the same safepoint. */
+    public void removeProxy(ProxyNode proxy, Runnable refreshServers) {
         launcher.ifOpen(() -> {
-            launcher.proxies().remove(proxy.managedNode());
+            launcher.proxies().remove(Internals.managedNode(proxy));
             clearProcessFaults(proxy);
-            deployment.refreshServers();
+            refreshServers.run();
         });
     }
 
@@ -160,13 +171,47 @@ final class NodeController {
         try {
             step.run();
         } catch (RuntimeException e) {
-            throw new StartFailedException(node + " cannot start: " + e.getMessage(), e);
+            throw InternalCalls.startFailure(node + " cannot start: " + e.getMessage(), e);
         }
     }
 
     /** Unregisters the node's pause and crash faults. */
-    void clearProcessFaults(ServerNode node) {
+    public void clearProcessFaults(ServerNode node) {
         faults.unregister(NodeFault.Kind.PAUSE, node);
         faults.unregister(NodeFault.Kind.CRASH, node);
+    }
+
+    /** Heals all faults except paused migrations. If nodes cannot start, it starts the others and then throws. */
+    public void healAll() {
+        List<ServerNode> down = new ArrayList<>();
+        List<RuntimeException> failures = new ArrayList<>();
+        InternalCalls.atSafepoint(launcher, () -> {
+            healExceptCrashes();
+            deployment.servers().stream()
+                    .filter(node -> node.state() == NodeState.DOWN)
+                    .forEach(down::add);
+            down.forEach(node -> runCollectingFailure(() -> start(node, false), failures));
+        });
+        down.forEach(node -> runCollectingFailure(() -> awaitLoaded(node), failures));
+        if (!failures.isEmpty()) {
+            RuntimeException first = failures.remove(0);
+            failures.forEach(first::addSuppressed);
+            throw first;
+        }
+    }
+
+    private static void runCollectingFailure(Runnable step, List<RuntimeException> failures) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            failures.add(e);
+        }
+    }
+
+    /** Heals all faults except crashes. Called at a safepoint. */
+    public void healExceptCrashes() {
+        deployment.network().heal();
+        faults.healDisksAndClocks();
+        deployment.servers().forEach(this::resume);
     }
 }

@@ -1,8 +1,14 @@
-package io.clusterjar;
+package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ClusterClock;
+import io.clusterjar.Fault;
+import io.clusterjar.NodeEngine;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.runtime.ClusterTime;
@@ -12,7 +18,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /** The {@link ClusterClock} of a deployment, backed by the time of its runtime. */
-final class DefaultClusterClock implements ClusterClock {
+public final class DefaultClusterClock implements ClusterClock {
     private static final double MAX_SPEED = 10_000;
     /** The longest advance with real servers, where the call has to wait in real time. */
     private static final Duration MAX_REAL_WAIT = Duration.ofMinutes(5);
@@ -20,7 +26,7 @@ final class DefaultClusterClock implements ClusterClock {
     private final RedisDeployment deployment;
     private final ClusterTime time;
 
-    DefaultClusterClock(RedisDeployment deployment, ClusterTime time) {
+    public DefaultClusterClock(RedisDeployment deployment, ClusterTime time) {
         this.deployment = deployment;
         this.time = time;
     }
@@ -32,10 +38,10 @@ final class DefaultClusterClock implements ClusterClock {
 
     @Override
     public void advance(Duration duration) {
-        deployment.checkOpen();
+        Internals.checkOpen(deployment);
         TimeLimits.check("duration", Objects.requireNonNull(duration, "duration"));
-        deployment.launcher().recordAdvance(duration);
-        if (deployment.usesRedisServer()) {
+        Internals.launcher(deployment).recordAdvance(duration);
+        if (deployment.engine() != NodeEngine.EMBEDDED) {
             waitInRealTime(() -> false, duration);
         } else {
             InternalCalls.run(() -> time.advance(duration));
@@ -44,10 +50,10 @@ final class DefaultClusterClock implements ClusterClock {
 
     @Override
     public boolean advanceUntil(BooleanSupplier condition, Duration atMost) {
-        deployment.checkOpen();
+        Internals.checkOpen(deployment);
         Objects.requireNonNull(condition, "condition");
         TimeLimits.check("atMost", Objects.requireNonNull(atMost, "atMost"));
-        return deployment.usesRedisServer()
+        return deployment.engine() != NodeEngine.EMBEDDED
                 ? waitInRealTime(condition, atMost)
                 : InternalCalls.call(() -> time.advanceUntil(condition, atMost));
     }
@@ -55,23 +61,24 @@ final class DefaultClusterClock implements ClusterClock {
     /** Waits in real time, because the clocks of real servers cannot be advanced. */
     private boolean waitInRealTime(BooleanSupplier condition, Duration atMost) {
         if (atMost.compareTo(MAX_REAL_WAIT) > 0) {
-            throw EngineLimitException.embeddedOnly(
+            throw EngineLimits.embeddedOnly(
                     "Advancing the clock by " + Durations.format(atMost) + " (more than "
                             + Durations.format(MAX_REAL_WAIT) + ")",
                     deployment.engine());
         }
-        return InternalCalls.call(() -> deployment.launcher().runtime().await(condition, atMost, Duration.ZERO));
+        return InternalCalls.call(
+                () -> Internals.launcher(deployment).runtime().await(condition, atMost, Duration.ZERO));
     }
 
     @Override
     public Fault speed(double factor) {
-        deployment.checkOpen();
+        Internals.checkOpen(deployment);
         if (!(factor > 0 && factor <= MAX_SPEED)) {
             throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most " + MAX_SPEED);
         }
-        deployment.requireEmbedded("speed(..)");
+        EngineLimits.requireEmbedded(deployment, "speed(..)");
         String description = "cluster time at " + factor + " times real time";
-        FaultRegistry faults = deployment.faultRegistry();
+        FaultRegistry faults = Internals.faults(deployment);
         return factor == 1
                 ? faults.clear(NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(1))
                 : faults.inject(
@@ -85,21 +92,20 @@ final class DefaultClusterClock implements ClusterClock {
 
     @Override
     public Fault freeze() {
-        deployment.checkOpen();
-        deployment.requireEmbedded("freeze()");
-        return deployment
-                .faultRegistry()
+        Internals.checkOpen(deployment);
+        EngineLimits.requireEmbedded(deployment, "freeze()");
+        return Internals.faults(deployment)
                 .inject(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::freeze, time::unfreeze);
     }
 
     @Override
     public void unfreeze() {
-        deployment.checkOpen();
-        deployment.faultRegistry().clear(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::unfreeze);
+        Internals.checkOpen(deployment);
+        Internals.faults(deployment).clear(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::unfreeze);
     }
 
     @Override
     public boolean isFrozen() {
-        return deployment.faultRegistry().find(NodeFault.Kind.FREEZE, null) != null;
+        return Internals.faults(deployment).find(NodeFault.Kind.FREEZE, null) != null;
     }
 }

@@ -1,13 +1,14 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
+import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.launch.HostFiles;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
-import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.runtime.tls.PeerLink;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;
@@ -16,7 +17,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Checks that run before a deployment starts, so that no setting or file is ignored silently. */
-final class StartChecks {
+public final class StartChecks {
     /** Parameters that engine PROCESS sets itself to route all traffic through the deployment's network. */
     private static final List<ConfigKey> SET_FOR_PROCESSES = List.of(
             ConfigKey.BIND,
@@ -33,7 +34,7 @@ final class StartChecks {
     private StartChecks() {}
 
     /** Logs a warning for each missing or misplaced file, and rejects an ACL file that locks out the replicas. */
-    static void checkFiles(LaunchSpec launch, boolean hasReplicas) {
+    public static void checkFiles(LaunchSpec launch, boolean hasReplicas) {
         HostFiles files = new HostFiles(launch.disks());
         for (String warning : files.warnings(launch.definitions())) {
             LazyLogger.of(StartChecks.class).log(Level.WARNING, launch.name() + ": " + warning);
@@ -57,7 +58,7 @@ final class StartChecks {
     }
 
     /** Rejects certificate files that the generated certificates would replace. */
-    static void requireNoCertificateFiles(LaunchSpec launch) {
+    public static void requireNoCertificateFiles(LaunchSpec launch) {
         for (NodeDefinition definition : launch.definitions()) {
             for (ConfigKey key : SET_FOR_GENERATED_CERTIFICATES) {
                 String file = definition.config().text(key);
@@ -71,7 +72,7 @@ final class StartChecks {
     }
 
     /** Logs a warning for each certificate that real servers would reject on the links between them. */
-    static void checkCertificates(LaunchSpec launch, boolean isCluster, boolean hasReplicas) {
+    public static void checkCertificates(LaunchSpec launch, boolean isCluster, boolean hasReplicas) {
         if (launch.definitions().stream().noneMatch(definition -> hasCertificate(definition.config()))) {
             return; // no TLS class is loaded for a deployment without TLS
         }
@@ -112,28 +113,28 @@ final class StartChecks {
     }
 
     /** Rejects parameters that engine PROCESS would override. */
-    static void requireNoAddressParameters(ServerConfig config) {
+    public static void requireNoAddressParameters(ServerConfig config) {
         ServerConfig defaults = new ServerConfig();
         for (ConfigKey key : SET_FOR_PROCESSES) {
             String value = config.text(key);
             if (!value.equals(defaults.text(key)) && !value.equals("127.0.0.1")) {
-                throw EngineLimitException.embeddedOnly(key.configName() + "=" + value, NodeEngine.PROCESS);
+                throw EngineLimits.embeddedOnly(key.configName() + "=" + value, NodeEngine.PROCESS);
             }
         }
         String nodesFile = config.text(ConfigKey.CLUSTER_CONFIG_FILE);
         if (nodesFile.contains("/")) { // all processes would share a file outside their directories
-            throw EngineLimitException.embeddedOnly("cluster-config-file=" + nodesFile, NodeEngine.PROCESS);
+            throw EngineLimits.embeddedOnly("cluster-config-file=" + nodesFile, NodeEngine.PROCESS);
         }
     }
 
     /** Rejects fixed ports that none of the external servers listens on. */
-    static void requirePorts(LaunchSpec planned, LaunchSpec external) {
+    public static void requirePorts(LaunchSpec planned, LaunchSpec external) {
         for (NodeDefinition definition : planned.definitions()) {
             int port = definition.address().port();
             if (port != 0
                     && external.definitions().stream()
                             .noneMatch(server -> server.address().port() == port)) {
-                throw EngineLimitException.managedOnly("port=" + port);
+                throw EngineLimits.managedOnly("port=" + port);
             }
         }
     }

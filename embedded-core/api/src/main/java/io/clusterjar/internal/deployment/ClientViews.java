@@ -1,23 +1,28 @@
-package io.clusterjar;
+package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ClientView;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.NodeState;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerNode;
 import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.deployment.RedirectTarget;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.ViewPorts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The client views of a deployment. Accessed only at safepoints. */
-final class ClientViews {
+public final class ClientViews {
     private final RedisDeployment deployment;
     private final Map<String, ClientView> views = new LinkedHashMap<>();
 
-    ClientViews(RedisDeployment deployment) {
+    public ClientViews(RedisDeployment deployment) {
         this.deployment = deployment;
     }
 
     /** Returns the view with this name, creating it if necessary. */
-    ClientView getOrCreate(String name) {
+    public ClientView getOrCreate(String name) {
         if (!name.matches("[A-Za-z0-9_-]+")) {
             throw new IllegalArgumentException("name=" + name + " must consist of letters, digits, - and _");
         }
@@ -29,24 +34,25 @@ final class ClientViews {
             throw new IllegalArgumentException("name=" + name + " is reserved for clients without a view");
         }
         ClientView[] found = new ClientView[1];
-        InternalCalls.atSafepoint(deployment.launcher(), () -> found[0] = views.computeIfAbsent(name, this::create));
+        InternalCalls.atSafepoint(
+                Internals.launcher(deployment), () -> found[0] = views.computeIfAbsent(name, this::create));
         return found[0];
     }
 
     private ClientView create(String name) {
-        ViewPorts ports = deployment.launcher().runtime().view(name);
+        ViewPorts ports = Internals.launcher(deployment).runtime().view(name);
         for (ServerNode server : deployment.servers()) {
             if (server.state() == NodeState.DOWN) {
-                ports.reservePortFor(server.managedNode().address());
+                ports.reservePortFor(Internals.managedNode(server).address());
             }
         }
-        return new ClientView(deployment, name, ports);
+        return Internals.newView(deployment, name, ports);
     }
 
     /** Closes the ports of a view and removes it, unless it was already removed. */
-    void remove(ClientView view, ViewPorts ports) {
-        if (!deployment.launcher().isClosed()) {
-            InternalCalls.atSafepoint(deployment.launcher(), () -> {
+    public void remove(ClientView view, ViewPorts ports) {
+        if (!Internals.launcher(deployment).isClosed()) {
+            InternalCalls.atSafepoint(Internals.launcher(deployment), () -> {
                 if (views.remove(view.name(), view)) {
                     ports.close();
                 }
@@ -54,13 +60,13 @@ final class ClientViews {
         }
     }
 
-    void resetPlacements() {
+    public void resetPlacements() {
         views.values().forEach(ClientView::placeAlone);
     }
 
     /** Returns whether the redirect points to the address of {@code node} in any view. */
-    boolean isViewAddress(ClusterNode node, RedirectTarget redirect) {
-        return deployment.queryEvenIfClosed(
-                () -> views.values().stream().anyMatch(view -> redirect.pointsTo(view.addressOf(node))));
+    public boolean isViewAddress(ClusterNode node, RedirectTarget redirect) {
+        return Internals.launcher(deployment)
+                .query(() -> views.values().stream().anyMatch(view -> redirect.pointsTo(view.addressOf(node))));
     }
 }
