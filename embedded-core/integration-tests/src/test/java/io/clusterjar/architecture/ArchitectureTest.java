@@ -10,12 +10,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.clusterjar.check.ClusterListener;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.util.LazyLogger;
@@ -24,6 +26,7 @@ import io.clusterjar.testing.PublicTypes;
 import io.clusterjar.testing.Repository;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,9 +46,17 @@ class ArchitectureTest {
     private static final String ENGINE = ROOT + ".engine";
     private static final String INTERNAL = ROOT + ".internal";
 
+    private static final DescribedPredicate<JavaClass> EXPORTED =
+            resideInAnyPackage(PublicTypes.PACKAGES.toArray(String[]::new));
+
     /** The code that test threads call to start and control deployments. */
-    private static final DescribedPredicate<JavaClass> API_LAYER =
-            resideInAnyPackage(ROOT, INTERNAL + ".launch..", INTERNAL + ".process..");
+    private static final DescribedPredicate<JavaClass> API_LAYER = resideInAnyPackage(
+            ROOT,
+            INTERNAL,
+            INTERNAL + ".deployment..",
+            INTERNAL + ".launch..",
+            INTERNAL + ".process..",
+            INTERNAL + ".settings..");
 
     /** The code that uses the operating system. The virtual network is deterministic, and TCP needs only sockets. */
     private static final DescribedPredicate<JavaClass> PLATFORM = resideInAPackage(ROOT + ".runtime..")
@@ -54,6 +65,11 @@ class ArchitectureTest {
     /** The deterministic code, which includes all of the lua and engine modules. */
     private static final DescribedPredicate<JavaClass> PURE =
             not(API_LAYER.or(PLATFORM).or(resideInAPackage(INTERNAL + ".integration..")));
+
+    /** The types in exported packages that are not public, each with the reason why it cannot move. */
+    private static final Map<String, String> HIDDEN_TYPES = Map.of(
+            "DefaultMessageFault", "Implements a sealed interface",
+            "InternalAccess", "Gives Internals access to package-private members");
 
     /** For the lua module, this means that it knows nothing of Redis. */
     @Test
@@ -76,10 +92,21 @@ class ArchitectureTest {
         slices().matching("io.(**)").should().beFreeOfCycles().check(CLASSES.that(CoreClasses.inModule(module)));
     }
 
-    /** The API types and their implementation in the root package refer to each other, so the root is left out. */
+    /** API types and their implementations refer to each other, so the exported packages are checked on their own. */
     @Test
-    void shouldHaveNoCyclesBetweenSubpackagesOfTheApi() {
-        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(CLASSES.that(CoreClasses.inModule("api")));
+    void shouldHaveNoCyclesBetweenExportedSubpackages() {
+        slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(CLASSES.that(EXPORTED));
+    }
+
+    @Test
+    void shouldHaveOnlyPublicTypesInExportedPackages() {
+        assertThat(CLASSES.that(EXPORTED).stream()
+                        .filter(type ->
+                                type.isTopLevelClass() && !type.getModifiers().contains(JavaModifier.PUBLIC))
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> !name.equals("package-info")))
+                .as("package-private types; move them below %s", INTERNAL)
+                .containsExactlyInAnyOrderElementsOf(HIDDEN_TYPES.keySet());
     }
 
     @Test
@@ -107,6 +134,7 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** The exception is {@link ClusterListener}, so that deployment events are declared only once. */
     @ParameterizedTest
     @ValueSource(strings = {"launch", "process", "timeline"})
     void shouldNotUseTheApiInLowerInternalPackages(String name) {
@@ -114,8 +142,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage(INTERNAL + "." + name + "..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(PublicTypes.PACKAGES.toArray(String[]::new))
+                .dependOnClassesThat(EXPORTED.and(not(belongToAnyOf(ClusterListener.class))))
                 .check(CLASSES);
     }
 
@@ -143,8 +170,10 @@ class ArchitectureTest {
      */
     @Test
     void shouldUseNoLocksInTheApiLayer() {
+        DescribedPredicate<JavaClass> lockFree =
+                API_LAYER.or(resideInAnyPackage(INTERNAL + ".fault..", INTERNAL + ".reshard.."));
         noClasses()
-                .that(API_LAYER)
+                .that(lockFree)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("java.util.concurrent.locks..")
@@ -154,7 +183,7 @@ class ArchitectureTest {
                 .check(CLASSES);
         noCodeUnits()
                 .that()
-                .areDeclaredInClassesThat(API_LAYER)
+                .areDeclaredInClassesThat(lockFree)
                 .should()
                 .haveModifier(JavaModifier.SYNCHRONIZED)
                 .check(CLASSES);

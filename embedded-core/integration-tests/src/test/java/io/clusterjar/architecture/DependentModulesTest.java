@@ -13,22 +13,23 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that dependent modules use only the public API and have no mutable static state. It reads their sources,
- * because their classes are built later.
+ * Checks that dependent modules use only the packages exported to them and have no mutable static state. It reads
+ * their sources, because their classes are built later.
  */
 class DependentModulesTest {
     private static final String ROOT = "io.clusterjar";
 
-    /** The packages that users and extensions may use. */
-    private static final Set<String> API_PACKAGES = Stream.concat(
-                    PublicTypes.PACKAGES.stream(), Stream.of(ROOT + ".internal.integration"))
+    /** The exported packages, relative to {@link #ROOT}. */
+    private static final Set<String> API_PACKAGES = PublicTypes.PACKAGES.stream()
             .map(name -> name.substring(ROOT.length()))
             .collect(Collectors.toSet());
+
+    /** The packages that are exported only to the JUnit and Spring modules. */
+    private static final Set<String> EXTENSION_PACKAGES = Set.of(".internal", ".internal.integration");
 
     private static final Pattern PACKAGE = Pattern.compile("io\\.clusterjar((?:\\.[a-z][a-z0-9]*)*)");
     private static final Pattern VARIABLE =
@@ -66,20 +67,25 @@ class DependentModulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"embedded-junit5", "embedded-spring", "samples"})
-    void shouldUseOnlyThePublicApi(String module) throws IOException {
+    void shouldUseOnlyPackagesExportedToThem(String module) throws IOException {
         List<Line> lines = lines(module);
         Set<String> own = declaredPackages(lines);
         assertThat(own).isNotEmpty().doesNotContainAnyElementsOf(API_PACKAGES);
+        Set<String> allowed = new TreeSet<>(own);
+        allowed.addAll(API_PACKAGES);
+        if (!module.equals("samples")) {
+            allowed.addAll(EXTENSION_PACKAGES);
+        }
 
-        assertThat(lines.stream().filter(line -> usesInternalPackage(line, own)))
+        assertThat(lines.stream().filter(line -> usesOtherPackage(line, allowed)))
                 .isEmpty();
     }
 
-    private static boolean usesInternalPackage(Line line, Set<String> own) {
+    private static boolean usesOtherPackage(Line line, Set<String> allowed) {
         return PACKAGE.matcher(line.text())
                 .results()
                 .map(name -> name.group(1))
-                .anyMatch(name -> !API_PACKAGES.contains(name) && !own.contains(name));
+                .anyMatch(name -> !allowed.contains(name));
     }
 
     @ParameterizedTest
