@@ -15,7 +15,9 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.Command;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.protocol.Args;
@@ -30,10 +32,14 @@ final class AclCommands implements CommandGroup {
     private static final int BITS_LIMIT = 4096;
     private static final int SHOWN_NAME_LIMIT = 128;
 
+    private final AccessControl access;
+    private final CommandTable commands;
     private final ConfiguredUsers configured;
     private final AclLog log;
 
-    AclCommands(ConfiguredUsers configured, AclLog log) {
+    AclCommands(AccessControl access, CommandTable commands, ConfiguredUsers configured, AclLog log) {
+        this.access = access;
+        this.commands = commands;
         this.configured = configured;
         this.log = log;
     }
@@ -48,14 +54,14 @@ final class AclCommands implements CommandGroup {
         EngineCall call = EngineCall.of(baseCall);
         checkArgCount((AclCommand) definition, call.args());
         Reply reply = call.reply();
-        Collection<User> users = users(call).all();
+        Collection<User> users = users().all();
         return switch ((AclCommand) definition) {
             case ACL_WHOAMI -> reply.bulk(call.session().user().name());
             case ACL_USERS -> replyArray(reply, users.stream().map(User::name).toList());
             case ACL_LIST ->
                 replyArray(reply, users.stream().map(User::toString).toList());
             case ACL_CAT -> categories(call);
-            case ACL_GETUSER -> write(reply, users(call).find(call.args().text(2)));
+            case ACL_GETUSER -> write(reply, users().find(call.args().text(2)));
             case ACL_SETUSER -> setUser(call);
             case ACL_DELUSER -> deleteUsers(call);
             case ACL_DRYRUN -> dryRun(call);
@@ -83,8 +89,8 @@ final class AclCommands implements CommandGroup {
         }
     }
 
-    private static Users users(EngineCall call) {
-        return call.engine().access().users();
+    private Users users() {
+        return access.users();
     }
 
     private static CallOutcome replyArray(Reply reply, List<String> texts) {
@@ -124,7 +130,7 @@ final class AclCommands implements CommandGroup {
         reply.bulk(selector.channelRules());
     }
 
-    private static CallOutcome setUser(EngineCall call) {
+    private CallOutcome setUser(EngineCall call) {
         String name = call.args().text(2);
         if (AclSyntax.hasWhitespace(name)) {
             throw new CommandError("ERR Usernames can't contain spaces or null characters");
@@ -135,18 +141,18 @@ final class AclCommands implements CommandGroup {
         }
         boolean keepsChannels;
         try {
-            keepsChannels = users(call).setUser(name, rules);
+            keepsChannels = users().setUser(name, rules);
         } catch (AclRuleException e) {
             throw new CommandError("ERR " + e.text());
         }
-        User user = users(call).find(name);
+        User user = users().find(name);
         if (!keepsChannels && user != null) {
-            ConfiguredUsers.disconnectSubscribers(call.engine(), user);
+            configured.disconnectSubscribers(user);
         }
         return call.reply().ok();
     }
 
-    private static CallOutcome deleteUsers(EngineCall call) {
+    private CallOutcome deleteUsers(EngineCall call) {
         Args args = call.args();
         for (int index = 2; index < args.count(); index++) {
             if (args.text(index).equals(Users.DEFAULT)) {
@@ -155,18 +161,18 @@ final class AclCommands implements CommandGroup {
         }
         int removed = 0;
         for (int index = 2; index < args.count(); index++) {
-            User user = users(call).remove(args.text(index));
+            User user = users().remove(args.text(index));
             if (user != null) {
-                ConfiguredUsers.disconnect(call.engine(), user);
+                configured.disconnect(user);
                 removed++;
             }
         }
         return call.reply().integer(removed);
     }
 
-    private static CallOutcome dryRun(EngineCall call) {
+    private CallOutcome dryRun(EngineCall call) {
         Args args = call.args();
-        User user = users(call).find(args.text(2));
+        User user = users().find(args.text(2));
         if (user == null) {
             throw new CommandError("ERR User '" + args.text(2) + "' not found");
         }
@@ -175,7 +181,7 @@ final class AclCommands implements CommandGroup {
         for (int index = 3; index < args.count(); index++) {
             request.add(args.offset(index), args.length(index));
         }
-        Command command = call.engine().commands().find(request);
+        Command command = commands.find(request);
         if (command == null) {
             throw new CommandError("ERR Command '" + request.text(0) + "' not found");
         } else if (!command.spec().acceptsArgCount(request.count())) {
@@ -187,7 +193,7 @@ final class AclCommands implements CommandGroup {
 
     // ---- other subcommands
 
-    private static CallOutcome categories(EngineCall call) {
+    private CallOutcome categories(EngineCall call) {
         if (call.args().count() == 2) {
             return replyArray(call.reply(), AclCategory.NAMES);
         }
@@ -198,7 +204,7 @@ final class AclCommands implements CommandGroup {
                     + requested.substring(0, Math.min(SHOWN_NAME_LIMIT, requested.length())) + "'");
         }
         List<String> names = new ArrayList<>();
-        call.engine().commands().all().forEach(command -> collect(names, command, category));
+        commands.all().forEach(command -> collect(names, command, category));
         return replyArray(call.reply(), names);
     }
 

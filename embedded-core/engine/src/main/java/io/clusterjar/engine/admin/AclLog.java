@@ -7,8 +7,8 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.connection.ClientInfoFormatter;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Stats;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,19 +41,19 @@ final class AclLog {
         }
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
     /** Oldest first. */
     private final List<Entry> entries = new ArrayList<>();
 
     private long nextId;
 
-    AclLog(Engine engine) {
-        this.engine = engine;
+    AclLog(NodeEnvironment env) {
+        this.env = env;
     }
 
     void add(Connection client, Denial.Context context, Denial denial) {
         count(denial.reason());
-        long nowMs = engine.nowMs();
+        long nowMs = env.nowMs();
         String line = ClientInfoFormatter.format(client, nowMs);
         for (int i = entries.size() - 1; i >= Math.max(0, entries.size() - SEARCH_DEPTH); i--) {
             Entry entry = entries.get(i);
@@ -69,7 +69,7 @@ final class AclLog {
             }
         }
         entries.add(new Entry(nextId++, context, denial, nowMs, line));
-        long limit = engine.config().number(ConfigKey.ACLLOG_MAX_LEN);
+        long limit = env.config().number(ConfigKey.ACLLOG_MAX_LEN);
         if (entries.size() > limit) {
             entries.subList(0, (int) (entries.size() - limit)).clear();
         }
@@ -80,7 +80,7 @@ final class AclLog {
     }
 
     private void count(Denial.Reason reason) {
-        Stats stats = engine.stats();
+        Stats stats = env.stats();
         switch (reason) {
             case AUTH -> stats.deniedAuth++;
             case COMMAND -> stats.deniedCommands++;

@@ -1,7 +1,8 @@
 package io.clusterjar.engine.admin;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.PropagationSink;
 import io.clusterjar.engine.protocol.Args;
 import java.util.function.LongConsumer;
@@ -10,14 +11,16 @@ import java.util.function.LongConsumer;
 final class AofFlushSleep implements PropagationSink {
     private static final long MICROS_PER_MILLI = 1000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
     private final LongConsumer sleepMs;
     private long durationUs;
     private boolean registered;
     private boolean written;
 
-    AofFlushSleep(Engine engine, LongConsumer sleepMs) {
-        this.engine = engine;
+    AofFlushSleep(NodeEnvironment env, Dataset dataset, LongConsumer sleepMs) {
+        this.env = env;
+        this.dataset = dataset;
         this.sleepMs = sleepMs;
     }
 
@@ -26,7 +29,7 @@ final class AofFlushSleep implements PropagationSink {
         durationUs = micros;
         if (micros > 0 && !registered) {
             registered = true;
-            engine.addSink(this);
+            dataset.propagation().add(this);
         }
     }
 
@@ -37,7 +40,7 @@ final class AofFlushSleep implements PropagationSink {
 
     @Override
     public boolean isIdle() {
-        return durationUs <= 0 || !engine.config().flag(ConfigKey.APPENDONLY);
+        return durationUs <= 0 || !env.config().flag(ConfigKey.APPENDONLY);
     }
 
     @Override

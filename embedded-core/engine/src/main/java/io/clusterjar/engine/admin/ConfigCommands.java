@@ -8,8 +8,12 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigRewriter;
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.core.AccessControl;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.DatasetLoader;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
@@ -33,12 +37,12 @@ final class ConfigCommands {
         return reply.done();
     }
 
-    static CallOutcome set(Call call) {
+    static CallOutcome set(NodeRole role, Call call) {
         if (call.args().count() % 2 != 0) {
             throw CommandError.syntax();
         }
         List<String> namesAndValues = textArgs(call, 2);
-        if (EngineCall.of(call).engine().isLoading() && call.config().isDeniedWhileLoading(namesAndValues)) {
+        if (role.isLoading() && call.config().isDeniedWhileLoading(namesAndValues)) {
             throw new CommandError(DatasetLoader.LOADING_ERROR);
         }
         boolean allowProtected = EngineCall.of(call).isAllowedBy(ConfigKey.ENABLE_PROTECTED_CONFIGS);
@@ -49,34 +53,35 @@ final class ConfigCommands {
         return call.reply().ok();
     }
 
-    static CallOutcome resetStats(EngineCall call) {
-        call.engine().stats().reset();
-        call.engine().commands().resetStats();
+    static CallOutcome resetStats(NodeEnvironment env, CommandTable commands, EngineCall call) {
+        env.stats().reset();
+        commands.resetStats();
         return call.reply().ok();
     }
 
-    static CallOutcome rewrite(EngineCall call, ServerHost host) {
+    static CallOutcome rewrite(AccessControl access, EngineCall call, ServerHost host) {
         String path = call.config().filePath();
         if (path == null) {
             throw new CommandError("ERR The server is running without a config file");
         }
-        return rewrite(call, host, path, false);
+        return rewrite(access, call, host, path, false);
     }
 
     /** Rewrites the file like {@link #rewrite}, including parameters that have their default value. */
-    static CallOutcome rewriteAll(EngineCall call, ServerHost host) {
+    static CallOutcome rewriteAll(AccessControl access, EngineCall call, ServerHost host) {
         String path = call.config().filePath();
         if (path == null) {
             throw new CommandError("ERR CONFIG-REWRITE-FORCE-ALL failed: Bad address");
         }
-        return rewrite(call, host, path, true);
+        return rewrite(access, call, host, path, true);
     }
 
-    private static CallOutcome rewrite(EngineCall call, ServerHost host, String path, boolean all) {
+    private static CallOutcome rewrite(
+            AccessControl access, EngineCall call, ServerHost host, String path, boolean all) {
         String failure = all ? "ERR CONFIG-REWRITE-FORCE-ALL failed: " : "ERR Rewriting config file: ";
         try {
             ConfigSource file = ConfigSource.decode(path, Objects.requireNonNullElse(host.readFile(path), Bytes.EMPTY));
-            List<String> users = users(call);
+            List<String> users = users(access, call);
             String rewritten = all
                     ? ConfigRewriter.rewriteAll(call.config(), file.text(), users)
                     : ConfigRewriter.rewrite(call.config(), file.text(), users);
@@ -90,11 +95,9 @@ final class ConfigCommands {
     }
 
     /** Returns the {@code user} directives, or none if an ACL file is configured. */
-    private static List<String> users(EngineCall call) {
+    private static List<String> users(AccessControl access, EngineCall call) {
         return call.config().text(ConfigKey.ACLFILE).isEmpty()
-                ? call.engine().access().users().all().stream()
-                        .map(User::toString)
-                        .toList()
+                ? access.users().all().stream().map(User::toString).toList()
                 : List.of();
     }
 

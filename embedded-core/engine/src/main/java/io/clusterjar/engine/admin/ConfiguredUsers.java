@@ -7,8 +7,11 @@ import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Connections;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.pubsub.Subscriptions;
 import io.clusterjar.engine.util.Bytes;
@@ -33,11 +36,22 @@ public final class ConfiguredUsers {
     private static final String NOT_SAVED =
             "ERR There was an error trying to save the ACLs. Please check the server logs for more information";
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
+    private final AccessControl access;
+    private final Connections connections;
     private final Supplier<ServerHost> host;
 
-    ConfiguredUsers(Engine engine, Supplier<ServerHost> host) {
-        this.engine = engine;
+    ConfiguredUsers(
+            NodeEnvironment env,
+            ExecutionState execution,
+            AccessControl access,
+            Connections connections,
+            Supplier<ServerHost> host) {
+        this.env = env;
+        this.execution = execution;
+        this.access = access;
+        this.connections = connections;
         this.host = host;
     }
 
@@ -48,13 +62,13 @@ public final class ConfiguredUsers {
      * @throws IllegalArgumentException if a rule is invalid, a required file is missing, or both sources are configured
      */
     public void load() {
-        engine.access().users().replaceWith(configured());
+        access.users().replaceWith(configured());
     }
 
     private Users configured() {
-        Users users = engine.access().users().empty();
-        users.requirePassword(engine.config().text(ConfigKey.REQUIREPASS));
-        List<String> lines = engine.config().users();
+        Users users = access.users().empty();
+        users.requirePassword(env.config().text(ConfigKey.REQUIREPASS));
+        List<String> lines = env.config().users();
         String file = file();
         if (!file.isEmpty() && !lines.isEmpty()) {
             throw new IllegalArgumentException("aclfile=" + file + " cannot be combined with user directives; "
@@ -91,7 +105,7 @@ public final class ConfiguredUsers {
         return "Error loading ACLs, opening file '" + file + "': " + reason;
     }
 
-    /** Applies one {@code user} directive, which replaces all earlier rules of that user. */
+    /** Applies one user directive, which replaces all earlier rules of that user. */
     private static void define(Users users, String line) {
         List<String> tokens = AclSyntax.split(line);
         if (tokens == null || tokens.isEmpty() || AclSyntax.hasWhitespace(tokens.get(0))) {
@@ -108,7 +122,7 @@ public final class ConfiguredUsers {
     }
 
     private String file() {
-        return engine.config().text(ConfigKey.ACLFILE);
+        return env.config().text(ConfigKey.ACLFILE);
     }
 
     /** Implements {@code ACL LOAD}. Any error leaves the current users unchanged. */
@@ -139,11 +153,11 @@ public final class ConfiguredUsers {
      * them.
      */
     private void replaceWith(Users loaded) {
-        List<User> removed = new ArrayList<>(engine.access().users().all());
-        removed.remove(engine.access().users().defaultUser());
-        engine.access().users().replaceWith(loaded);
-        removed.forEach(user -> disconnect(engine, user));
-        disconnectSubscribers(engine, engine.access().users().defaultUser());
+        List<User> removed = new ArrayList<>(access.users().all());
+        removed.remove(access.users().defaultUser());
+        access.users().replaceWith(loaded);
+        removed.forEach(user -> disconnect(user));
+        disconnectSubscribers(access.users().defaultUser());
     }
 
     /**
@@ -154,43 +168,43 @@ public final class ConfiguredUsers {
         if (!file().isEmpty()) {
             host.get().deletePrivateFile(file());
         }
-        Users users = engine.access().users();
+        Users users = access.users();
         List<User> before = List.copyOf(users.all());
         users.updateFrom(configured());
         for (User user : before) {
             if (users.find(user.name()) == user) {
-                disconnectSubscribers(engine, user);
+                disconnectSubscribers(user);
             } else {
-                disconnect(engine, user);
+                disconnect(user);
             }
         }
     }
 
     /** Closes the connections of a deleted user. */
-    static void disconnect(Engine engine, User user) {
-        for (Connection client : List.copyOf(engine.connections())) {
+    void disconnect(User user) {
+        for (Connection client : List.copyOf(connections.all())) {
             if (client.session().user() == user) {
-                disconnect(engine, client);
+                disconnect(client);
             }
         }
     }
 
     /** Closes the user's connections that have a subscription which is no longer allowed. */
-    static void disconnectSubscribers(Engine engine, User user) {
-        for (Connection client : List.copyOf(engine.connections())) {
+    void disconnectSubscribers(User user) {
+        for (Connection client : List.copyOf(connections.all())) {
             Subscriptions subscriptions = Subscriptions.of(client);
             if (client.session().user() == user
                     && subscriptions != null
                     && !subscriptions.allMatch(user::allowsChannel)) {
-                disconnect(engine, client);
+                disconnect(client);
             }
         }
     }
 
     /** Deauthenticates and closes a client. The client whose command is running still gets its reply. */
-    static void disconnect(Engine engine, Connection client) {
+    void disconnect(Connection client) {
         client.deauthenticate();
-        if (client == engine.running()) {
+        if (client == execution.running()) {
             client.closeAfterReply();
         } else {
             client.kill();
@@ -203,11 +217,11 @@ public final class ConfiguredUsers {
             throw new CommandError(NO_FILE);
         }
         StringBuilder text = new StringBuilder();
-        engine.access().users().all().forEach(user -> text.append(user).append('\n'));
+        access.users().all().forEach(user -> text.append(user).append('\n'));
         try {
             host.get().writeFile(file(), Bytes.latin1(text.toString()));
         } catch (UncheckedIOException e) {
-            engine.log().warning("Cannot save the ACL file: " + e.getMessage());
+            env.log().warning("Cannot save the ACL file: " + e.getMessage());
             throw new CommandError(NOT_SAVED);
         }
     }
@@ -216,7 +230,7 @@ public final class ConfiguredUsers {
 
     /** Parses an ACL file with one user per line, and appends Redis' error texts to {@code errors}. */
     private Users read(String file, byte[] content, StringBuilder errors) {
-        Users users = engine.access().users().empty();
+        Users users = access.users().empty();
         List<String> lines;
         try {
             lines = ConfigSource.decode(file, content).lines();

@@ -7,9 +7,15 @@ import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.ClientEviction;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.Expiry;
 import io.clusterjar.engine.core.LoadDelay;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.store.DatasetDigest;
@@ -28,9 +34,32 @@ final class DebugCommands {
 
     private static final Pattern LEADING_INTEGER = Pattern.compile("\\s*([+-]?[0-9]{1,18})");
 
-    private DebugCommands() {}
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final AccessControl access;
+    private final Expiry expiry;
+    private final ClientEviction clientEviction;
+    private final NestedCalls nestedCalls;
 
-    static CallOutcome run(EngineCall call, EngineCommands server) {
+    DebugCommands(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            AccessControl access,
+            Expiry expiry,
+            ClientEviction clientEviction,
+            NestedCalls nestedCalls) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.access = access;
+        this.expiry = expiry;
+        this.clientEviction = clientEviction;
+        this.nestedCalls = nestedCalls;
+    }
+
+    CallOutcome run(EngineCall call, EngineCommands server) {
         ServerHost host = server.host();
         Args args = call.args();
         Reply reply = call.reply();
@@ -51,13 +80,13 @@ final class DebugCommands {
             }
             case "set-active-expire" -> {
                 if (count == 3) {
-                    call.engine().expiry().setActive(leadingInteger(args.text(2)) != 0);
+                    expiry.setActive(leadingInteger(args.text(2)) != 0);
                     return reply.ok();
                 }
             }
             case "set-disable-deny-scripts" -> {
                 if (count == 3) {
-                    call.engine().nestedCalls().allowNoScriptCommands(leadingInteger(args.text(2)) != 0);
+                    nestedCalls.allowNoScriptCommands(leadingInteger(args.text(2)) != 0);
                     return reply.ok();
                 }
             }
@@ -83,7 +112,7 @@ final class DebugCommands {
             }
             case "log" -> {
                 if (count == 3) {
-                    call.engine().log().fault("DEBUG LOG: " + args.text(2));
+                    env.log().fault("DEBUG LOG: " + args.text(2));
                     return reply.ok();
                 }
             }
@@ -99,7 +128,7 @@ final class DebugCommands {
             }
             case "digest" -> {
                 if (count == 2) {
-                    return reply.status(new DatasetDigest().of(call.engine().databases()));
+                    return reply.status(new DatasetDigest().of(dataset.databases()));
                 }
             }
             case "digest-value" -> {
@@ -114,7 +143,7 @@ final class DebugCommands {
             }
             case "pause-cron" -> {
                 if (count == 3) {
-                    call.engine().pauseCron(leadingInteger(args.text(2)) != 0);
+                    execution.pauseCron(leadingInteger(args.text(2)) != 0);
                     return reply.ok();
                 }
             }
@@ -126,12 +155,12 @@ final class DebugCommands {
             }
             case "config-rewrite-force-all" -> {
                 if (count == 2) {
-                    return ConfigCommands.rewriteAll(call, host);
+                    return ConfigCommands.rewriteAll(access, call, host);
                 }
             }
             case "client-eviction" -> {
                 if (count == 2) {
-                    ClientEviction clients = call.engine().clientEviction();
+                    ClientEviction clients = clientEviction;
                     if (clients.limitBytes() == 0) {
                         throw new CommandError("ERR maxmemory-clients is disabled.");
                     }
@@ -156,7 +185,7 @@ final class DebugCommands {
                 }
             }
             default -> {
-                CallOutcome outcome = count >= 3 ? DebugValues.inspect(call) : null;
+                CallOutcome outcome = count >= 3 ? DebugValues.inspect(dataset, call) : null;
                 return outcome != null ? outcome : withoutEffect(call);
             }
         }
@@ -211,9 +240,9 @@ final class DebugCommands {
         return digits.lookingAt() ? Long.parseLong(digits.group(1)) : 0;
     }
 
-    private static void sleepForLoadDelay(EngineCall call, ServerHost host) {
-        long delayMs = LoadDelay.totalMs(
-                call.config(), (double) call.engine().databases().size());
+    private void sleepForLoadDelay(EngineCall call, ServerHost host) {
+        long delayMs =
+                LoadDelay.totalMs(call.config(), (double) dataset.databases().size());
         if (delayMs > 0) {
             host.sleep(delayMs);
         }

@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.persistence.rdb.DumpPayload;
 import io.clusterjar.engine.protocol.Args;
@@ -34,7 +35,7 @@ final class DebugValues {
     private DebugValues() {}
 
     /** Runs a subcommand that shows the structure of a value or database. Returns null for any other subcommand. */
-    static @Nullable CallOutcome inspect(EngineCall call) {
+    static @Nullable CallOutcome inspect(Dataset dataset, EngineCall call) {
         Args args = call.args();
         boolean full = args.count() == 4 && args.is(3, "full");
         boolean plain = args.count() == 3;
@@ -42,7 +43,7 @@ final class DebugValues {
             case "sdslen" -> plain ? sdsLen(call) : null;
             case "listpack" -> plain ? structureReply(call, "listpack", "Listpack") : null;
             case "quicklist" -> plain || args.count() == 4 ? structureReply(call, "quicklist", "Quicklist") : null;
-            case "htstats" -> plain || full ? htStats(call, full) : null;
+            case "htstats" -> plain || full ? htStats(dataset, call, full) : null;
             case "htstats-key" -> plain || full ? htStatsKey(call, full) : null;
             default -> null;
         };
@@ -96,12 +97,12 @@ final class DebugValues {
         return call.reply().status(name + " structure printed on stdout");
     }
 
-    private static CallOutcome htStats(EngineCall call, boolean full) {
+    private static CallOutcome htStats(Dataset dataset, EngineCall call, boolean full) {
         long index = NumericArgs.parseLong(call.args(), 2);
-        if (index < 0 || index >= call.engine().databases().count()) {
+        if (index < 0 || index >= dataset.databases().count()) {
             throw new CommandError("ERR Out of range database");
         }
-        Database db = call.engine().database((int) index);
+        Database db = dataset.database((int) index);
         StringBuilder text = new StringBuilder("[Dictionary HT]\n");
         describe(text, db.size() == 0 ? List.of() : List.of(db.chainLengths()), full);
         text.append("[Expires HT]\n");

@@ -3,10 +3,10 @@ package io.clusterjar.engine.admin;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CallListener;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.protocol.Args;
 
 /** The call listener that feeds the slow log, the latency monitor and the ACL log. */
@@ -14,22 +14,22 @@ final class DiagnosticsListener implements CallListener {
     private final SlowLog slowLog;
     private final LatencyMonitor latency;
     private final AclLog aclLog;
-    private final Engine engine;
+    private final ServerConfig config;
     private long slowerThanNs;
     private long minThresholdNs;
 
-    DiagnosticsListener(Engine engine, SlowLog slowLog, LatencyMonitor latency, AclLog aclLog) {
-        this.engine = engine;
+    DiagnosticsListener(ServerConfig config, SlowLog slowLog, LatencyMonitor latency, AclLog aclLog) {
+        this.config = config;
         this.slowLog = slowLog;
         this.latency = latency;
         this.aclLog = aclLog;
-        engine.config().onChange(ConfigKey.SLOWLOG_LOG_SLOWER_THAN, this::readThresholds);
-        engine.config().onChange(ConfigKey.LATENCY_MONITOR_THRESHOLD, this::readThresholds);
+        config.onChange(ConfigKey.SLOWLOG_LOG_SLOWER_THAN, this::readThresholds);
+        config.onChange(ConfigKey.LATENCY_MONITOR_THRESHOLD, this::readThresholds);
         readThresholds();
     }
 
     private void readThresholds() {
-        long micros = engine.config().number(ConfigKey.SLOWLOG_LOG_SLOWER_THAN);
+        long micros = config.number(ConfigKey.SLOWLOG_LOG_SLOWER_THAN);
         slowerThanNs = micros < 0 || micros > Long.MAX_VALUE / 1000 ? Long.MAX_VALUE : micros * 1000;
         long latencyMs = latency.thresholdMs();
         boolean monitored = latencyMs > 0 && latencyMs < Long.MAX_VALUE / 1_000_000;

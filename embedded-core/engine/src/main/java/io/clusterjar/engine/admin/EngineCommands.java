@@ -4,8 +4,11 @@ import io.clusterjar.engine.connection.ClientCommands;
 import io.clusterjar.engine.connection.ClientLibrary;
 import io.clusterjar.engine.connection.ConnectionCommands;
 import io.clusterjar.engine.connection.Tracking;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.Stats;
 import io.clusterjar.engine.introspection.CommandCommands;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.pubsub.PubSubCommands;
@@ -21,29 +24,73 @@ public final class EngineCommands {
     private final String runId;
     private final ConfiguredUsers users;
     private final AclLog aclLog;
-    private final Engine engine;
+    private final Stats stats;
+    private final CommandTable commands;
+    private final NestedCalls nestedCalls;
     private final AofFlushSleep aofFlushSleep;
     private ServerHost host = new ServerHost() {};
 
     /** Registers the commands. Create one instance per engine. */
     public EngineCommands(Engine engine) {
-        this.engine = engine;
-        aofFlushSleep = new AofFlushSleep(engine, durationMs -> host.sleep(durationMs));
-        tracking = new Tracking(engine);
-        engine.addCommands(new ConnectionCommands(pubSub, tracking));
-        engine.addCommands(new ClientCommands(tracking));
-        engine.addCommands(new PubSubCommands(pubSub));
-        engine.addCommands(new ServerCommands(this));
-        engine.addCommands(new CommandCommands());
-        users = new ConfiguredUsers(engine, () -> host);
-        aclLog = new AclLog(engine);
-        engine.addCommands(new AclCommands(users, aclLog));
-        engine.setPublisher(pubSub);
-        slowLog = new SlowLog(engine);
-        latency = new LatencyMonitor(engine);
-        engine.addCallListener(new DiagnosticsListener(engine, slowLog, latency, aclLog));
-        memory = new MemoryInfo(engine);
-        EngineInfo engineInfo = new EngineInfo(engine, pubSub, tracking, memory, () -> host.processId());
+        stats = engine.env().stats();
+        commands = engine.commands();
+        nestedCalls = engine.nestedCalls();
+        aofFlushSleep = new AofFlushSleep(engine.env(), engine.dataset(), durationMs -> host.sleep(durationMs));
+        tracking = new Tracking(
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
+                engine.connections(),
+                engine.callListeners(),
+                engine.dispatcher());
+        commands.add(new ConnectionCommands(
+                engine.env(), engine.role(), engine.access(), engine.callListeners(), pubSub, tracking));
+        commands.add(new ClientCommands(
+                engine.env(),
+                engine.execution(),
+                engine.access(),
+                engine.connections(),
+                engine.blockedClients(),
+                tracking));
+        commands.add(new PubSubCommands(engine.execution(), pubSub));
+        commands.add(new ServerCommands(
+                engine.env(),
+                engine.dataset(),
+                engine.role(),
+                engine.access(),
+                engine.commands(),
+                engine.usedMemory(),
+                this,
+                new DebugCommands(
+                        engine.env(),
+                        engine.dataset(),
+                        engine.execution(),
+                        engine.access(),
+                        engine.expiry(),
+                        engine.clientEviction(),
+                        engine.nestedCalls())));
+        commands.add(new CommandCommands(engine.commands()));
+        users = new ConfiguredUsers(
+                engine.env(), engine.execution(), engine.access(), engine.connections(), () -> host);
+        aclLog = new AclLog(engine.env());
+        commands.add(new AclCommands(engine.access(), engine.commands(), users, aclLog));
+        engine.dataset().notifications().setPublisher(pubSub);
+        slowLog = new SlowLog(engine.env());
+        latency = new LatencyMonitor(engine.env());
+        engine.callListeners().add(new DiagnosticsListener(engine.env().config(), slowLog, latency, aclLog));
+        memory = new MemoryInfo(engine.env(), engine.dataset(), engine.usedMemory());
+        EngineInfo engineInfo = new EngineInfo(
+                engine.env(),
+                engine.dataset(),
+                engine.role(),
+                engine.commands(),
+                engine.connections(),
+                engine.expiry(),
+                engine.blockedClients(),
+                pubSub,
+                tracking,
+                memory,
+                () -> host.processId());
         engineInfo.register(info);
         runId = engineInfo.runId();
     }
@@ -54,13 +101,13 @@ public final class EngineCommands {
 
     /** Resets the users, statistics, logs and {@code DEBUG} settings to their state at start-up. */
     public void reset() {
-        engine.stats().reset();
-        engine.commands().resetStats();
+        stats.reset();
+        commands.resetStats();
         slowLog.reset();
         latency.resetAll();
         aclLog.clear();
         aofFlushSleep.set(0);
-        engine.nestedCalls().allowNoScriptCommands(false);
+        nestedCalls.allowNoScriptCommands(false);
         users.reset();
     }
 

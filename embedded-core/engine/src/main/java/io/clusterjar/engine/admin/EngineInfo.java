@@ -3,11 +3,17 @@ package io.clusterjar.engine.admin;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.connection.Tracking;
+import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.CommandHistogram;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Connections;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.Expiry;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.Stats;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.store.Database;
@@ -22,7 +28,13 @@ final class EngineInfo {
     private static final int RUN_ID_LENGTH = 40;
     private static final int LRU_CLOCK_MASK = 0xFFFFFF;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final NodeRole role;
+    private final CommandTable commands;
+    private final Connections connections;
+    private final Expiry expiry;
+    private final BlockedClients blockedClients;
     private final PubSub pubSub;
     private final Tracking tracking;
     private final MemoryInfo memory;
@@ -30,14 +42,31 @@ final class EngineInfo {
     private final String runId;
     private final LongSupplier processId;
 
-    EngineInfo(Engine engine, PubSub pubSub, Tracking tracking, MemoryInfo memory, LongSupplier processId) {
+    EngineInfo(
+            NodeEnvironment env,
+            Dataset dataset,
+            NodeRole role,
+            CommandTable commands,
+            Connections connections,
+            Expiry expiry,
+            BlockedClients blockedClients,
+            PubSub pubSub,
+            Tracking tracking,
+            MemoryInfo memory,
+            LongSupplier processId) {
         this.processId = processId;
         this.memory = memory;
-        this.engine = engine;
+        this.env = env;
+        this.dataset = dataset;
+        this.role = role;
+        this.commands = commands;
+        this.connections = connections;
+        this.expiry = expiry;
+        this.blockedClients = blockedClients;
         this.pubSub = pubSub;
         this.tracking = tracking;
-        startedMs = engine.monotonicMs();
-        var random = engine.random().fork("run-id");
+        startedMs = env.monotonicMs();
+        var random = env.random().fork("run-id");
         StringBuilder id = new StringBuilder(RUN_ID_LENGTH);
         for (int i = 0; i < RUN_ID_LENGTH; i++) {
             id.append(Character.forDigit(random.nextInt(16), 16));
@@ -56,7 +85,7 @@ final class EngineInfo {
         sections.add(InfoSections.Name.COMMANDSTATS, this::commandStats);
         sections.add(InfoSections.Name.ERRORSTATS, this::errorStats);
         sections.add(InfoSections.Name.LATENCYSTATS, this::latencyStats);
-        sections.add(InfoSections.Name.CLUSTER, out -> out.add("cluster_enabled", engine.clusterEnabled() ? 1 : 0));
+        sections.add(InfoSections.Name.CLUSTER, out -> out.add("cluster_enabled", env.clusterEnabled() ? 1 : 0));
         sections.add(InfoSections.Name.KEYSPACE, this::keyspace);
     }
 
@@ -65,14 +94,14 @@ final class EngineInfo {
     }
 
     private void server(InfoText out) {
-        ServerConfig config = engine.config();
+        ServerConfig config = env.config();
         boolean plain = config.number(ConfigKey.PORT) != 0;
-        long uptimeSeconds = (engine.monotonicMs() - startedMs) / 1000;
+        long uptimeSeconds = (env.monotonicMs() - startedMs) / 1000;
         out.add("redis_version", config.profile().version())
                 .add("redis_git_sha1", "00000000")
                 .add("redis_git_dirty", 0)
                 .add("redis_build_id", "0")
-                .add("redis_mode", engine.mode().toString())
+                .add("redis_mode", env.mode().toString())
                 .add("os", "JVM")
                 .add("arch_bits", 64)
                 .add("monotonic_clock", "System.nanoTime")
@@ -83,12 +112,12 @@ final class EngineInfo {
                 .add("process_supervised", "no")
                 .add("run_id", runId)
                 .add("tcp_port", config.number(plain ? ConfigKey.PORT : ConfigKey.TLS_PORT))
-                .add("server_time_usec", engine.clock().nowUs())
+                .add("server_time_usec", env.clock().nowUs())
                 .add("uptime_in_seconds", uptimeSeconds)
                 .add("uptime_in_days", uptimeSeconds / (24 * 60 * 60))
                 .add("hz", config.number(ConfigKey.HZ))
                 .add("configured_hz", config.number(ConfigKey.HZ))
-                .add("lru_clock", engine.clock().nowMs() / 1000 & LRU_CLOCK_MASK)
+                .add("lru_clock", env.clock().nowMs() / 1000 & LRU_CLOCK_MASK)
                 .add("executable", "clusterjar");
         String file = config.filePath();
         out.add("config_file", file == null ? "" : Bytes.text(Bytes.utf8(file))).add("io_threads_active", 0);
@@ -105,7 +134,7 @@ final class EngineInfo {
     }
 
     private String listener(String name, ConfigKey port) {
-        ServerConfig config = engine.config();
+        ServerConfig config = env.config();
         return "name=" + name + ",bind=" + config.text(ConfigKey.BIND).replace(" ", ",bind=") + ",port="
                 + config.number(port);
     }
@@ -114,21 +143,21 @@ final class EngineInfo {
         long largestInput = 0;
         long largestOutput = 0;
         int replicas = 0;
-        for (Connection client : engine.connections()) {
+        for (Connection client : connections.all()) {
             replicas += client.kind() == Caller.Kind.REPLICA ? 1 : 0;
             largestInput = Math.max(largestInput, client.queryBufferBytes());
             largestOutput = Math.max(largestOutput, client.outputBytes());
         }
-        out.add("connected_clients", engine.connections().size() - replicas)
-                .add("cluster_connections", engine.clusterConnections())
-                .add("maxclients", engine.config().number(ConfigKey.MAXCLIENTS))
+        out.add("connected_clients", connections.all().size() - replicas)
+                .add("cluster_connections", role.clusterConnections())
+                .add("maxclients", env.config().number(ConfigKey.MAXCLIENTS))
                 .add("client_recent_max_input_buffer", largestInput)
                 .add("client_recent_max_output_buffer", largestOutput)
-                .add("blocked_clients", engine.blockedClients().count())
+                .add("blocked_clients", blockedClients.count())
                 .add("tracking_clients", tracking.clientCount())
-                .add("clients_in_timeout_table", engine.blockedClients().countWithDeadline())
-                .add("total_blocking_keys", engine.blockedClients().blockingKeys())
-                .add("total_blocking_keys_on_nokey", engine.blockedClients().blockingKeysOnNoKey());
+                .add("clients_in_timeout_table", blockedClients.countWithDeadline())
+                .add("total_blocking_keys", blockedClients.blockingKeys())
+                .add("total_blocking_keys_on_nokey", blockedClients.blockingKeysOnNoKey());
     }
 
     private void persistence(InfoText out) {
@@ -140,9 +169,9 @@ final class EngineInfo {
                 .add("current_fork_perc", 0.0)
                 .add("current_save_keys_processed", 0)
                 .add("current_save_keys_total", 0)
-                .add("rdb_changes_since_last_save", engine.stats().unsavedChanges)
+                .add("rdb_changes_since_last_save", env.stats().unsavedChanges)
                 .add("rdb_bgsave_in_progress", 0)
-                .add("rdb_last_save_time", (engine.clock().nowMs() - engine.monotonicMs() + startedMs) / 1000)
+                .add("rdb_last_save_time", (env.clock().nowMs() - env.monotonicMs() + startedMs) / 1000)
                 .add("rdb_last_bgsave_status", "ok")
                 .add("rdb_last_bgsave_time_sec", -1)
                 .add("rdb_current_bgsave_time_sec", -1)
@@ -150,7 +179,7 @@ final class EngineInfo {
                 .add("rdb_last_cow_size", 0)
                 .add("rdb_last_load_keys_expired", 0)
                 .add("rdb_last_load_keys_loaded", 0)
-                .add("aof_enabled", engine.config().number(ConfigKey.APPENDONLY))
+                .add("aof_enabled", env.config().number(ConfigKey.APPENDONLY))
                 .add("aof_rewrite_in_progress", 0)
                 .add("aof_rewrite_scheduled", 0)
                 .add("aof_last_rewrite_time_sec", -1)
@@ -165,7 +194,7 @@ final class EngineInfo {
     }
 
     private void stats(InfoText out) {
-        Stats stats = engine.stats();
+        Stats stats = env.stats();
         out.add("total_connections_received", stats.connectionsReceived)
                 .add("total_commands_processed", stats.commandsProcessed)
                 .add("instantaneous_ops_per_sec", stats.opsPerSecond())
@@ -182,13 +211,13 @@ final class EngineInfo {
                 .add("sync_partial_ok", stats.syncPartialOk)
                 .add("sync_partial_err", stats.syncPartialErr)
                 .add("expired_keys", stats.expiredKeys)
-                .add("expired_stale_perc", engine.expiry().stalePercent())
+                .add("expired_stale_perc", expiry.stalePercent())
                 .add("expired_time_cap_reached_count", stats.expireCyclesCapped)
                 .add("expire_cycle_cpu_milliseconds", stats.expireCycleNanos / 1_000_000)
                 .add("evicted_keys", stats.evictedKeys)
                 .add("evicted_clients", stats.evictedClients)
-                .add("total_eviction_exceeded_time", stats.totalAboveMaxMemoryMs(engine.monotonicMs()))
-                .add("current_eviction_exceeded_time", stats.currentAboveMaxMemoryMs(engine.monotonicMs()))
+                .add("total_eviction_exceeded_time", stats.totalAboveMaxMemoryMs(env.monotonicMs()))
+                .add("current_eviction_exceeded_time", stats.currentAboveMaxMemoryMs(env.monotonicMs()))
                 .add("keyspace_hits", stats.keyspaceHits)
                 .add("keyspace_misses", stats.keyspaceMisses)
                 .add("pubsub_channels", pubSub.channelCount())
@@ -197,7 +226,7 @@ final class EngineInfo {
                 .add("latest_fork_usec", stats.latestForkNanos / 1000)
                 .add("total_forks", stats.forks)
                 .add("migrate_cached_sockets", stats.migrateSockets.getAsInt())
-                .add("slave_expires_tracked_keys", engine.expiry().replicaTrackedKeys());
+                .add("slave_expires_tracked_keys", expiry.replicaTrackedKeys());
         for (String name : new String[] {"hits", "misses", "key_hits", "key_misses"}) {
             out.add("active_defrag_" + name, 0);
         }
@@ -228,7 +257,7 @@ final class EngineInfo {
 
     private long commandMicros() {
         long micros = 0;
-        for (Command command : engine.commands().commands()) {
+        for (Command command : commands.commands()) {
             micros += command.totalMicros();
         }
         return micros;
@@ -244,7 +273,7 @@ final class EngineInfo {
                 .add("master_repl_offset", 0)
                 .add("second_repl_offset", -1)
                 .add("repl_backlog_active", 0)
-                .add("repl_backlog_size", engine.config().number(ConfigKey.REPL_BACKLOG_SIZE))
+                .add("repl_backlog_size", env.config().number(ConfigKey.REPL_BACKLOG_SIZE))
                 .add("repl_backlog_first_byte_offset", 0)
                 .add("repl_backlog_histlen", 0);
     }
@@ -252,7 +281,7 @@ final class EngineInfo {
     /** Nodes share their process and threads, so the time that this node was busy is reported as user time. */
     private void cpu(InfoText out) {
         String none = "0.000000";
-        String busy = BigDecimal.valueOf(engine.stats().busyNanos() / 1000, 6).toPlainString();
+        String busy = BigDecimal.valueOf(env.stats().busyNanos() / 1000, 6).toPlainString();
         out.add("used_cpu_sys", none)
                 .add("used_cpu_user", busy)
                 .add("used_cpu_sys_children", none)
@@ -262,7 +291,7 @@ final class EngineInfo {
     }
 
     private void commandStats(InfoText out) {
-        for (Command command : engine.commands().commands()) {
+        for (Command command : commands.commands()) {
             commandStats(out, command);
             for (Command child : command.children()) {
                 commandStats(out, child);
@@ -282,8 +311,8 @@ final class EngineInfo {
     }
 
     private void latencyStats(InfoText out) {
-        double[] percentiles = engine.config().percentiles();
-        for (Command command : engine.commands().commands()) {
+        double[] percentiles = env.config().percentiles();
+        for (Command command : commands.commands()) {
             latencyStats(out, command, percentiles);
             command.children().forEach(child -> latencyStats(out, child, percentiles));
         }
@@ -304,19 +333,19 @@ final class EngineInfo {
     }
 
     private void errorStats(InfoText out) {
-        for (Map.Entry<String, long[]> error : engine.stats().errorsByCode().entrySet()) {
+        for (Map.Entry<String, long[]> error : env.stats().errorsByCode().entrySet()) {
             out.add("errorstat_" + error.getKey(), "count=" + error.getValue()[0]);
         }
     }
 
     private void keyspace(InfoText out) {
-        for (int i = 0; i < engine.databases().count(); i++) {
-            Database db = engine.database(i);
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            Database db = dataset.database(i);
             if (db.size() > 0) {
                 out.add(
                         "db" + i,
                         "keys=" + db.size() + ",expires=" + db.expiresCount() + ",avg_ttl="
-                                + db.averageTtlMs(engine.nowMs()));
+                                + db.averageTtlMs(env.nowMs()));
             }
         }
     }

@@ -6,6 +6,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.CommandHistogram;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.EngineCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,15 +62,15 @@ final class LatencyCommands {
         return call.reply().verbatim(LatencyGraph.of(event, call.nowMs() / 1000));
     }
 
-    static CallOutcome histogram(EngineCall call) {
+    static CallOutcome histogram(CommandTable commandTable, EngineCall call) {
         List<Command> commands = new ArrayList<>();
         if (call.args().count() == 2) {
-            for (Command command : call.engine().commands().commands()) {
+            for (Command command : commandTable.commands()) {
                 addCalled(commands, command);
             }
         }
         for (int i = 2; i < call.args().count(); i++) {
-            Command command = call.engine().commands().find(call.args().text(i));
+            Command command = commandTable.find(call.args().text(i));
             if (command != null) {
                 addCalled(commands, command);
             }

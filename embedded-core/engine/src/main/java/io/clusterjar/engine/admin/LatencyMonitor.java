@@ -1,7 +1,7 @@
 package io.clusterjar.engine.admin;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NodeEnvironment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -60,22 +60,22 @@ final class LatencyMonitor {
         }
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
     private final Map<String, Event> events = new TreeMap<>();
 
-    LatencyMonitor(Engine engine) {
-        this.engine = engine;
+    LatencyMonitor(NodeEnvironment env) {
+        this.env = env;
     }
 
     /** Returns the threshold, or 0 if monitoring is disabled. */
     long thresholdMs() {
-        return engine.config().number(ConfigKey.LATENCY_MONITOR_THRESHOLD);
+        return env.config().number(ConfigKey.LATENCY_MONITOR_THRESHOLD);
     }
 
     void addSampleIfNeeded(String event, long spentNs) {
         long latencyMs = spentNs / 1_000_000;
         if (thresholdMs() > 0 && latencyMs >= thresholdMs()) {
-            events.computeIfAbsent(event, Event::new).add(engine.nowMs() / 1000, latencyMs);
+            events.computeIfAbsent(event, Event::new).add(env.nowMs() / 1000, latencyMs);
         }
     }
 

@@ -5,8 +5,10 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.UsedMemory;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
@@ -73,11 +75,11 @@ final class MemoryCommands {
                 .verbatim("Allocator statistics are not available: memory is managed by the Java virtual machine.\n");
     }
 
-    static CallOutcome stats(EngineCall call, MemoryInfo memory) {
-        Engine engine = call.engine();
+    static CallOutcome stats(
+            NodeEnvironment env, Dataset dataset, UsedMemory usedMemory, EngineCall call, MemoryInfo memory) {
         MemoryInfo.Breakdown usage = memory.measure();
-        List<Database> databases = IntStream.range(0, engine.databases().count())
-                .mapToObj(engine::database)
+        List<Database> databases = IntStream.range(0, dataset.databases().count())
+                .mapToObj(dataset::database)
                 .filter(db -> db.size() > 0)
                 .toList();
         long keys = databases.stream().mapToLong(Database::size).sum();
@@ -93,8 +95,8 @@ final class MemoryCommands {
         number(reply, "clients.normal", usage.normalClients());
         number(reply, "cluster.links", 0);
         number(reply, "aof.buffer", 0);
-        number(reply, "lua.caches", engine.stats().scriptBytes);
-        number(reply, "functions.caches", engine.usedMemory().functionBytes());
+        number(reply, "lua.caches", env.stats().scriptBytes);
+        number(reply, "functions.caches", usedMemory.functionBytes());
         for (Database db : databases) {
             reply.bulk("db." + db.index());
             reply.map(3);

@@ -1,7 +1,8 @@
 package io.clusterjar.engine.admin;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.UsedMemory;
 
 /** The memory statistics of {@code INFO} and {@code MEMORY}, including the highest value reported so far. */
@@ -20,16 +21,20 @@ final class MemoryInfo {
         }
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final UsedMemory usedMemory;
     private long peakBytes;
 
-    MemoryInfo(Engine engine) {
-        this.engine = engine;
+    MemoryInfo(NodeEnvironment env, Dataset dataset, UsedMemory usedMemory) {
+        this.env = env;
+        this.dataset = dataset;
+        this.usedMemory = usedMemory;
     }
 
     /** Measures the current use and updates the peak. */
     Breakdown measure() {
-        UsedMemory used = engine.usedMemory();
+        UsedMemory used = usedMemory;
         long clients = used.measureClients();
         long replicas = used.replicaOutputBytes();
         long data = used.keyspaceBytes() - used.tableBytes();
@@ -47,7 +52,7 @@ final class MemoryInfo {
         Breakdown usage = measure();
         long used = usage.total();
         long data = usage.data();
-        long functions = engine.usedMemory().functionBytes();
+        long functions = usedMemory.functionBytes();
         out.bytes("used_memory", used)
                 .bytes("used_memory_rss", used)
                 .bytes("used_memory_peak", peakBytes)
@@ -63,16 +68,16 @@ final class MemoryInfo {
                 .add("used_memory_lua", 0)
                 .add("used_memory_vm_eval", 0)
                 .add("used_memory_lua_human", "0B")
-                .add("used_memory_scripts_eval", engine.stats().scriptBytes)
-                .add("number_of_cached_scripts", engine.stats().cachedScripts)
-                .add("number_of_functions", engine.libraries().functionCount())
-                .add("number_of_libraries", engine.libraries().count())
+                .add("used_memory_scripts_eval", env.stats().scriptBytes)
+                .add("number_of_cached_scripts", env.stats().cachedScripts)
+                .add("number_of_functions", dataset.libraries().functionCount())
+                .add("number_of_libraries", dataset.libraries().count())
                 .add("used_memory_vm_functions", 0)
                 .bytes("used_memory_vm_total", 0)
                 .add("used_memory_functions", functions)
-                .bytes("used_memory_scripts", engine.stats().scriptBytes + functions)
-                .bytes("maxmemory", engine.config().number(ConfigKey.MAXMEMORY))
-                .add("maxmemory_policy", engine.config().text(ConfigKey.MAXMEMORY_POLICY))
+                .bytes("used_memory_scripts", env.stats().scriptBytes + functions)
+                .bytes("maxmemory", env.config().number(ConfigKey.MAXMEMORY))
+                .add("maxmemory_policy", env.config().text(ConfigKey.MAXMEMORY_POLICY))
                 .add("allocator_frag_ratio", 1.0)
                 .add("allocator_frag_bytes", 0)
                 .add("allocator_rss_ratio", 1.0)
@@ -91,7 +96,7 @@ final class MemoryInfo {
                 .add("mem_allocator", "jvm")
                 .add("active_defrag_running", 0)
                 .add("lazyfree_pending_objects", 0)
-                .add("lazyfreed_objects", engine.stats().lazilyFreed);
+                .add("lazyfreed_objects", env.stats().lazilyFreed);
     }
 
     private static String percent(long part, long total) {

@@ -7,17 +7,45 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.Caller;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
+import io.clusterjar.engine.core.UsedMemory;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The handlers of the administrative commands. */
 final class ServerCommands implements CommandGroup {
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final NodeRole role;
+    private final AccessControl access;
+    private final CommandTable commands;
+    private final UsedMemory usedMemory;
     private final EngineCommands server;
+    private final DebugCommands debug;
 
-    ServerCommands(EngineCommands server) {
+    ServerCommands(
+            NodeEnvironment env,
+            Dataset dataset,
+            NodeRole role,
+            AccessControl access,
+            CommandTable commands,
+            UsedMemory usedMemory,
+            EngineCommands server,
+            DebugCommands debug) {
+        this.env = env;
+        this.dataset = dataset;
+        this.role = role;
+        this.access = access;
+        this.commands = commands;
+        this.usedMemory = usedMemory;
+        this.debug = debug;
         this.server = server;
     }
 
@@ -33,12 +61,12 @@ final class ServerCommands implements CommandGroup {
             case INFO -> info(engineCall);
             case TIME -> time(engineCall);
             case MONITOR -> monitor(engineCall);
-            case DEBUG -> DebugCommands.run(engineCall, server);
+            case DEBUG -> debug.run(engineCall, server);
             case CONFIG, CONFIG_HELP -> Help.reply(call, "CONFIG");
             case CONFIG_GET -> ConfigCommands.get(call);
-            case CONFIG_SET -> ConfigCommands.set(call);
-            case CONFIG_RESETSTAT -> ConfigCommands.resetStats(engineCall);
-            case CONFIG_REWRITE -> ConfigCommands.rewrite(engineCall, server.host());
+            case CONFIG_SET -> ConfigCommands.set(role, call);
+            case CONFIG_RESETSTAT -> ConfigCommands.resetStats(env, commands, engineCall);
+            case CONFIG_REWRITE -> ConfigCommands.rewrite(access, engineCall, server.host());
             case SLOWLOG, SLOWLOG_HELP -> Help.reply(call, "SLOWLOG");
             case SLOWLOG_GET -> SlowLogCommands.get(call, server.slowLog());
             case SLOWLOG_LEN -> call.reply().integer(server.slowLog().size());
@@ -48,7 +76,7 @@ final class ServerCommands implements CommandGroup {
             case MEMORY_DOCTOR -> MemoryCommands.doctor(call, server.memory());
             case MEMORY_MALLOC_STATS -> MemoryCommands.mallocStats(call);
             case MEMORY_PURGE -> call.reply().ok();
-            case MEMORY_STATS -> MemoryCommands.stats(engineCall, server.memory());
+            case MEMORY_STATS -> MemoryCommands.stats(env, dataset, usedMemory, engineCall, server.memory());
             case LOLWUT -> lolwut(call);
             case MODULE, MODULE_HELP -> Help.reply(call, "MODULE");
             case MODULE_LIST -> call.reply().array(0);
@@ -62,7 +90,7 @@ final class ServerCommands implements CommandGroup {
             case LATENCY_GRAPH -> LatencyCommands.graph(call, server.latency());
             case LATENCY_DOCTOR ->
                 call.reply().verbatim(LatencyDoctor.report(server.latency(), call.config(), call.nowMs() / 1000));
-            case LATENCY_HISTOGRAM -> LatencyCommands.histogram(engineCall);
+            case LATENCY_HISTOGRAM -> LatencyCommands.histogram(commands, engineCall);
         };
     }
 

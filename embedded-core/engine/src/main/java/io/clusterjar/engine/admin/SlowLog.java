@@ -4,7 +4,7 @@ import io.clusterjar.engine.command.Redaction;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayDeque;
@@ -20,19 +20,19 @@ final class SlowLog {
 
     record Entry(long id, long timeSeconds, long micros, List<byte[]> args, String client, String name) {}
 
-    private final Engine engine;
+    private final NodeEnvironment env;
     private final Deque<Entry> entries = new ArrayDeque<>();
     private long nextId;
 
-    SlowLog(Engine engine) {
-        this.engine = engine;
-        engine.config().onChange(ConfigKey.SLOWLOG_MAX_LEN, this::trim);
+    SlowLog(NodeEnvironment env) {
+        this.env = env;
+        env.config().onChange(ConfigKey.SLOWLOG_MAX_LEN, this::trim);
     }
 
     void add(Connection client, Command command, Args args, long spentNs) {
         entries.addFirst(new Entry(
                 nextId++,
-                engine.nowMs() / 1000,
+                env.nowMs() / 1000,
                 spentNs / 1000,
                 truncatedArgs(command, args),
                 client.remoteAddress(),
@@ -62,7 +62,7 @@ final class SlowLog {
     }
 
     private void trim() {
-        long limit = engine.config().number(ConfigKey.SLOWLOG_MAX_LEN);
+        long limit = env.config().number(ConfigKey.SLOWLOG_MAX_LEN);
         while (entries.size() > limit) {
             entries.removeLast();
         }

@@ -10,20 +10,24 @@ import io.clusterjar.engine.cluster.gossip.NodesFileException;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.BlockedClients;
+import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
-import io.clusterjar.engine.port.time.Clock;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.pubsub.ClusterPublisher;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.replication.Replication;
-import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.SafeLog;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -38,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * to the node's thread.
  */
 public final class ClusterAgent {
-    private final Ports ports;
+    private final Net net;
     private static final ConfigKey[] ANNOUNCED = {
         ConfigKey.CLUSTER_ANNOUNCE_IP,
         ConfigKey.CLUSTER_ANNOUNCE_PORT,
@@ -53,7 +57,8 @@ public final class ClusterAgent {
     private final ClusterTrace trace;
     private final BusLinks links;
     private final KeyMigrator migrations;
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
     private final Replication replication;
     private final ClusterHost host;
     private final List<Net.Binding> listeners = new ArrayList<>();
@@ -76,53 +81,68 @@ public final class ClusterAgent {
     }
 
     /**
-     * The agent's environment.
-     *
-     * @param net carries bus links and the connections of {@code MIGRATE}
-     * @param disk stores {@code nodes.conf}
-     */
-    public record Ports(Clock clock, Timers timers, RandomSource random, Net net, Disk disk) {}
-
-    /**
      * Loads {@code nodes.conf} or generates a new ID, opens the bus, and registers redirects, commands and Pub/Sub
      * forwarding with the engine.
      *
+     * @param net carries the bus links
+     * @param disk stores {@code nodes.conf}
      * @param busAddress the advertised bus address; port 0 selects a free port
      * @param hosts the addresses to bind, at least one
      * @throws NodesFileException if {@code nodes.conf} is corrupt; nothing has been opened in that case
      * @throws java.io.UncheckedIOException if the bus port is in use
      */
     public ClusterAgent(
-            Ports ports,
-            Engine engine,
+            Net net,
+            Disk disk,
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeRole role,
+            CommandTable commands,
+            BlockedClients blockedClients,
+            NestedCalls nestedCalls,
             Replication replication,
+            KeyMigrator migrations,
             PubSub subscribers,
             Address busAddress,
             List<String> hosts,
             ClusterTrace trace) {
-        this.ports = ports;
-        this.engine = engine;
+        this.net = net;
+        this.env = env;
+        this.execution = execution;
         this.replication = replication;
         this.trace = trace;
-        config = engine.config();
+        config = env.config();
         settings = new ConfiguredClusterSettings(config, busAddress.port());
-        links = new BusLinks(this, ports.clock());
-        migrations = new KeyMigrator(ports.net(), ports.timers(), ports.clock());
-        host = new ClusterHost(ports, engine, replication, subscribers, links, migrations, trace);
-        byte[] saved = ports.disk().read(host.nodesFile());
-        long nowMs = ports.clock().nowMs();
-        RandomSource random = ports.random();
+        links = new BusLinks(this, env.clock());
+        this.migrations = migrations;
+        host = new ClusterHost(
+                net,
+                disk,
+                env,
+                dataset,
+                execution,
+                role,
+                nestedCalls,
+                replication,
+                subscribers,
+                links,
+                migrations,
+                trace);
+        byte[] saved = disk.read(host.nodesFile());
+        long nowMs = env.clock().nowMs();
+        RandomSource random = env.random();
         ClusterStateMachine restored = saved == null || saved.length == 0
                 ? null
                 : ClusterStateMachine.restore(
-                        saved, ports.disk().path() + "/" + host.nodesFile(), settings, host, trace, random, nowMs);
+                        saved, disk.path() + "/" + host.nodesFile(), settings, host, trace, random, nowMs);
         this.busAddress = busAddress;
         listen(hosts);
         settings.busPort(this.busAddress.port());
         stateMachine = restored != null ? restored : ClusterStateMachine.create(settings, host, trace, random, nowMs);
-        engine.addCommands(new ClusterCommands(this));
-        engine.addCommands(new MigrateCommands(migrations, engine));
-        engine.setRedirects(new SlotRouter(this, engine, config));
+        commands.add(new ClusterCommands(this));
+        commands.add(new MigrateCommands(migrations, env));
+        role.attachRedirects(new SlotRouter(this, env, dataset, blockedClients));
         for (ConfigKey key : ANNOUNCED) {
             config.onChange(key, () -> stateMachine.membership().refreshAnnouncement());
         }
@@ -140,8 +160,8 @@ public final class ClusterAgent {
     }
 
     /** Returns the commands for a node without cluster mode, which rejects all of them except {@code MIGRATE}. */
-    public static List<CommandGroup> commandsWithoutCluster(Net net, Engine engine) {
-        return List.of(new ClusterCommands(null), MigrateCommands.standalone(net, engine));
+    public static List<CommandGroup> commandsWithoutCluster(KeyMigrator migrations, NodeEnvironment env) {
+        return List.of(new ClusterCommands(null), new MigrateCommands(migrations, env));
     }
 
     private void listen(List<String> hosts) {
@@ -149,7 +169,7 @@ public final class ClusterAgent {
         try {
             for (String host : hosts) {
                 Listener endpoint = Listener.ofBus(new Address(host, busAddress.port()), tls);
-                listeners.add(ports.net().listen(endpoint, this::accept));
+                listeners.add(net.listen(endpoint, this::accept));
                 busAddress = busAddress.withPort(listeners.get(0).address().port());
             }
         } catch (UncheckedIOException e) {
@@ -190,8 +210,8 @@ public final class ClusterAgent {
                 settings,
                 host,
                 trace,
-                ports.random(),
-                ports.clock().nowMs());
+                env.random(),
+                env.clock().nowMs());
         for (KnownNode node : stateMachine.state().nodes()) {
             if (node.isReplica()) {
                 node.offset(1); // a replica at offset 0 is hidden from clients until its first packet
@@ -204,7 +224,7 @@ public final class ClusterAgent {
 
     /** Adds the node described by a {@code nodes.conf} line, without a handshake. */
     void addNode(String line) {
-        long nowMs = ports.clock().nowMs();
+        long nowMs = env.clock().nowMs();
         KnownNode node = NodesFile.add(state(), line, nowMs);
         if (node.isReplica()) {
             node.copyMasterEpoch();
@@ -218,7 +238,7 @@ public final class ClusterAgent {
     void forget(String id) {
         KnownNode node = state().lookup(id);
         if (node != null && !node.isMyself()) {
-            long nowMs = ports.clock().nowMs();
+            long nowMs = env.clock().nowMs();
             stateMachine.membership().forget(node, nowMs);
             stateMachine.runDeferred(nowMs);
         }
@@ -230,7 +250,7 @@ public final class ClusterAgent {
         if (state().nodes().size() > 1
                 || state().currentEpoch() != 0
                 || !state().myself().slots().isEmpty()) {
-            stateMachine = stateMachine.recreate(trace, ports.clock().nowMs());
+            stateMachine = stateMachine.recreate(trace, env.clock().nowMs());
         }
     }
 
@@ -247,8 +267,8 @@ public final class ClusterAgent {
     public void start() {
         started = true;
         host.dropLostChannels(state());
-        reconcileSlotsWithData();
-        long nowMs = ports.clock().nowMs();
+        host.reconcileSlotsWithData(state());
+        long nowMs = env.clock().nowMs();
         KnownNode master = state().myself().master();
         if (master != null && !master.ip().isEmpty()) {
             host.replicate(master.ip(), master.port(settings.tlsReplication()));
@@ -276,7 +296,7 @@ public final class ClusterAgent {
      * {@link #applyPlan} can follow.
      */
     public void leave() {
-        state().resetIds(id(), NodeIds.random(ports.random())); // the shard ID may be that of the former master
+        state().resetIds(id(), NodeIds.random(env.random())); // the shard ID may be that of the former master
         if (cron != null) {
             cron.cancel();
         }
@@ -297,14 +317,14 @@ public final class ClusterAgent {
     }
 
     private void scheduleCron() {
-        cron = ports.timers().after(Membership.CRON_PERIOD_MS, cronTick);
+        cron = env.timers().after(Membership.CRON_PERIOD_MS, cronTick);
     }
 
     /** Runs one cron tick. Work that fails for lack of memory is retried on the next tick, like a delayed packet. */
     private void cronTick() {
         if (!closed) {
             scheduleCron();
-            if (!engine.isCronPaused() && !links.defersCron()) {
+            if (!execution.isCronPaused() && !links.defersCron()) {
                 runCron();
             }
         }
@@ -312,43 +332,10 @@ public final class ClusterAgent {
 
     void runCron() {
         try {
-            stateMachine.onCron(ports.clock().nowMs());
+            stateMachine.onCron(env.clock().nowMs());
         } catch (OutOfMemoryError e) {
-            engine.memory().await();
-            SafeLog.log(engine.log(), "Out of memory in the cluster cron; retrying", e);
-        }
-    }
-
-    /**
-     * Claims or imports the slots for which this master has keys but is not the owner
-     * ({@code verifyClusterConfigWithData}).
-     */
-    private void reconcileSlotsWithData() {
-        for (int i = 1; i < engine.databases().count(); i++) {
-            if (engine.database(i).size() > 0) {
-                throw new IllegalStateException(
-                        "You can't have keys in a DB different than DB 0 when in Cluster mode. Exiting.");
-            }
-        }
-        ClusterState state = state();
-        KnownNode myself = state.myself();
-        if (!myself.isMaster() || engine.database(0).size() == 0) {
-            return;
-        }
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
-            KnownNode current = state.owner(slot);
-            if (engine.database(0).countInSlot(slot) == 0 || current == myself || state.importingFrom(slot) != null) {
-                continue;
-            }
-            if (current == null) {
-                trace.log("I have keys for unassigned slot " + slot + ". Taking responsibility for it.");
-                state.assignSlot(slot, myself);
-            } else {
-                trace.log("I have keys for slot " + slot + ", but the slot is assigned to another node. "
-                        + "Setting it to importing state.");
-                state.importingFrom(slot, current);
-            }
-            state.defer(ClusterTodo.SAVE);
+            env.memory().await();
+            SafeLog.log(env.log(), "Out of memory in the cluster cron; retrying", e);
         }
     }
 
@@ -383,7 +370,7 @@ public final class ClusterAgent {
     public void meet(Address other, int busPort) {
         stateMachine
                 .membership()
-                .meet(other.host(), other.port(), busPort, ports.clock().nowMs());
+                .meet(other.host(), other.port(), busPort, env.clock().nowMs());
     }
 
     /** Returns true while a {@code MIGRATE} is in progress. */
@@ -394,12 +381,12 @@ public final class ClusterAgent {
     /** Starts or ends a batch of commands. Saving {@code nodes.conf} and broadcasting are deferred to its end. */
     public void setBatching(boolean enabled) {
         stateMachine.setBatching(enabled);
-        stateMachine.runDeferred(ports.clock().nowMs());
+        stateMachine.runDeferred(env.clock().nowMs());
     }
 
     /** Broadcasts this node's configuration now instead of with the next pings. */
     public void broadcastPong() {
-        stateMachine.membership().broadcastPong(ports.clock().nowMs());
+        stateMachine.membership().broadcastPong(env.clock().nowMs());
     }
 
     /** Returns true if clients are shown every live replica. A replica with an unknown offset counts as loading. */
@@ -411,12 +398,8 @@ public final class ClusterAgent {
     /** Lets a manual failover react to a new replication offset. Called at the end of each iteration. */
     public void endIteration() {
         if (stateMachine.manualFailover().isActive()) {
-            stateMachine.onOffset(ports.clock().nowMs());
+            stateMachine.onOffset(env.clock().nowMs());
         }
-    }
-
-    Engine engine() {
-        return engine;
     }
 
     ClusterHost host() {
@@ -437,5 +420,9 @@ public final class ClusterAgent {
 
     boolean isClosed() {
         return closed;
+    }
+
+    NodeEnvironment env() {
+        return env;
     }
 }

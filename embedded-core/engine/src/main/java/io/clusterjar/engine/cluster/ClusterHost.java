@@ -2,12 +2,19 @@ package io.clusterjar.engine.cluster;
 
 import io.clusterjar.engine.cluster.gossip.BusLink;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
+import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.Pauses;
+import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Listener;
+import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.slot.Slots;
@@ -15,8 +22,13 @@ import java.util.function.LongConsumer;
 
 /** Executes the actions of the cluster state machine against the network, disk, engine and replication. */
 final class ClusterHost implements ClusterPorts {
-    private final ClusterAgent.Ports ports;
-    private final Engine engine;
+    private final Net net;
+    private final Disk disk;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final NestedCalls nestedCalls;
     private final Replication replication;
     private final PubSub subscribers;
     private final BusLinks links;
@@ -24,15 +36,25 @@ final class ClusterHost implements ClusterPorts {
     private final ClusterTrace trace;
 
     ClusterHost(
-            ClusterAgent.Ports ports,
-            Engine engine,
+            Net net,
+            Disk disk,
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeRole role,
+            NestedCalls nestedCalls,
             Replication replication,
             PubSub subscribers,
             BusLinks links,
             KeyMigrator migrations,
             ClusterTrace trace) {
-        this.ports = ports;
-        this.engine = engine;
+        this.net = net;
+        this.disk = disk;
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
+        this.nestedCalls = nestedCalls;
         this.replication = replication;
         this.subscribers = subscribers;
         this.links = links;
@@ -41,27 +63,27 @@ final class ClusterHost implements ClusterPorts {
     }
 
     String nodesFile() {
-        return engine.config().text(ConfigKey.CLUSTER_CONFIG_FILE);
+        return env.config().text(ConfigKey.CLUSTER_CONFIG_FILE);
     }
 
     @Override
     public BusLink connect(KnownNode node, String ip, int busPort, long nowMs) {
         StreamBusLink link = links.open(node);
         Listener endpoint =
-                Listener.ofBus(new Address(ip, busPort), engine.config().flag(ConfigKey.TLS_CLUSTER));
-        link.stream(ports.net().connect(endpoint, link));
+                Listener.ofBus(new Address(ip, busPort), env.config().flag(ConfigKey.TLS_CLUSTER));
+        link.stream(net.connect(endpoint, link));
         return link;
     }
 
     @Override
     public void saveNodes(byte[] content, boolean fsync) {
-        ports.disk().replace(nodesFile(), content, fsync);
+        disk.replace(nodesFile(), content, fsync);
         trace.onSaved();
     }
 
     @Override
     public void replicate(String ip, int port) {
-        if (!isReplicating() && engine.nestedCalls().hasUnpropagatedWrites()) {
+        if (!isReplicating() && nestedCalls.hasUnpropagatedWrites()) {
             return; // a script's pending changes are not yet in the offset that PSYNC would continue from
         }
         Address master = new Address(ip, port);
@@ -72,7 +94,7 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void awaitMemory() {
-        engine.memory().await();
+        env.memory().await();
     }
 
     @Override
@@ -87,21 +109,21 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public boolean isBusy() {
-        return engine.isLoading() || engine.nestedCalls().isSuspended();
+        return role.isLoading() || execution.isSuspended();
     }
 
     /** Returns true while a script keeps the node from handling events, including those of the cluster bus. */
     boolean isBlocked() {
-        return engine.nestedCalls().blocksEvents();
+        return nestedCalls.blocksEvents();
     }
 
     /** Runs {@code task} in the event-loop iteration after the blocking script has ended or become busy. */
     void afterBlock(Runnable task) {
-        engine.nestedCalls().runOnRetry(() -> {
+        nestedCalls.runOnRetry(() -> {
             if (isBlocked()) {
                 afterBlock(task);
             } else {
-                ports.timers().after(0, task);
+                env.timers().after(0, task);
             }
         });
     }
@@ -113,23 +135,23 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public long masterIdleMs() {
-        return ports.clock().nowMs() - replication.lastMasterInteractionMs();
+        return env.clock().nowMs() - replication.lastMasterInteractionMs();
     }
 
     @Override
     public int keysInSlot(int slot) {
-        return engine.database(0).countInSlot(slot);
+        return dataset.database(0).countInSlot(slot);
     }
 
     @Override
     public void deleteKeysInSlot(int slot) {
-        engine.deleteMovedKeys(0, engine.database(0).keysInSlot(slot, Integer.MAX_VALUE));
+        dataset.deleteMovedKeys(0, dataset.database(0).keysInSlot(slot, Integer.MAX_VALUE));
     }
 
     @Override
     public void deleteAllData() {
-        engine.clear();
-        engine.memory().onReleased();
+        dataset.clear();
+        env.memory().onReleased();
     }
 
     @Override
@@ -159,18 +181,49 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void whenQuiescent(LongConsumer action) {
-        engine.nestedCalls()
-                .runWhenIdle(() ->
-                        migrations.whenIdle(() -> action.accept(ports.clock().nowMs())));
+        nestedCalls.runWhenIdle(
+                () -> migrations.whenIdle(() -> action.accept(env.clock().nowMs())));
     }
 
     @Override
     public void pauseWrites(long untilMs) {
-        engine.pauses().begin(Pauses.Purpose.FAILOVER, untilMs - ports.clock().nowMs(), Pauses.Mode.WRITE);
+        execution.pauses().begin(Pauses.Purpose.FAILOVER, untilMs - env.clock().nowMs(), Pauses.Mode.WRITE);
     }
 
     @Override
     public void resumeWrites() {
-        engine.pauses().end(Pauses.Purpose.FAILOVER);
+        execution.pauses().end(Pauses.Purpose.FAILOVER);
+    }
+
+    /**
+     * Claims or imports the slots for which this master has keys but is not the owner
+     * ({@code verifyClusterConfigWithData}).
+     */
+    void reconcileSlotsWithData(ClusterState state) {
+        for (int i = 1; i < dataset.databases().count(); i++) {
+            if (dataset.database(i).size() > 0) {
+                throw new IllegalStateException(
+                        "You can't have keys in a DB different than DB 0 when in Cluster mode. Exiting.");
+            }
+        }
+        KnownNode myself = state.myself();
+        if (!myself.isMaster() || dataset.database(0).size() == 0) {
+            return;
+        }
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            KnownNode current = state.owner(slot);
+            if (dataset.database(0).countInSlot(slot) == 0 || current == myself || state.importingFrom(slot) != null) {
+                continue;
+            }
+            if (current == null) {
+                trace.log("I have keys for unassigned slot " + slot + ". Taking responsibility for it.");
+                state.assignSlot(slot, myself);
+            } else {
+                trace.log("I have keys for slot " + slot + ", but the slot is assigned to another node. "
+                        + "Setting it to importing state.");
+                state.importingFrom(slot, current);
+            }
+            state.defer(ClusterTodo.SAVE);
+        }
     }
 }

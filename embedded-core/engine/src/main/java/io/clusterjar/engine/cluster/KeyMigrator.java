@@ -1,8 +1,12 @@
 package io.clusterjar.engine.cluster;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.BlockedClients;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.InProcessCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.persistence.rdb.DumpWriter;
 import io.clusterjar.engine.port.net.Address;
@@ -25,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * paused meanwhile, as they effectively are in Redis, so that none falls between copying a key and deleting it.
  * Connections to targets are cached for ten seconds.
  */
-final class KeyMigrator {
+public final class KeyMigrator {
     static final int SOCKET_LIMIT = 64;
     static final long SOCKET_TTL_MS = 10_000;
 
@@ -35,13 +39,17 @@ final class KeyMigrator {
     private static final String READING = "IOERR error or timeout reading to target instance";
     private static final String WRITING = "IOERR error or timeout writing to target instance";
 
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final BlockedClients blockedClients;
+    private final InProcessCalls inProcessCalls;
     private final Net net;
     private final Timers timers;
     private final Clock clock;
     private final Map<String, MigrationSocket> sockets = new LinkedHashMap<>();
     private @Nullable Migration running;
     private @Nullable MigrationSocket activeSocket;
-    private @Nullable Engine engine;
     private Timers.@Nullable Timer deadline;
     /** The time of the last reply, or of the start of the timeout. */
     private long lastReplyNs;
@@ -51,10 +59,21 @@ final class KeyMigrator {
     private boolean sweeping;
     private final List<Runnable> idleActions = new ArrayList<>();
 
-    KeyMigrator(Net net, Timers timers, Clock clock) {
+    public KeyMigrator(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            BlockedClients blockedClients,
+            InProcessCalls inProcessCalls,
+            Net net) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.blockedClients = blockedClients;
+        this.inProcessCalls = inProcessCalls;
         this.net = net;
-        this.timers = timers;
-        this.clock = clock;
+        this.timers = env.timers();
+        this.clock = env.clock();
     }
 
     /** Returns how many connections to targets are cached. */
@@ -67,12 +86,16 @@ final class KeyMigrator {
         if (running != null) { // possible if becoming a replica ended the write pause
             abandon();
         }
-        Engine owner = call.engine();
-        engine = owner;
-        Migration migration =
-                new Migration(options, call.connection(), owner, call.db().index());
+        Migration migration = new Migration(
+                options,
+                call.connection(),
+                dataset,
+                execution,
+                blockedClients,
+                inProcessCalls,
+                call.db().index());
         running = migration;
-        owner.pauses().begin(Pauses.Purpose.MIGRATE, Long.MAX_VALUE, Pauses.Mode.WRITE);
+        execution.pauses().begin(Pauses.Purpose.MIGRATE, Long.MAX_VALUE, Pauses.Mode.WRITE);
         timers.after(0, () -> execute(migration)); // the client is blocked only after the command returns
     }
 
@@ -104,7 +127,7 @@ final class KeyMigrator {
         Listener target;
         try {
             Address at = new Address(migration.options.host(), Integer.parseInt(migration.options.port()));
-            boolean tls = engine != null && engine.config().flag(ConfigKey.TLS_CLUSTER);
+            boolean tls = env.config().flag(ConfigKey.TLS_CLUSTER);
             target = tls ? Listener.ofTlsClients(at) : Listener.ofClients(at);
         } catch (IllegalArgumentException e) {
             finish(migration, NO_CONNECTION);
@@ -119,17 +142,13 @@ final class KeyMigrator {
     }
 
     private void send(Migration migration, MigrationSocket socket) {
-        Engine owner = engine;
-        if (owner == null) {
-            return;
-        }
         boolean select = socket.database != migration.options.database();
         socket.lastUsedMs = clock.nowMs();
-        DumpWriter writer = payload == null ? new DumpWriter(owner.config().profile()) : payload;
+        DumpWriter writer = payload == null ? new DumpWriter(env.config().profile()) : payload;
         payload = writer;
-        writer.compress(owner.config().flag(ConfigKey.RDBCOMPRESSION));
+        writer.compress(env.config().flag(ConfigKey.RDBCOMPRESSION));
         try {
-            socket.send(migration, writer, select, owner.clusterEnabled(), clock.nowMs());
+            socket.send(migration, writer, select, env.clusterEnabled(), clock.nowMs());
         } catch (UncheckedIOException e) { // too large, and nothing was sent; Redis would also reject it
             drop(socket);
             finish(migration, WRITING);
@@ -202,9 +221,7 @@ final class KeyMigrator {
         running = null;
         activeSocket = null;
         migration.finish(failure);
-        if (engine != null) {
-            engine.pauses().end(Pauses.Purpose.MIGRATE);
-        }
+        execution.pauses().end(Pauses.Purpose.MIGRATE);
         scheduleSweep();
         List<Runnable> next = List.copyOf(idleActions);
         idleActions.clear();

@@ -51,9 +51,8 @@ public final class MembershipChanges {
 
     /** Opens the bus links to a new node now instead of at the next cron run, so that it misses no broadcast. */
     public static void connect(List<ClusterAgent> running) {
-        running.forEach(agent -> agent.stateMachine()
-                .membership()
-                .connectAll(agent.engine().clock().nowMs()));
+        running.forEach(agent ->
+                agent.stateMachine().membership().connectAll(agent.env().clock().nowMs()));
     }
 
     /** Makes the remaining nodes forget the node with that ID. */

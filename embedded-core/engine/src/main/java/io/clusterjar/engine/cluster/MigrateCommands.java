@@ -7,9 +7,8 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Redaction;
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
-import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -21,14 +20,9 @@ final class MigrateCommands implements CommandGroup {
 
     private final KeyMigrator migrations;
 
-    MigrateCommands(KeyMigrator migrations, Engine engine) {
+    MigrateCommands(KeyMigrator migrations, NodeEnvironment env) {
         this.migrations = migrations;
-        engine.stats().migrateSockets = migrations::socketCount;
-    }
-
-    /** Creates the command for a node that is not in cluster mode. */
-    static MigrateCommands standalone(Net net, Engine engine) {
-        return new MigrateCommands(new KeyMigrator(net, engine.timers(), engine.clock()), engine);
+        env.stats().migrateSockets = migrations::socketCount;
     }
 
     enum Handler implements CommandDefinition {

@@ -1,7 +1,10 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.InProcessCalls;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.persistence.rdb.DumpWriter;
 import io.clusterjar.engine.port.disk.Disk;
@@ -55,7 +58,10 @@ final class Migration {
 
     final Options options;
     final Connection client;
-    private final Engine engine;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final BlockedClients blockedClients;
+    private final InProcessCalls inProcessCalls;
     private final int source;
     private final List<byte[]> sent = new ArrayList<>();
     private final List<byte[]> moved = new ArrayList<>();
@@ -68,10 +74,20 @@ final class Migration {
     /** True until the one permitted retry on a new connection has been used. */
     boolean canRetry = true;
 
-    Migration(Options options, Connection client, Engine engine, int source) {
+    Migration(
+            Options options,
+            Connection client,
+            Dataset dataset,
+            ExecutionState execution,
+            BlockedClients blockedClients,
+            InProcessCalls inProcessCalls,
+            int source) {
         this.options = options;
         this.client = client;
-        this.engine = engine;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.blockedClients = blockedClients;
+        this.inProcessCalls = inProcessCalls;
         this.source = source;
     }
 
@@ -101,7 +117,7 @@ final class Migration {
             out.bulkInteger(options.database);
             preambleReplies++;
         }
-        Database from = engine.database(source);
+        Database from = dataset.database(source);
         for (byte[] key : options.keys) {
             KeyEntry entry = from.find(key);
             if (entry != null && !entry.isExpired(nowMs)) {
@@ -167,16 +183,16 @@ final class Migration {
      * and the client has already been unblocked.
      */
     void finish(@Nullable String failure) {
-        if (!options.copy && !moved.isEmpty() && engine.pauses().isActive(Pauses.Purpose.MIGRATE)) {
+        if (!options.copy && !moved.isEmpty() && execution.pauses().isActive(Pauses.Purpose.MIGRATE)) {
             byte[][] args = new byte[moved.size() + 1][];
             args[0] = DEL;
             for (int i = 0; i < moved.size(); i++) {
                 args[i + 1] = moved.get(i);
             }
-            engine.executeInternalFor(client, source, Args.of(args));
+            inProcessCalls.executeInternalFor(client, source, Args.of(args));
         }
         String message = error != null ? error : failure;
-        engine.blockedClients().resume(client, reply -> {
+        blockedClients.resume(client, reply -> {
             if (message == null) {
                 reply.ok();
             } else {

@@ -7,9 +7,11 @@ import io.clusterjar.engine.command.CommandTrait;
 import io.clusterjar.engine.command.KeyFinder;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Redirects;
 import io.clusterjar.engine.core.Rejection;
 import io.clusterjar.engine.core.Request;
@@ -35,7 +37,9 @@ final class SlotRouter implements Redirects {
     private static final int NO_SLOT = -1;
 
     private final ClusterAgent agent;
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final BlockedClients blockedClients;
     private final ServerConfig config;
     private final KeyFinder keys = new KeyFinder();
 
@@ -51,10 +55,12 @@ final class SlotRouter implements Redirects {
     private int missing;
     private int existing;
 
-    SlotRouter(ClusterAgent agent, Engine engine, ServerConfig config) {
+    SlotRouter(ClusterAgent agent, NodeEnvironment env, Dataset dataset, BlockedClients blockedClients) {
         this.agent = agent;
-        this.engine = engine;
-        this.config = config;
+        this.env = env;
+        this.dataset = dataset;
+        this.blockedClients = blockedClients;
+        this.config = env.config();
     }
 
     @Override
@@ -146,8 +152,8 @@ final class SlotRouter implements Redirects {
     }
 
     private void countKey(byte[] buffer, int offset, int length) {
-        KeyEntry entry = engine.database(0).find(buffer, offset, length);
-        if (entry == null || entry.isExpired(engine.nowMs())) {
+        KeyEntry entry = dataset.database(0).find(buffer, offset, length);
+        if (entry == null || entry.isExpired(env.nowMs())) {
             missing++;
         } else {
             existing++;
@@ -215,7 +221,7 @@ final class SlotRouter implements Redirects {
         if (!state.ok()) {
             return DOWN;
         }
-        List<byte[]> keys = engine.blockedClients().keysOf(client);
+        List<byte[]> keys = blockedClients.keysOf(client);
         if (keys.isEmpty()) {
             return null;
         }

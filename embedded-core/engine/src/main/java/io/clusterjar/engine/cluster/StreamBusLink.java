@@ -81,7 +81,7 @@ final class StreamBusLink extends BusLink implements StreamHandler {
         reset();
         agent.stateMachine().onClosed(this, clock.nowMs());
         agent.links().remove(this);
-        SafeLog.log(agent.engine().log(), "Out of memory on a cluster bus link; closing the link", error);
+        SafeLog.log(agent.env().log(), "Out of memory on a cluster bus link; closing the link", error);
     }
 
     private void processPackets(byte[] bytes, int offset, int length) {

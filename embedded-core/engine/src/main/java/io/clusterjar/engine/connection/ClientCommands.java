@@ -8,8 +8,13 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Timeouts;
+import io.clusterjar.engine.core.AccessControl;
+import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Connections;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.core.ReplyMode;
 import io.clusterjar.engine.protocol.Args;
@@ -18,10 +23,26 @@ import java.util.List;
 
 /** The handlers of the {@code CLIENT} subcommands. */
 public final class ClientCommands implements CommandGroup {
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
+    private final AccessControl access;
+    private final Connections connections;
+    private final BlockedClients blockedClients;
     private final TrackingCommands tracking;
 
-    public ClientCommands(Tracking tracking) {
-        this.tracking = new TrackingCommands(tracking);
+    public ClientCommands(
+            NodeEnvironment env,
+            ExecutionState execution,
+            AccessControl access,
+            Connections connections,
+            BlockedClients blockedClients,
+            Tracking tracking) {
+        this.env = env;
+        this.execution = execution;
+        this.access = access;
+        this.connections = connections;
+        this.blockedClients = blockedClients;
+        this.tracking = new TrackingCommands(connections, tracking);
     }
 
     @Override
@@ -40,12 +61,10 @@ public final class ClientCommands implements CommandGroup {
             case CLIENT_SETINFO -> setInfo(engineCall);
             case CLIENT_INFO ->
                 call.reply()
-                        .verbatim(
-                                ClientInfoFormatter.format(
-                                                engineCall.connection(),
-                                                engineCall.engine().clock().nowMs()) + "\n");
+                        .verbatim(ClientInfoFormatter.format(
+                                        engineCall.connection(), env.clock().nowMs()) + "\n");
             case CLIENT_LIST -> list(engineCall);
-            case CLIENT_KILL -> KillCommand.run(engineCall);
+            case CLIENT_KILL -> KillCommand.run(access, connections, engineCall);
             case CLIENT_REPLY -> reply(engineCall);
             case CLIENT_PAUSE -> pause(engineCall);
             case CLIENT_UNPAUSE -> unpause(engineCall);
@@ -106,17 +125,17 @@ public final class ClientCommands implements CommandGroup {
         return call.reply().ok();
     }
 
-    private static CallOutcome list(EngineCall call) {
+    private CallOutcome list(EngineCall call) {
         Args args = call.args();
         StringBuilder text = new StringBuilder();
-        long nowMs = call.engine().clock().nowMs();
+        long nowMs = env.clock().nowMs();
         if (args.count() == 2) {
-            for (Connection client : call.engine().connections()) {
+            for (Connection client : connections.all()) {
                 ClientInfoFormatter.append(text, client, nowMs).append('\n');
             }
         } else if (args.is(2, "type") && args.count() == 4) {
             ClientType type = ClientType.parse(args.text(3));
-            for (Connection client : call.engine().connections()) {
+            for (Connection client : connections.all()) {
                 if (ClientType.of(client) == type) {
                     ClientInfoFormatter.append(text, client, nowMs).append('\n');
                 }
@@ -124,7 +143,7 @@ public final class ClientCommands implements CommandGroup {
         } else if (args.is(2, "id") && args.count() > 3) {
             List<Connection> clients = new ArrayList<>();
             for (int i = 3; i < args.count(); i++) {
-                Connection client = call.engine().connection(NumericArgs.parseLong(args, i, "ERR Invalid client ID"));
+                Connection client = connections.byId(NumericArgs.parseLong(args, i, "ERR Invalid client ID"));
                 if (client != null) {
                     clients.add(client);
                 }
@@ -154,7 +173,7 @@ public final class ClientCommands implements CommandGroup {
         return call.noReply();
     }
 
-    private static CallOutcome pause(EngineCall call) {
+    private CallOutcome pause(EngineCall call) {
         Args args = call.args();
         if (args.count() > 4) {
             throw CommandError.wrongSubcommand(args);
@@ -168,16 +187,16 @@ public final class ClientCommands implements CommandGroup {
             }
         }
         long durationMs = Timeouts.ms(call, 2);
-        call.engine().pauses().begin(Pauses.Purpose.CLIENT_COMMAND, durationMs, mode);
+        execution.pauses().begin(Pauses.Purpose.CLIENT_COMMAND, durationMs, mode);
         return call.reply().ok();
     }
 
-    private static CallOutcome unpause(EngineCall call) {
-        call.engine().pauses().end(Pauses.Purpose.CLIENT_COMMAND);
+    private CallOutcome unpause(EngineCall call) {
+        execution.pauses().end(Pauses.Purpose.CLIENT_COMMAND);
         return call.reply().ok();
     }
 
-    private static CallOutcome unblock(EngineCall call) {
+    private CallOutcome unblock(EngineCall call) {
         Args args = call.args();
         if (args.count() > 4) {
             throw CommandError.wrongSubcommand(args);
@@ -189,9 +208,8 @@ public final class ClientCommands implements CommandGroup {
                 throw new CommandError("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
             }
         }
-        Connection client = call.engine().connection(NumericArgs.parseLong(args, 2));
-        return call.reply()
-                .integer(client != null && call.engine().blockedClients().unblock(client, withError));
+        Connection client = connections.byId(NumericArgs.parseLong(args, 2));
+        return call.reply().integer(client != null && blockedClients.unblock(client, withError));
     }
 
     private static CallOutcome noEvict(EngineCall call) {

@@ -11,9 +11,12 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.core.AccessControl;
+import io.clusterjar.engine.core.CallListeners;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.ServerMode;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.pubsub.PubSub;
@@ -24,10 +27,24 @@ import io.clusterjar.engine.pubsub.PubSub;
  */
 public final class ConnectionCommands implements CommandGroup {
 
+    private final NodeEnvironment env;
+    private final NodeRole role;
+    private final AccessControl access;
+    private final CallListeners callListeners;
     private final PubSub pubSub;
     private final Tracking tracking;
 
-    public ConnectionCommands(PubSub pubSub, Tracking tracking) {
+    public ConnectionCommands(
+            NodeEnvironment env,
+            NodeRole role,
+            AccessControl access,
+            CallListeners callListeners,
+            PubSub pubSub,
+            Tracking tracking) {
+        this.env = env;
+        this.role = role;
+        this.access = access;
+        this.callListeners = callListeners;
         this.pubSub = pubSub;
         this.tracking = tracking;
     }
@@ -100,7 +117,7 @@ public final class ConnectionCommands implements CommandGroup {
 
     // ---- authentication
 
-    private static CallOutcome hello(Call call) {
+    private CallOutcome hello(Call call) {
         EngineCall engineCall = EngineCall.of(call);
         Connection client = engineCall.connection();
         Args args = call.args();
@@ -146,10 +163,10 @@ public final class ConnectionCommands implements CommandGroup {
         return describe(engineCall);
     }
 
-    private static CallOutcome describe(EngineCall call) {
+    private CallOutcome describe(EngineCall call) {
         Connection client = call.connection();
         Reply reply = call.reply();
-        boolean hasRole = call.engine().mode() != ServerMode.SENTINEL;
+        boolean hasRole = env.mode() != ServerMode.SENTINEL;
         reply.map(hasRole ? 7 : 6);
         reply.bulk("server");
         reply.bulk(call.profile().serverName());
@@ -160,16 +177,16 @@ public final class ConnectionCommands implements CommandGroup {
         reply.bulk("id");
         reply.integer(client.id());
         reply.bulk("mode");
-        reply.bulk(call.engine().mode().toString());
+        reply.bulk(env.mode().toString());
         if (hasRole) {
             reply.bulk("role");
-            reply.bulk(call.engine().isReplica() ? "replica" : "master");
+            reply.bulk(role.isReplica() ? "replica" : "master");
         }
         reply.bulk("modules");
         return reply.array(0);
     }
 
-    private static CallOutcome auth(Call call) {
+    private CallOutcome auth(Call call) {
         EngineCall engineCall = EngineCall.of(call);
         Args args = call.args();
         if (args.count() > 3) {
@@ -178,20 +195,19 @@ public final class ConnectionCommands implements CommandGroup {
         if (engineCall.session().isAdministrative()) {
             return call.reply().ok(); // a reshard sends AUTH as redis-cli does, but keeps its superuser
         }
-        if (args.count() == 2
-                && engineCall.engine().access().users().defaultUser().isNoPass()) {
+        if (args.count() == 2 && access.users().defaultUser().isNoPass()) {
             throw new CommandError(AccessControl.NO_PASSWORD_CONFIGURED);
         }
         authenticate(engineCall, args.count() == 2 ? Users.DEFAULT : args.text(1), args.copy(args.count() - 1));
         return call.reply().ok();
     }
 
-    private static void authenticate(EngineCall call, String name, byte[] password) {
-        User user = call.engine().access().users().authenticate(name, password);
+    private void authenticate(EngineCall call, String name, byte[] password) {
+        User user = access.users().authenticate(name, password);
         if (user == null) {
             Denial.Context context = call.session().inTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL;
             Denial denial = new Denial(name, Denial.Reason.AUTH, call.args().text(0));
-            call.engine().nestedCalls().notifyDenied(call.connection(), context, denial);
+            callListeners.notifyDenied(call.connection(), context, denial);
             throw new CommandError(AccessControl.WRONGPASS);
         }
         call.connection().authenticate(user);

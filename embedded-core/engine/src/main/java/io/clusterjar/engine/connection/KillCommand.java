@@ -4,8 +4,10 @@ import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Connections;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ final class KillCommand {
 
     private KillCommand() {}
 
-    static CallOutcome run(EngineCall call) {
+    static CallOutcome run(AccessControl access, Connections connections, EngineCall call) {
         KillCommand kill = new KillCommand();
         Args args = call.args();
         boolean oldForm = args.count() == 3;
@@ -30,10 +32,10 @@ final class KillCommand {
             kill.address = args.text(2);
             kill.skipMe = false;
         } else {
-            kill.parse(args, call.engine().access().users());
+            kill.parse(args, access.users());
         }
         int killed = 0;
-        for (Connection client : new ArrayList<>(call.engine().connections())) {
+        for (Connection client : new ArrayList<>(connections.all())) {
             if (kill.matches(client, call.connection())) {
                 killed++;
                 if (client == call.connection()) {

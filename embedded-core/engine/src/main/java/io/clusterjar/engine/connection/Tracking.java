@@ -7,9 +7,14 @@ import io.clusterjar.engine.command.KeyFinder;
 import io.clusterjar.engine.command.KeyFlag;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.CallListener;
+import io.clusterjar.engine.core.CallListeners;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Connections;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.Dispatcher;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.notification.KeyEvents;
 import io.clusterjar.engine.notification.KeyListener;
 import io.clusterjar.engine.protocol.Args;
@@ -33,7 +38,10 @@ import org.jspecify.annotations.Nullable;
 public final class Tracking implements KeyListener, CallListener {
     private static final String CHANNEL = "__redis__:invalidate";
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
+    private final Connections connections;
+    private final Dispatcher dispatcher;
     private final KeyEvents.ListenerHandle registration;
     private final KeyFinder keys = new KeyFinder();
     /** The IDs of the clients that have read each key, oldest key first. */
@@ -49,10 +57,19 @@ public final class Tracking implements KeyListener, CallListener {
         final Map<String, @Nullable Connection> changed = new TreeMap<>();
     }
 
-    public Tracking(Engine engine) {
-        this.engine = engine;
-        registration = engine.addKeyListener(this);
-        engine.addCallListener(this);
+    public Tracking(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            Connections connections,
+            CallListeners callListeners,
+            Dispatcher dispatcher) {
+        this.env = env;
+        this.execution = execution;
+        this.connections = connections;
+        this.dispatcher = dispatcher;
+        registration = dataset.keyEvents().add(this);
+        callListeners.add(this);
     }
 
     // ---- enabling and disabling
@@ -193,7 +210,7 @@ public final class Tracking implements KeyListener, CallListener {
 
     @Override
     public void onChanged(Database db, byte[] key) {
-        changed(Bytes.text(key), engine.directClient());
+        changed(Bytes.text(key), dispatcher.directClient());
     }
 
     @Override
@@ -211,7 +228,7 @@ public final class Tracking implements KeyListener, CallListener {
                 entry.getValue().changed.put(name, writer);
             }
         }
-        invalidate(name, engine.running());
+        invalidate(name, execution.running());
     }
 
     private void invalidate(String key, @Nullable Connection writer) {
@@ -245,7 +262,7 @@ public final class Tracking implements KeyListener, CallListener {
     @Override
     public void endIteration() {
         if (!readers.isEmpty()) {
-            long limit = engine.config().number(ConfigKey.TRACKING_TABLE_MAX_KEYS);
+            long limit = env.config().number(ConfigKey.TRACKING_TABLE_MAX_KEYS);
             while (limit > 0 && readers.size() > limit) {
                 invalidate(readers.keySet().iterator().next(), null);
             }
@@ -282,7 +299,7 @@ public final class Tracking implements KeyListener, CallListener {
     private void send(Connection client, TrackingState state, @Nullable List<String> changed) {
         Connection target = client;
         if (state.redirect != 0) {
-            Connection redirect = engine.connection(state.redirect);
+            Connection redirect = connections.byId(state.redirect);
             if (redirect == null) {
                 state.brokenRedirect = true;
                 if (client.protocolVersion() == 3) {

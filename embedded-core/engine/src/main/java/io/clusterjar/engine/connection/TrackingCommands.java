@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.core.Connections;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
@@ -11,9 +12,11 @@ import java.util.List;
 
 /** The handlers of {@code CLIENT TRACKING}, {@code TRACKINGINFO}, {@code CACHING} and {@code GETREDIR}. */
 final class TrackingCommands {
+    private final Connections connections;
     private final Tracking tracking;
 
-    TrackingCommands(Tracking tracking) {
+    TrackingCommands(Connections connections, Tracking tracking) {
+        this.connections = connections;
         this.tracking = tracking;
     }
 
@@ -30,7 +33,7 @@ final class TrackingCommands {
         return call.reply().ok();
     }
 
-    private static List<String> parse(EngineCall call, TrackingState requested) {
+    private List<String> parse(EngineCall call, TrackingState requested) {
         Args args = call.args();
         List<String> prefixes = new ArrayList<>();
         for (int i = 3; i < args.count(); i++) {
@@ -40,7 +43,7 @@ final class TrackingCommands {
                     throw new CommandError("ERR A client can only redirect to a single other client");
                 }
                 requested.redirect = NumericArgs.parseLong(args, ++i);
-                if (call.engine().connection(requested.redirect) == null) {
+                if (connections.byId(requested.redirect) == null) {
                     throw new CommandError("ERR The client ID you want redirect to does not exist");
                 }
             } else if (args.is(i, "bcast")) {

@@ -40,7 +40,12 @@ public final class BlockedClients implements KeyListener {
     /** Polling interval for timeouts that are deferred by a suspended command. */
     private static final long SUSPENDED_POLL_MS = 10;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final Expiry expiry;
+    private final Dispatcher dispatcher;
+    private final Clients clients;
     private final KeyEvents.ListenerHandle registration;
     private final Map<KeyName, LinkedHashSet<Connection>> queues = new HashMap<>(); // never iterated
     private final LinkedHashMap<Long, BlockingState> blocked = new LinkedHashMap<>();
@@ -59,9 +64,20 @@ public final class BlockedClients implements KeyListener {
     /** Number of clients that must be unblocked when a key is deleted. */
     private int noKeyClients;
 
-    BlockedClients(Engine engine) {
-        this.engine = engine;
-        registration = engine.addKeyListener(this);
+    BlockedClients(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            Expiry expiry,
+            Dispatcher dispatcher,
+            Clients clients) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.expiry = expiry;
+        this.dispatcher = dispatcher;
+        this.clients = clients;
+        registration = dataset.keyEvents().addFirst(this);
     }
 
     // ---- blocking
@@ -92,7 +108,7 @@ public final class BlockedClients implements KeyListener {
         if (retrying) {
             return retryDeadlineMs;
         }
-        return timeoutMs == 0 ? BlockingState.NO_DEADLINE : saturated(engine.monotonicMs(), timeoutMs);
+        return timeoutMs == 0 ? BlockingState.NO_DEADLINE : saturated(env.monotonicMs(), timeoutMs);
     }
 
     private static long saturated(long nowMs, long timeoutMs) {
@@ -100,7 +116,7 @@ public final class BlockedClients implements KeyListener {
     }
 
     void park(Connection client, long timeoutMs, @Nullable Runnable onTimeout, @Nullable Runnable onEnd) {
-        long deadline = timeoutMs == 0 ? BlockingState.NO_DEADLINE : saturated(engine.monotonicMs(), timeoutMs);
+        long deadline = timeoutMs == 0 ? BlockingState.NO_DEADLINE : saturated(env.monotonicMs(), timeoutMs);
         BlockingState state = new BlockingState(BlockingState.Cause.PARKED, client, deadline, nextSequence++);
         state.onTimeout = onTimeout;
         state.onEnd = onEnd;
@@ -129,7 +145,7 @@ public final class BlockedClients implements KeyListener {
     /** Delays a request because of the given rules. */
     void delay(Connection client, @Nullable Command command, Args args, List<RequestRule> delays, long durationMs) {
         BlockingState state = new BlockingState(
-                BlockingState.Cause.DELAY, client, saturated(engine.monotonicMs(), durationMs), nextSequence++);
+                BlockingState.Cause.DELAY, client, saturated(env.monotonicMs(), durationMs), nextSequence++);
         state.command = command;
         state.args = args.detach();
         state.delays = delays;
@@ -158,7 +174,7 @@ public final class BlockedClients implements KeyListener {
                 schedule();
             }
         } catch (OutOfMemoryError e) {
-            engine.memory().await();
+            env.memory().await();
             end(state.client); // a partially registered client would block for ever
             throw e;
         }
@@ -183,7 +199,7 @@ public final class BlockedClients implements KeyListener {
         }
         state.errorCounted = errorCounted;
         end(client);
-        engine.dispatcher().replyToBlocked(state, () -> reply.accept(new Reply(client.out)));
+        dispatcher.replyToBlocked(state, () -> reply.accept(new Reply(client.out)));
     }
 
     /** Unblocks a client. Its buffered requests run at the end of the iteration. */
@@ -212,7 +228,7 @@ public final class BlockedClients implements KeyListener {
             state.onEnd.run();
         }
         if (!client.closed) {
-            engine.clients().scheduleResume(client);
+            clients.scheduleResume(client);
         }
     }
 
@@ -221,7 +237,7 @@ public final class BlockedClients implements KeyListener {
         assert state != null : client;
         end(client);
         client.unblocked = true;
-        engine.dispatcher().replyToBlocked(state, () -> client.out.error(error));
+        dispatcher.replyToBlocked(state, () -> client.out.error(error));
     }
 
     // ---- keys
@@ -242,13 +258,13 @@ public final class BlockedClients implements KeyListener {
     /** Marks a key as ready, like Redis' {@code signalKeyAsReady}. Its clients are served after the current command. */
     void signalKeyReady(Database db, byte[] key) {
         KeyName name = new KeyName(db.index(), key);
-        if (queues.containsKey(name) && !engine.nestedCalls().isForked()) {
+        if (queues.containsKey(name) && !execution.isForked()) {
             ready.add(name);
         }
     }
 
     /** Marks all existing keys of the database that have blocked clients as ready. */
-    void signalAll(Database db) {
+    public void signalAll(Database db) {
         for (BlockingState state : blocked.values()) {
             for (KeyName name : state.keys) {
                 if (name.database() == db.index() && db.find(name.key()) != null) {
@@ -272,7 +288,7 @@ public final class BlockedClients implements KeyListener {
 
     /** Retries the commands blocked on ready keys, until no key is ready. */
     void serve() {
-        if (serving || ready.isEmpty() || engine.nestedCalls().isSuspended()) {
+        if (serving || ready.isEmpty() || execution.isSuspended()) {
             return;
         }
         serving = true;
@@ -312,8 +328,8 @@ public final class BlockedClients implements KeyListener {
 
     /** Returns null for an expired key, without deleting it. */
     private @Nullable KeyEntry find(KeyName name) {
-        KeyEntry entry = engine.database(name.database()).find(name.key());
-        return entry != null && engine.expiry().isExpiredOnMaster(entry) ? null : entry;
+        KeyEntry entry = dataset.database(name.database()).find(name.key());
+        return entry != null && expiry.isExpiredOnMaster(entry) ? null : entry;
     }
 
     private void serve(Connection client, @Nullable KeyEntry entry) {
@@ -328,14 +344,14 @@ public final class BlockedClients implements KeyListener {
     private void retry(BlockingState state) {
         Args args = state.args;
         assert args != null;
-        engine.startBatch(); // the command that made the key ready may have been slow
+        execution.startBatch(); // the command that made the key ready may have been slow
         end(state.client);
         retryDeadlineMs = state.deadlineMs;
         retrying = true;
         try {
-            engine.dispatcher().retry(state, args);
+            dispatcher.retry(state, args);
         } catch (OutOfMemoryError e) {
-            engine.clients().onOutOfMemory(state.client, e); // otherwise the client would never get a reply
+            clients.onOutOfMemory(state.client, e); // otherwise the client would never get a reply
         } finally {
             retrying = false;
         }
@@ -351,9 +367,9 @@ public final class BlockedClients implements KeyListener {
         if (timer != null && timerAtMs <= deadlineMs) {
             return;
         }
-        long soonestMs = engine.nestedCalls().isSuspended() ? SUSPENDED_POLL_MS : 0;
+        long soonestMs = execution.isSuspended() ? SUSPENDED_POLL_MS : 0;
         Timers.Timer newTimer =
-                engine.timers().after(Math.max(soonestMs, deadlineMs - engine.monotonicMs()), this::onDeadline);
+                env.timers().after(Math.max(soonestMs, deadlineMs - env.monotonicMs()), this::onDeadline);
         if (timer != null) {
             timer.cancel(); // only after the new timer has been allocated
         }
@@ -364,8 +380,8 @@ public final class BlockedClients implements KeyListener {
     private void onDeadline() {
         timer = null;
         serve(); // serve ready keys before their clients time out
-        engine.time().update();
-        long nowMs = engine.monotonicMs();
+        env.time().update();
+        long nowMs = env.monotonicMs();
         for (BlockingState state = nextTimedOut(nowMs); state != null; state = nextTimedOut(nowMs)) {
             timeOut(state.client);
         }
@@ -377,7 +393,7 @@ public final class BlockedClients implements KeyListener {
      * command may still serve the other clients.
      */
     private @Nullable BlockingState nextTimedOut(long nowMs) {
-        boolean suspended = engine.nestedCalls().isSuspended();
+        boolean suspended = execution.isSuspended();
         for (BlockingState state : deadlines) {
             if (state.deadlineMs > nowMs) {
                 return null;
@@ -398,7 +414,7 @@ public final class BlockedClients implements KeyListener {
             return;
         }
         Runnable reply = state.cause == BlockingState.Cause.PARKED ? state.onTimeout : client.out::nullArray;
-        engine.dispatcher().replyToBlocked(state, reply == null ? () -> {} : reply);
+        dispatcher.replyToBlocked(state, reply == null ? () -> {} : reply);
     }
 
     // ---- external events
@@ -426,7 +442,7 @@ public final class BlockedClients implements KeyListener {
      */
     public void onRoleChanged() {
         for (BlockingState state : new ArrayList<>(blocked.values())) {
-            if (!state.cause.precedesCommand() && !engine.nestedCalls().isSuspendedFor(state.client)) {
+            if (!state.cause.precedesCommand() && !execution.isSuspendedFor(state.client)) {
                 endWithError(state.client, ROLE_CHANGED);
                 state.client.closeAfterReply();
             }

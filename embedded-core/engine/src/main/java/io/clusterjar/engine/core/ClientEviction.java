@@ -16,17 +16,21 @@ public final class ClientEviction {
     private static final int FIRST_BUCKET_BITS = 15;
     private static final int BUCKETS = 19;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Connections connections;
+    private final Clients nodeClients;
     /** An upper bound of the total client memory. It may include clients that have since closed or shrunk. */
     private long upperBoundBytes = Long.MAX_VALUE;
 
-    ClientEviction(Engine engine) {
-        this.engine = engine;
+    ClientEviction(NodeEnvironment env, Connections connections, Clients nodeClients) {
+        this.env = env;
+        this.connections = connections;
+        this.nodeClients = nodeClients;
     }
 
     /** Returns the effective limit, or 0 if there is none. A negative setting is a percentage of {@code maxmemory}. */
     public long limitBytes() {
-        Settings settings = engine.settings();
+        Settings settings = env.settings();
         long configured = settings.maxClientsMemory;
         long limit = configured >= 0 ? configured : settings.maxMemoryBytes / 100 * -configured;
         return limit == 0 ? 0 : Math.max(MIN_LIMIT_BYTES, limit);
@@ -44,7 +48,7 @@ public final class ClientEviction {
             return;
         }
         if (upperBoundBytes <= limit) {
-            for (Connection client : engine.clients().pending) {
+            for (Connection client : nodeClients.pending) {
                 upperBoundBytes -= client.measuredBytes;
                 upperBoundBytes += measure(client);
             }
@@ -55,19 +59,19 @@ public final class ClientEviction {
     }
 
     private long measure(Connection client) {
-        client.measuredBytes = isEvictable(client) ? ClientMemory.total(client, engine.nowMs()) : 0;
+        client.measuredBytes = isEvictable(client) ? ClientMemory.total(client, env.nowMs()) : 0;
         return client.measuredBytes;
     }
 
     private void closeLargest(long limit) {
         upperBoundBytes = 0;
-        for (Connection client : engine.connections()) {
+        for (Connection client : connections.all()) {
             upperBoundBytes += measure(client);
         }
         if (upperBoundBytes <= limit) {
             return;
         }
-        List<Connection> largestFirst = new ArrayList<>(engine.connections());
+        List<Connection> largestFirst = new ArrayList<>(connections.all());
         largestFirst.sort(Comparator.comparingLong((Connection client) -> client.measuredBytes)
                 .reversed());
         for (Connection client : largestFirst) {
@@ -75,7 +79,7 @@ public final class ClientEviction {
                 return;
             }
             upperBoundBytes -= client.measuredBytes;
-            engine.stats.evictedClients++;
+            env.stats().evictedClients++;
             client.kill();
         }
     }
@@ -84,9 +88,9 @@ public final class ClientEviction {
     public String buckets() {
         long[] bytes = new long[BUCKETS];
         int[] clients = new int[BUCKETS];
-        for (Connection client : engine.connections()) {
+        for (Connection client : connections.all()) {
             if (isEvictable(client)) {
-                long size = ClientMemory.total(client, engine.nowMs());
+                long size = ClientMemory.total(client, env.nowMs());
                 int bits = Long.SIZE - Long.numberOfLeadingZeros(size) - FIRST_BUCKET_BITS;
                 int bucket = Math.max(0, Math.min(BUCKETS - 1, bits));
                 bytes[bucket] += size;

@@ -7,19 +7,22 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.util.SafeLog;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The connections of one node: their lifecycle, pending requests and pending replies. */
-final class Clients {
-    private final Engine engine;
+public final class Clients {
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final AccessControl access;
+    private final CommandTable commands;
+    private final Connections connections;
+    private final MemoryCheck memoryCheck;
+    private final Dispatcher dispatcher;
     private final OutputLimits outputLimits;
     private final LargeReplyScheduler largeReplies;
     private final KeyPrefetch prefetch = new KeyPrefetch();
-    private final Map<Long, Connection> connections = new LinkedHashMap<>();
+    private final Monitors monitors = new Monitors();
+    private final BlockedClients blockedClients;
     ArrayList<Connection> pending = new ArrayList<>();
     /** An empty list that replaces {@link #pending} during a flush. */
     private ArrayList<Connection> spare = new ArrayList<>();
@@ -31,59 +34,52 @@ final class Clients {
 
     private boolean holding;
     private boolean heldRecorded;
-    private long nextId = 1;
 
-    Clients(Engine engine) {
-        this.engine = engine;
-        outputLimits = new OutputLimits(engine);
-        largeReplies = new LargeReplyScheduler(engine, outputLimits);
+    Clients(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            AccessControl access,
+            CommandTable commands,
+            Connections connections,
+            Expiry expiry,
+            MemoryCheck memoryCheck,
+            Dispatcher dispatcher) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.access = access;
+        this.commands = commands;
+        this.connections = connections;
+        this.memoryCheck = memoryCheck;
+        this.dispatcher = dispatcher;
+        blockedClients = new BlockedClients(env, dataset, execution, expiry, dispatcher, this);
+        outputLimits = new OutputLimits(env);
+        largeReplies = new LargeReplyScheduler(env, execution, connections, dispatcher, blockedClients, outputLimits);
     }
 
     // ---- lifecycle
 
-    Connection accept(Stream stream) {
-        Settings settings = engine.settings();
-        Connection client = open(stream, Caller.Kind.CLIENT);
-        if (connections.size() + engine.clusterConnections() > settings.maxClients) {
-            engine.stats.rejectedConnections++;
-            client.out.error(
-                    settings.clusterEnabled
-                            ? "ERR max number of clients + cluster connections reached"
-                            : "ERR max number of clients reached");
-            client.closeAfterReply();
-        } else if (!engine.access().accepts(stream.remote())) {
-            engine.stats.rejectedConnections++;
-            client.out.error(AccessControl.PROTECTED);
-            client.closeAfterReply();
-        } else {
-            engine.stats.connectionsReceived++;
-            if (engine.access().requiresAuth()) {
-                client.deauthenticate();
-            }
-        }
-        return client;
-    }
-
-    Connection open(Stream stream, Caller.Kind kind) {
-        Connection client = new Connection(this, stream, nextId++, kind, engine.nowMs());
-        client.parser.bulkLimit(bulkLimitBytes(kind));
-        if (engine.settings().keepAliveSeconds > 0) {
-            stream.keepAlive(engine.settings().keepAliveSeconds);
-        }
-        connections.put(client.id(), client);
-        return client;
+    /**
+     * Opens the connection for the master link, which has no checks or replies. The caller supplies its input with
+     * {@link Connection#feed} and ends it with {@link Connection#kill()}.
+     *
+     * @param stream used only for {@code CLIENT LIST}; the engine neither reads nor writes it
+     */
+    public Connection openMaster(Stream stream) {
+        return connections.open(this, stream, Caller.Kind.MASTER);
     }
 
     /** Creates an unregistered connection without a stream. The caller must {@link #free} it afterwards. */
     Connection openDetached(Caller.Kind kind) {
-        return new Connection(this, null, 0, kind, engine.nowMs());
+        return new Connection(this, null, 0, kind, env.nowMs());
     }
 
     void remove(Connection client) {
         if (client.closed) {
             return;
         }
-        connections.remove(client.id());
+        connections.remove(client);
         free(client);
     }
 
@@ -103,7 +99,7 @@ final class Clients {
         }
         return switch (state.cause) {
             case DELAY, REPLY_MEMORY -> true;
-            case PAUSE -> engine.nestedCalls().blocksRequests();
+            case PAUSE -> execution.blocksRequests();
             case PARKED -> state.isLongRunningCommand();
             case KEYS -> false;
         };
@@ -112,36 +108,16 @@ final class Clients {
     /** Releases all state that refers to the client. */
     void free(Connection client) {
         client.closed = true;
-        engine.blockedClients().end(client);
-        engine.watchedKeys().discard(client);
+        blockedClients.end(client);
+        dataset.watchedKeys().discard(client);
         client.setMonitor(false);
         client.notifyClosed();
-        engine.dispatcher().removeClient(client);
-    }
-
-    Collection<Connection> all() {
-        return Collections.unmodifiableCollection(connections.values());
-    }
-
-    @Nullable
-    Connection byId(long id) {
-        return connections.get(id);
-    }
-
-    void onSettingsChanged() {
-        for (Connection client : connections.values()) {
-            client.parser.bulkLimit(bulkLimitBytes(client.kind()));
-        }
-    }
-
-    /** The master is exempt from {@code proto-max-bulk-len}. */
-    private long bulkLimitBytes(Caller.Kind kind) {
-        return kind == Caller.Kind.MASTER ? Long.MAX_VALUE : engine.settings().bulkLimitBytes;
+        dispatcher.removeClient(client);
     }
 
     void closeAll() {
         largeReplies.close();
-        for (Connection client : new ArrayList<>(connections.values())) {
+        for (Connection client : new ArrayList<>(connections.all())) {
             Stream stream = client.stream();
             remove(client);
             if (stream != null) {
@@ -150,28 +126,32 @@ final class Clients {
         }
     }
 
-    // ---- engine access for connections
+    // ---- services for connections
 
     AccessControl access() {
-        return engine.access();
+        return access;
     }
 
     Monitors monitors() {
-        return engine.monitors();
+        return monitors;
+    }
+
+    BlockedClients blockedClients() {
+        return blockedClients;
     }
 
     void run(Connection client, Args args, boolean retry) {
-        engine.dispatcher().process(client, args, retry);
+        dispatcher.process(client, args, retry);
     }
 
     /** Prefetches the keys of the client's next requests. Returns how many requests can run before the next call. */
     int prefetchKeys(Connection client) {
-        return prefetch.run(engine.database(client.session.database()), client.parser);
+        return prefetch.run(dataset.database(client.session.database()), client.parser);
     }
 
     /** Returns true for the master link while a command is suspended. */
     boolean isSuspended(Connection client) {
-        return client.kind() == Caller.Kind.MASTER && engine.nestedCalls().isSuspended();
+        return client.kind() == Caller.Kind.MASTER && execution.isSuspended();
     }
 
     /**
@@ -179,43 +159,44 @@ final class Clients {
      * exempt.
      */
     boolean isPaused(Connection client, Args args) {
-        if (client.kind() != Caller.Kind.MASTER || !engine.pauses().isActive(Pauses.Purpose.CLIENT_COMMAND)) {
+        if (client.kind() != Caller.Kind.MASTER || !execution.pauses().isActive(Pauses.Purpose.CLIENT_COMMAND)) {
             return false;
         }
-        Command command = engine.commands().find(args);
-        return engine.pauses()
+        Command command = commands.find(args);
+        return execution
+                .pauses()
                 .blocks(command != null && (command.flags & (CommandFlag.WRITE | CommandFlag.MAY_REPLICATE)) != 0);
     }
 
     boolean isRunning(Connection client) {
-        return engine.dispatcher().running() == client;
+        return execution.running() == client;
     }
 
     /** Discards the client's transaction and watched keys. */
     void discard(Connection client) {
-        engine.watchedKeys().discard(client);
+        dataset.watchedKeys().discard(client);
     }
 
     // ---- input
 
     void onReceived(Connection client, int bytes) {
-        engine.startBatch();
-        client.lastActiveMs = engine.nowMs();
+        execution.startBatch();
+        client.lastActiveMs = env.nowMs();
         if (client.kind() != Caller.Kind.MASTER) {
-            engine.stats.netInputBytes += bytes;
-            engine.memoryCheck().beforeRequests(bytes);
+            env.stats().netInputBytes += bytes;
+            memoryCheck.beforeRequests(bytes);
         }
-        engine.stats.readsProcessed++;
+        env.stats().readsProcessed++;
     }
 
     void onProtocolError(Connection client, RespProtocolException error) {
         if (client.kind() == Caller.Kind.MASTER) {
-            engine.log().warning(error.text() + " from the master: " + client.describe());
+            env.log().warning(error.text() + " from the master: " + client.describe());
             client.needsFullResync = true;
             client.kill(); // the stream is unusable; replication reconnects
             return;
         }
-        engine.dispatcher().replyError(client, error.text());
+        dispatcher.replyError(client, error.text());
         client.closeAfterReply();
     }
 
@@ -225,22 +206,22 @@ final class Clients {
      * modified.
      */
     void onOutOfMemory(Connection client, OutOfMemoryError error) {
-        engine.memory().await();
+        env.memory().await();
         client.needsFullResync = client.kind() == Caller.Kind.MASTER;
-        engine.dispatcher().abortOnOutOfMemory(error);
+        dispatcher.abortOnOutOfMemory(error);
         client.kill();
-        SafeLog.log(engine.log(), "Out of memory serving a client; closing its connection", error);
+        SafeLog.log(env.log(), "Out of memory serving a client; closing its connection", error);
     }
 
     void checkQueryBuffer(Connection client) {
         if (client.parser.isOutOfMemory()) {
             client.needsFullResync = client.kind() == Caller.Kind.MASTER;
-            engine.stats.queryLimitDisconnections++;
+            env.stats().queryLimitDisconnections++;
             client.kill();
-        } else if (client.parser.retainedBytes() > engine.settings().queryBufferLimitBytes
+        } else if (client.parser.retainedBytes() > env.settings().queryBufferLimitBytes
                 && client.kind() != Caller.Kind.MASTER) {
-            engine.log().fault("Closing client that reached max query buffer length: " + client.describe());
-            engine.stats.queryLimitDisconnections++;
+            env.log().fault("Closing client that reached max query buffer length: " + client.describe());
+            env.stats().queryLimitDisconnections++;
             client.kill();
         }
     }
@@ -259,7 +240,7 @@ final class Clients {
      */
     void defer(Connection client) {
         if (deferred.isEmpty() && !holding) {
-            engine.timers().after(0, this::resumeDeferred);
+            env.timers().after(0, this::resumeDeferred);
         }
         if (!deferred.contains(client)) {
             deferred.add(client);
@@ -275,7 +256,7 @@ final class Clients {
     /** Runs the buffered requests of unblocked clients. */
     void runResumed() {
         while (!resumable.isEmpty()) {
-            engine.startBatch();
+            execution.startBatch();
             ArrayList<Connection> batch = resumable;
             resumable = new ArrayList<>();
             for (Connection client : batch) {
@@ -285,7 +266,7 @@ final class Clients {
                     client.removeIfDone();
                 }
             }
-            engine.blockedClients().serve();
+            blockedClients.serve();
         }
     }
 
@@ -298,7 +279,7 @@ final class Clients {
         }
     }
 
-    void checkOutput(Connection client, long queuedBytes) {
+    public void checkOutput(Connection client, long queuedBytes) {
         outputLimits.check(client, queuedBytes);
     }
 
@@ -307,7 +288,7 @@ final class Clients {
     }
 
     /** Holds the replies of this and later iterations until {@link #releaseReplies}. */
-    void holdReplies() {
+    public void holdReplies() {
         heldRecorded &= holding;
         holding = true;
     }
@@ -315,7 +296,7 @@ final class Clients {
     /**
      * Sends the replies of the iteration in which the hold began. Later replies follow at the end of this iteration.
      */
-    void releaseReplies() {
+    public void releaseReplies() {
         holding = false;
         for (int i = 0; i < held.size(); i++) {
             Connection client = held.get(i);
@@ -329,7 +310,7 @@ final class Clients {
         }
         held.clear();
         if (!deferred.isEmpty()) {
-            engine.timers().after(0, this::resumeDeferred);
+            env.timers().after(0, this::resumeDeferred);
         }
     }
 
@@ -349,7 +330,7 @@ final class Clients {
     void flush() {
         largeReplies.endIteration();
         if (!resumable.isEmpty()) { // unblocked by an AOF fsync just now; wake the loop for another iteration
-            engine.timers().after(0, () -> {});
+            env.timers().after(0, () -> {});
         }
         if (holding) {
             if (!heldRecorded) {
@@ -357,14 +338,14 @@ final class Clients {
             }
             return;
         }
-        RequestInterceptor interceptor = engine.dispatcher().interceptor();
+        RequestInterceptor interceptor = dispatcher.interceptor();
         if (interceptor == null) {
             flushPending();
         } else {
             interceptor.beforeReplies();
             flushPending();
             interceptor.afterReplies();
-            engine.dispatcher().removeIdleInterceptor();
+            dispatcher.removeIdleInterceptor();
         }
     }
 
@@ -389,12 +370,17 @@ final class Clients {
         spare = batch;
     }
 
+    /** Returns false while requests are intercepted, because request faults depend on when replies are sent. */
+    public boolean mayHoldReplies() {
+        return dispatcher.interceptor() == null;
+    }
+
     LargeReplyScheduler largeReplies() {
         return largeReplies;
     }
 
     Memory memory() {
-        return engine.memory();
+        return env.memory();
     }
 
     private void flush(Connection client, int length) {
@@ -411,7 +397,7 @@ final class Clients {
         // the replica would parse a reply as part of the stream
         if (client.kind() == Caller.Kind.REPLICA && length > 0) {
             Command last = client.lastCommand;
-            engine.log()
+            env.log()
                     .warning("Replica generated a reply to command '" + (last == null ? "<unknown>" : last.name())
                             + "', disconnecting it: " + client.describe());
             client.kill();
@@ -432,10 +418,10 @@ final class Clients {
                 stream.write(client.out.buffer(), 0, length);
                 client.out.drop(length);
             }
-            engine.stats.netOutputBytes += length;
-            engine.stats.writesProcessed++;
+            env.stats().netOutputBytes += length;
+            env.stats().writesProcessed++;
             if (client.kind() == Caller.Kind.CLIENT) {
-                client.lastActiveMs = engine.nowMs();
+                client.lastActiveMs = env.nowMs();
             }
         }
         if (client.closeAfterReply && client.out.length() == 0) {

@@ -48,7 +48,7 @@ public interface CommandCheck {
 
     /**
      * Returns the {@link CommandFlag} bits of the requests that this check can currently reject, or {@link #ALL}. Other
-     * requests skip the check. The mask is cached; call {@link Engine#conditionsChanged()} when it changes.
+     * requests skip the check. The mask is cached; call {@link NodeConditions#refresh()} when it changes.
      */
     int flagMask();
 

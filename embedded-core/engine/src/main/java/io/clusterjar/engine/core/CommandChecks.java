@@ -36,7 +36,7 @@ final class CommandChecks {
         for (int i = 0; i < checks.length; i++) {
             CommandCheck check = checks[i];
             if (check != null && check.flagMask() != masks[i]) {
-                throw new AssertionError("conditionsChanged() was not called for the check of stage " + STAGES[i]);
+                throw new AssertionError("NodeConditions.refresh() was not called for the check of stage " + STAGES[i]);
             }
         }
         return true;

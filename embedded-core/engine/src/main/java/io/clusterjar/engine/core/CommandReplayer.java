@@ -10,20 +10,45 @@ import org.jspecify.annotations.Nullable;
  * within one iteration; the next one continues in the same database.
  */
 public final class CommandReplayer implements AutoCloseable {
-    private final Engine engine;
+    private final Dataset dataset;
+    private final CommandTable commands;
+    private final Dispatcher dispatcher;
+    private final Clients clients;
+    private final NestedCalls nestedCalls;
     private final Connection client;
     private final EngineCall call;
 
-    CommandReplayer(Engine engine, int database) {
-        this.engine = engine;
-        client = engine.clients().openDetached(Caller.Kind.MASTER);
+    CommandReplayer(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            CommandTable commands,
+            Expiry expiry,
+            Dispatcher dispatcher,
+            Clients clients,
+            BlockedClients blockedClients,
+            NestedCalls nestedCalls,
+            int database) {
+        this.dataset = dataset;
+        this.commands = commands;
+        this.dispatcher = dispatcher;
+        this.clients = clients;
+        this.nestedCalls = nestedCalls;
+        client = clients.openDetached(Caller.Kind.MASTER);
         client.session.setDatabase(database);
         call = new EngineCall(
-                engine, new Request(client.caller, engine.commands().commands().get(0), new Args()));
+                env,
+                dataset,
+                execution,
+                expiry,
+                dispatcher,
+                clients,
+                blockedClients,
+                new Request(client.caller, commands.commands().get(0), new Args()));
     }
 
     public boolean isKnown(Args args) {
-        return engine.commands().findPropagated(args) != null;
+        return commands.findPropagated(args) != null;
     }
 
     /**
@@ -33,16 +58,16 @@ public final class CommandReplayer implements AutoCloseable {
      * @throws PropagationPanicException if the command fails and {@code propagation-error-behavior} is {@code panic}
      */
     public void run(Args args, boolean inTransaction) {
-        Command command = engine.commands().findPropagated(args);
+        Command command = commands.findPropagated(args);
         if (command == null) {
             throw new IllegalArgumentException("no command: " + args.text(0));
         }
         String error = execute(command, args);
         if (error != null) {
             if (!call.isErrorCounted()) {
-                engine.nestedCalls().countRejection(null, error);
+                nestedCalls.countRejection(null, error);
             }
-            engine.dispatcher().propagationErrors().fromAof(inTransaction ? "exec" : command.name(), error);
+            dispatcher.propagationErrors().fromAof(inTransaction ? "exec" : command.name(), error);
         }
     }
 
@@ -62,8 +87,8 @@ public final class CommandReplayer implements AutoCloseable {
             return e.text();
         } finally {
             out.truncate(0);
-            engine.propagation().discard(); // scripts in old AOFs propagate their nested calls
-            engine.databases().inlineValues(); // offload values, because the data may exceed the heap
+            dataset.propagation().discard(); // scripts in old AOFs propagate their nested calls
+            dataset.databases().inlineValues(); // offload values, because the data may exceed the heap
         }
     }
 
@@ -79,6 +104,6 @@ public final class CommandReplayer implements AutoCloseable {
 
     @Override
     public void close() {
-        engine.clients().free(client);
+        clients.free(client);
     }
 }

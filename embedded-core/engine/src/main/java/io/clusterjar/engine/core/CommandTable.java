@@ -50,7 +50,7 @@ public final class CommandTable {
     }
 
     /** Registers the commands of a group that the catalogue has. Each subcommand must follow its container. */
-    void add(CommandGroup group) {
+    public void add(CommandGroup group) {
         for (CommandDefinition definition : group.definitions()) {
             CommandSpec spec = definition.spec(catalogue);
             if (spec != null) {

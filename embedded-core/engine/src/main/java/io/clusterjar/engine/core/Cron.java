@@ -19,22 +19,55 @@ final class Cron {
     /** Idle time after which a client's buffers shrink, as in Redis. */
     private static final long SHRINK_IDLE_MS = 2000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final Connections connections;
+    private final CallListeners callListeners;
+    private final Expiry expiry;
+    private final UsedMemory usedMemory;
+    private final Eviction eviction;
+    private final MemoryCheck memoryCheck;
+    private final Clients clients;
+    private final BlockedClients blockedClients;
     private final Runnable task = this::run;
     private Timers.@Nullable Timer timer;
     private long clientsCheckedMs;
     private long sampledMs;
-    private boolean paused;
 
-    Cron(Engine engine) {
-        this.engine = engine;
+    Cron(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeRole role,
+            Connections connections,
+            CallListeners callListeners,
+            Expiry expiry,
+            UsedMemory usedMemory,
+            Eviction eviction,
+            MemoryCheck memoryCheck,
+            Clients clients,
+            BlockedClients blockedClients) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
+        this.connections = connections;
+        this.callListeners = callListeners;
+        this.expiry = expiry;
+        this.usedMemory = usedMemory;
+        this.eviction = eviction;
+        this.memoryCheck = memoryCheck;
+        this.clients = clients;
+        this.blockedClients = blockedClients;
     }
 
     void start() {
-        engine.usedMemory().start();
-        clientsCheckedMs = engine.monotonicMs();
+        usedMemory.start();
+        clientsCheckedMs = env.monotonicMs();
         sampledMs = clientsCheckedMs;
-        engine.stats.sample(sampledMs);
+        env.stats().sample(sampledMs);
         scheduleNext();
     }
 
@@ -46,43 +79,35 @@ final class Cron {
     }
 
     private void scheduleNext() {
-        timer = engine.timers().after(1000 / engine.settings().hz, task);
-    }
-
-    void setPaused(boolean paused) {
-        this.paused = paused;
-    }
-
-    boolean isPaused() {
-        return paused;
+        timer = env.timers().after(1000 / env.settings().hz, task);
     }
 
     private void run() {
-        if (paused) {
+        if (execution.isCronPaused()) {
             scheduleNext();
             return;
         }
-        engine.time().update();
+        env.time().update();
         try {
             runTasks();
         } catch (OutOfMemoryError e) {
-            engine.memory().await();
-            SafeLog.log(engine.log(), "Out of memory in periodic key and client maintenance; retrying", e);
+            env.memory().await();
+            SafeLog.log(env.log(), "Out of memory in periodic key and client maintenance; retrying", e);
         }
         scheduleNext();
     }
 
     private void runTasks() {
-        long nowMs = engine.monotonicMs();
-        if (engine.expiry().hasWork() && !engine.nestedCalls().isSuspended()) {
+        long nowMs = env.monotonicMs();
+        if (expiry.hasWork() && !execution.isSuspended()) {
             expire();
         }
         rehash();
-        engine.usedMemory().measureClients();
-        engine.eviction().evictIfNeeded();
+        usedMemory.measureClients();
+        eviction.evictIfNeeded();
         if (nowMs - sampledMs >= SAMPLE_MS) {
             sampledMs = nowMs;
-            engine.stats.sample(nowMs);
+            env.stats().sample(nowMs);
         }
         if (nowMs - clientsCheckedMs >= CHECK_CLIENTS_MS) {
             clientsCheckedMs = nowMs;
@@ -91,19 +116,19 @@ final class Cron {
     }
 
     private void expire() {
-        long startNs = engine.clock().monotonicNs();
-        engine.expiry().cycle();
-        long spentNs = engine.clock().monotonicNs() - startNs;
-        engine.stats.expireCycleNanos += spentNs;
-        engine.dispatcher().notifyLatencyEvent("expire-cycle", spentNs);
+        long startNs = env.clock().monotonicNs();
+        expiry.cycle();
+        long spentNs = env.clock().monotonicNs() - startNs;
+        env.stats().expireCycleNanos += spentNs;
+        callListeners.notifyLatencyEvent("expire-cycle", spentNs);
     }
 
     private void rehash() {
-        int rounds = engine.memoryCheck().isHeapLow() ? LOW_MEMORY_ROUNDS : 1;
-        long startNs = engine.clock().monotonicNs();
-        for (int i = 0; i < engine.databases().count(); i++) {
-            while (engine.database(i).compact(KEYS_PER_ROUND)) { // one database at a time
-                if (--rounds <= 0 || engine.clock().monotonicNs() - startNs > MAX_COMPACTION_NS) {
+        int rounds = memoryCheck.isHeapLow() ? LOW_MEMORY_ROUNDS : 1;
+        long startNs = env.clock().monotonicNs();
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            while (dataset.database(i).compact(KEYS_PER_ROUND)) { // one database at a time
+                if (--rounds <= 0 || env.clock().monotonicNs() - startNs > MAX_COMPACTION_NS) {
                     return;
                 }
             }
@@ -111,13 +136,13 @@ final class Cron {
     }
 
     private void checkClients() {
-        int timeoutSeconds = engine.settings().idleTimeoutSeconds;
-        for (Connection client : new ArrayList<>(engine.connections())) {
+        int timeoutSeconds = env.settings().idleTimeoutSeconds;
+        for (Connection client : new ArrayList<>(connections.all())) {
             Stream stream = client.stream();
             if (stream == null || client.closed) {
                 continue;
             }
-            long idleMs = engine.nowMs() - client.lastActiveMs;
+            long idleMs = env.nowMs() - client.lastActiveMs;
             if (idleMs > SHRINK_IDLE_MS) {
                 client.shrink();
             }
@@ -130,12 +155,12 @@ final class Cron {
                 client.kill();
             } else if (client.kind() == Caller.Kind.CLIENT && stream.queuedBytes() > 0) {
                 client.markPending(); // measure it for eviction; its output may all be caused by other clients
-                engine.clients().checkOutput(client, stream.queuedBytes());
+                clients.checkOutput(client, stream.queuedBytes());
             }
         }
-        Redirects redirects = engine.redirects();
+        Redirects redirects = role.redirects();
         if (redirects != null) {
-            engine.blockedClients().checkRedirects(redirects);
+            blockedClients.checkRedirects(redirects);
         }
     }
 }

@@ -5,12 +5,12 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandTrait;
+import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -19,22 +19,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * The command dispatcher: checks and runs a request, updates statistics, feeds monitors and propagates the changes. It
  * corresponds to Redis' {@code processCommand} and {@code call}.
+ *
+ * <p>The dispatcher, {@link Clients} and {@link BlockedClients} call each other, so each creates the next.
  */
-final class Dispatcher {
+public final class Dispatcher {
     /** Number of bytes of an error reply that are searched for the space after the code. */
     private static final int ERROR_CODE_LIMIT = 32;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
     private final CommandTable commands;
     private final CommandChecks checks;
+    private final CallListeners callListeners;
+    private final Expiry expiry;
+    private final MemoryCheck memoryCheck;
+    private final Clients clients;
+    private final BlockedClients blockedClients;
     private final Monitors monitors;
     private final Stats stats;
     private final List<EngineCall> calls = new ArrayList<>();
     private final OutOfMemoryHandler outOfMemoryHandler;
     private final PropagationErrors propagationErrors;
     private final WriteProgress progress = new WriteProgress();
-    private @Nullable Connection running;
-    private CallListener[] listeners = {};
     /** Null unless a test uses request faults or the journal. */
     private @Nullable RequestInterceptor interceptor;
 
@@ -46,35 +54,56 @@ final class Dispatcher {
     /** Execution time of the retried command before it blocked. */
     private long spentBeforeNs;
 
-    /** End of the last call, or start of the batch. Reusing it needs only one clock read per call. */
-    private long lastCallNs;
-
-    private boolean inIteration;
-    private long iterationStartNs;
-
-    Dispatcher(Engine engine) {
-        this.engine = engine;
-        commands = engine.commands();
-        monitors = engine.monitors();
-        stats = engine.stats;
-        checks = engine.checks();
-        outOfMemoryHandler = new OutOfMemoryHandler(engine);
-        propagationErrors = new PropagationErrors(engine);
+    Dispatcher(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeRole role,
+            AccessControl access,
+            CommandTable commands,
+            CommandChecks checks,
+            Connections connections,
+            CallListeners callListeners,
+            Expiry expiry,
+            MemoryCheck memoryCheck) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
+        this.commands = commands;
+        this.checks = checks;
+        this.callListeners = callListeners;
+        this.expiry = expiry;
+        this.memoryCheck = memoryCheck;
+        clients = new Clients(env, dataset, execution, access, commands, connections, expiry, memoryCheck, this);
+        blockedClients = clients.blockedClients();
+        monitors = clients.monitors();
+        stats = env.stats();
+        outOfMemoryHandler = new OutOfMemoryHandler(env, dataset);
+        propagationErrors = new PropagationErrors(env);
     }
 
-    void addListener(CallListener listener) {
-        listeners = Arrays.copyOf(listeners, listeners.length + 1);
-        listeners[listeners.length - 1] = listener;
-    }
-
-    /** Replaces the request rules and creates the interceptor if necessary. */
-    void setRequestRules(RequestRules rules, Function<Connection, String> libraries) {
+    /**
+     * Replaces the request faults and journals, and creates the interceptor if necessary.
+     *
+     * @param libraries returns the name of a client's library
+     */
+    public void setRequestRules(RequestRules rules, Function<Connection, String> libraries) {
         if (interceptor != null) {
             interceptor.setRules(rules);
             removeIdleInterceptor();
         } else if (!rules.isEmpty()) {
-            interceptor = new RequestInterceptor(engine, rules, libraries);
+            interceptor = new RequestInterceptor(env, dataset, role, this, blockedClients, rules, libraries);
         }
+    }
+
+    /** Returns the blocked requests, or an empty list unless requests are intercepted. */
+    public List<JournalRecord> blockedRequests() {
+        return interceptor == null ? List.of() : interceptor.blockedRequests();
+    }
+
+    Clients clients() {
+        return clients;
     }
 
     void removeIdleInterceptor() {
@@ -88,53 +117,14 @@ final class Dispatcher {
         return interceptor;
     }
 
-    void notifyLatencyEvent(String event, long spentNs) {
-        for (CallListener listener : listeners) {
-            listener.onLatencyEvent(event, spentNs);
-        }
-    }
-
-    void notifyDenied(Connection client, Denial.Context context, Denial denial) {
-        for (CallListener listener : listeners) {
-            listener.onDenied(client, context, denial);
-        }
-    }
-
-    void startBatch() {
-        lastCallNs = engine.clock().monotonicNs();
-        if (!inIteration) {
-            inIteration = true;
-            iterationStartNs = lastCallNs;
-        }
-    }
-
-    void endIteration() {
-        if (inIteration) {
-            inIteration = false;
-            stats.iterations++;
-            stats.iterationNanos += lastCallNs - iterationStartNs;
-        }
-    }
-
     /** Returns the wall time, which is frozen for the commands of a transaction or script. */
     long nowUs() {
-        return depth > 1 ? engine.time().unitUs() : engine.clock().nowUs();
-    }
-
-    long iterationNs() {
-        return engine.clock().monotonicNs() - iterationStartNs;
-    }
-
-    /** Returns the client whose command is running, or null. */
-    @Nullable
-    Connection running() {
-        return running;
+        return depth > 1 ? env.time().unitUs() : env.clock().nowUs();
     }
 
     /** Returns the client whose own command is running, or null inside a script or outside any command. */
-    @Nullable
-    Connection directClient() {
-        return depth > 0 && calls.get(depth - 1).request().caller().isNested() ? null : running;
+    public @Nullable Connection directClient() {
+        return depth > 0 && calls.get(depth - 1).request().caller().isNested() ? null : execution.running;
     }
 
     /** Drops the cached calls that refer to a closed client. */
@@ -148,7 +138,7 @@ final class Dispatcher {
 
     /** Returns true if the client is running a top-level read-only command, which can safely be retried. */
     boolean isRetryable(Connection client) {
-        if (depth != 1 || running != client) {
+        if (depth != 1 || execution.running != client) {
             return false;
         }
         Request request = calls.get(0).request();
@@ -169,14 +159,14 @@ final class Dispatcher {
     void process(Connection client, Args args, boolean retry) {
         Command command = commands.find(args, client.caller);
         if (command == null && isAttack(args)) {
-            engine.log()
+            env.log()
                     .fault("Possible SECURITY ATTACK detected. Client " + client.remoteAddress()
                             + " sent a POST or Host: command. Connection aborted.");
             client.kill();
             return;
         }
-        Connection outer = running;
-        running = client;
+        Connection outer = execution.running;
+        execution.running = client;
         int start = client.out.length();
         client.mutedFromBytes = start;
         boolean blocked = false;
@@ -192,10 +182,10 @@ final class Dispatcher {
             }
             blocked = checkAndRun(client, command, args, retry);
         }
-        running = outer;
+        execution.running = outer;
         finish(client, command, args, start, blocked);
         if (outer == null && depth == 0) {
-            engine.blockedClients().serve();
+            blockedClients.serve();
         }
     }
 
@@ -215,8 +205,8 @@ final class Dispatcher {
         Rejection rejection =
                 retry || command.acceptsArgCount(args.count()) ? checks.run(call.request()) : Rejection.arity(command);
         if (rejection == Rejection.POSTPONED) {
-            boolean unread = (!retry || client.unread) && engine.nestedCalls().blocksRequests();
-            engine.blockedClients().postpone(client, command, retry ? args : args.detach(), unread);
+            boolean unread = (!retry || client.unread) && execution.blocksRequests();
+            blockedClients.postpone(client, command, retry ? args : args.detach(), unread);
             return true;
         }
         if (rejection != null) {
@@ -246,12 +236,12 @@ final class Dispatcher {
     void reject(Connection client, @Nullable Command command, Rejection rejection) {
         Denial denial = rejection.denial();
         if (denial != null) {
-            notifyDenied(
+            callListeners.notifyDenied(
                     client, client.session.inTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL, denial);
         }
         boolean exec = command != null && command.trait == CommandTrait.EXEC;
         if (exec) {
-            engine.watchedKeys().discard(client);
+            dataset.watchedKeys().discard(client);
         } else {
             client.session.transaction.abort();
         }
@@ -303,26 +293,26 @@ final class Dispatcher {
     /** Resumes the suspended command of a parked client. Returns true if it has finished. */
     boolean resume(Connection client, BooleanSupplier step) {
         assert depth == 0;
-        long startNs = lastCallNs;
-        running = client;
+        long startNs = execution.lastCallNs;
+        execution.running = client;
         depth = 1;
         boolean ended;
         try {
             ended = step.getAsBoolean();
         } finally {
             depth = 0;
-            running = null;
+            execution.running = null;
         }
-        lastCallNs = engine.clock().monotonicNs();
+        execution.lastCallNs = env.clock().monotonicNs();
         if (client.blocking != null) {
-            client.blocking.spentNs += lastCallNs - startNs;
+            client.blocking.spentNs += execution.lastCallNs - startNs;
         }
         if (ended) {
-            engine.propagation().takePropagated(); // earlier propagation does not belong to this client
-            engine.propagation().end(true);
+            dataset.propagation().takePropagated(); // earlier propagation does not belong to this client
+            dataset.propagation().end(true);
             progress.markPropagated();
-            if (engine.propagation().takePropagated()) {
-                client.setLastWriteOffset(engine.replicator().offset());
+            if (dataset.propagation().takePropagated()) {
+                client.setLastWriteOffset(role.replicationOffset());
             }
         }
         return ended;
@@ -342,11 +332,11 @@ final class Dispatcher {
         if (depth > 0 || progress.isPartial()) {
             throw error;
         }
-        Connection client = running;
-        running = null;
+        Connection client = execution.running;
+        execution.running = null;
         if (!progress.isPropagated()) {
-            engine.propagation().discard();
-            engine.forceFullResync();
+            dataset.propagation().discard();
+            dataset.forceFullResync();
             progress.markPropagated();
         }
         if (client != null) {
@@ -362,13 +352,21 @@ final class Dispatcher {
         if (progress.isPartial()) {
             throw new IllegalStateException("Out of memory during a write; the data may be inconsistent", error);
         } else if (!progress.isPropagated()) {
-            engine.forceFullResync();
+            dataset.forceFullResync();
         }
     }
 
     private EngineCall nextCall(Caller caller, Command command, Args args, boolean retry) {
         while (depth >= calls.size()) {
-            calls.add(new EngineCall(engine, new Request(caller, command, args)));
+            calls.add(new EngineCall(
+                    env,
+                    dataset,
+                    execution,
+                    expiry,
+                    this,
+                    clients,
+                    blockedClients,
+                    new Request(caller, command, args)));
         }
         EngineCall call = calls.get(depth);
         call.request().set(caller, command, args, retry);
@@ -378,21 +376,21 @@ final class Dispatcher {
     private CallOutcome run(EngineCall call, boolean mayBlock) {
         Request request = call.request();
         if (depth == 0 && runsNestedCommands(request.command())) {
-            engine.memoryCheck().beginUnit(); // before any state changes, because this can run out of memory too
+            memoryCheck.beginUnit(); // before any state changes, because this can run out of memory too
         }
         depth++;
         boolean outermost = depth == 1;
         RespWriter out = request.caller().out();
-        long startNs = lastCallNs;
+        long startNs = execution.lastCallNs;
         int start = out.length();
         boolean writes = (request.command().flags & CommandFlag.WRITE) != 0;
         boolean wasTruncated = out.isOverflowed();
         if (outermost) {
             unitReadOnly = runsNestedCommands(request.command());
             if (unitReadOnly) {
-                engine.time().beginUnit();
+                env.time().beginUnit();
             }
-            engine.propagation()
+            dataset.propagation()
                     .takePropagated(); // earlier propagation, such as expiry, does not belong to this client
         } else {
             unitReadOnly &= (request.command().flags & CommandFlag.READONLY) != 0;
@@ -412,12 +410,12 @@ final class Dispatcher {
             }
         } catch (CommandError e) {
             out.truncate(start);
-            outcome = engine.clients().largeReplies().tryPostpone(call, e)
+            outcome = clients.largeReplies().tryPostpone(call, e)
                     ? Outcomes.WAITING
                     : call.reply().error(e.text());
         } catch (OutOfMemoryError e) {
             out.truncate(start);
-            engine.memory().await();
+            env.memory().await();
             outcome = call.reply().error(outOfMemoryHandler.handle(call, e).text());
         } finally {
             depth--;
@@ -425,8 +423,8 @@ final class Dispatcher {
         if (writes) {
             progress.markApplied();
         }
-        lastCallNs = engine.clock().monotonicNs();
-        long spentNs = lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
+        execution.lastCallNs = env.clock().monotonicNs();
+        long spentNs = execution.lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
         BlockingState state = request.client().blocking;
         if (outcome != Outcomes.WAITING) { // a blocked command is counted when it gets its reply
             boolean failed = recordStats(request.command(), out, start, spentNs, call.isErrorCounted());
@@ -435,7 +433,7 @@ final class Dispatcher {
                     && !request.caller().isNested()) {
                 propagationErrors.fromMaster(request.client().lastCommand, errorText(out, start));
             }
-            for (CallListener listener : listeners) {
+            for (CallListener listener : callListeners.all()) {
                 listener.onCompleted(request.client(), request.command(), request.args(), spentNs);
             }
             if (interceptor != null) {
@@ -443,7 +441,7 @@ final class Dispatcher {
             }
         } else if (state != null) {
             state.saveCommand(request.command(), request.args(), spentNs);
-            for (CallListener listener : listeners) {
+            for (CallListener listener : callListeners.all()) {
                 listener.onBlocked(request.client(), request.command(), request.args());
             }
         }
@@ -460,19 +458,19 @@ final class Dispatcher {
     }
 
     void feedMonitors(Request request) {
-        if (!monitors.isEmpty() && !engine.nestedCalls().isForked()) {
+        if (!monitors.isEmpty() && !execution.isForked()) {
             monitors.feed(
                     request.caller(),
                     request.command(),
                     request.args(),
-                    engine.clock().nowUs());
+                    env.clock().nowUs());
         }
     }
 
     /** Updates the statistics of a command that has ended. Returns true if its reply is an error. */
     private boolean recordStats(Command command, RespWriter out, int start, long spentNs, boolean counted) {
         command.calls++;
-        command.recordDuration(spentNs, engine.settings().latencyTracking);
+        command.recordDuration(spentNs, env.settings().latencyTracking);
         stats.commandsProcessed++;
         boolean failed = out.length() > start && out.buffer()[start] == '-';
         if (failed) {
@@ -506,7 +504,7 @@ final class Dispatcher {
     }
 
     private void propagate(EngineCall call, boolean outermost) {
-        Propagation propagation = engine.propagation();
+        Propagation propagation = dataset.propagation();
         Request request = call.request();
         call.propagate(propagation, outermost, !outermost && !request.session().inTransaction());
         if (!outermost) {
@@ -515,7 +513,7 @@ final class Dispatcher {
         propagation.end(!request.command().has(CommandFlag.TOUCHES_ARBITRARY_KEYS));
         progress.markPropagated();
         if (propagation.takePropagated() && request.caller().kind() != Caller.Kind.MASTER) {
-            request.client().setLastWriteOffset(engine.replicator().offset());
+            request.client().setLastWriteOffset(role.replicationOffset());
         }
     }
 
@@ -526,7 +524,7 @@ final class Dispatcher {
         reply.run();
         if (state.command != null && state.args != null) {
             recordStats(state.command, client.out, start, state.spentNs, state.errorCounted);
-            for (CallListener listener : listeners) {
+            for (CallListener listener : callListeners.all()) {
                 listener.onUnblocked(client, state.command, state.args, state.spentNs);
             }
         }
@@ -549,23 +547,5 @@ final class Dispatcher {
         client.out.error(error);
         countError(client.out, start);
         client.markPending();
-    }
-
-    /** Runs one command without a connection and returns the RESP2 reply. */
-    byte[] executeDetached(Caller.Kind kind, boolean administrative, int database, Args args) {
-        Connection client = engine.clients().openDetached(kind);
-        if (administrative) {
-            client.session.makeAdministrative(engine.access().users().superuser());
-        }
-        client.session.setDatabase(database);
-        client.session.setReadOnly(true);
-        process(client, args, false);
-        if (client.out.isOverflowed()) {
-            client.out.truncate(0);
-            client.out.error(CommandError.outOfMemory().text());
-        }
-        byte[] reply = Arrays.copyOf(client.out.buffer(), client.out.length());
-        engine.clients().free(client);
-        return reply;
     }
 }

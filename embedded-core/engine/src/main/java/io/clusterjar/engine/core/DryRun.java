@@ -15,14 +15,16 @@ import org.jspecify.annotations.Nullable;
  * safepoint.
  */
 public final class DryRun {
-    private final Engine engine;
+    private final AccessControl access;
+    private final CommandTable commands;
     /** Null while the connection is not authenticated. */
     private @Nullable User user;
 
     /** Starts as the default user, if that user needs no password. */
-    public DryRun(Engine engine) {
-        this.engine = engine;
-        user = engine.access().requiresAuth() ? null : engine.access().users().defaultUser();
+    public DryRun(AccessControl access, CommandTable commands) {
+        this.access = access;
+        this.commands = commands;
+        user = access.requiresAuth() ? null : access.users().defaultUser();
     }
 
     /**
@@ -35,10 +37,10 @@ public final class DryRun {
         if (auth.isEmpty()) {
             return null;
         }
-        if (engine.commands().find(auth.get(0)) == null) {
+        if (commands.find(auth.get(0)) == null) {
             return unknown(auth.get(0));
         }
-        Users users = engine.access().users();
+        Users users = access.users();
         boolean named = auth.size() > 2;
         if (!named && users.defaultUser().isNoPass()) {
             return AccessControl.NO_PASSWORD_CONFIGURED;
@@ -54,7 +56,7 @@ public final class DryRun {
     /** Returns the error reply that would reject the request, or null if it would run. */
     public @Nullable String rejection(String... request) {
         Args args = Args.of(Arrays.stream(request).map(Bytes::latin1).toArray(byte[][]::new));
-        Command command = engine.commands().find(args);
+        Command command = commands.find(args);
         if (command == null) {
             return unknown(request[0]);
         }

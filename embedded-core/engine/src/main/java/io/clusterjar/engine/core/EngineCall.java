@@ -19,13 +19,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The engine's implementation of {@link Call}. One instance is reused for each nesting depth ({@code EXEC}, scripts).
  *
- * <p>Handlers that need the connection or the engine obtain it with {@link #of}.
+ * <p>Handlers that need the connection obtain it with {@link #of}.
  */
 public final class EngineCall implements Call {
     /** Request buffers above this size are released after the call instead of being retained until the next one. */
     private static final int LONG_REQUEST_BYTES = 1 << 18;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final Dispatcher dispatcher;
+    private final Clients clients;
+    private final BlockedClients blockedClients;
     private final Reply reply;
     private final CommandRewrite rewrite = new CommandRewrite();
     private final Request request;
@@ -36,13 +41,26 @@ public final class EngineCall implements Call {
     private boolean mayBlock;
     private boolean errorCounted;
 
-    EngineCall(Engine engine, Request request) {
-        this.engine = engine;
+    EngineCall(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            Expiry expiry,
+            Dispatcher dispatcher,
+            Clients clients,
+            BlockedClients blockedClients,
+            Request request) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.dispatcher = dispatcher;
+        this.clients = clients;
+        this.blockedClients = blockedClients;
         this.request = request;
         args = request.args();
-        db = engine.database(0);
+        db = dataset.database(0);
         reply = new Reply(request.caller().out());
-        keys = new KeyAccess(engine, request);
+        keys = new KeyAccess(env, dataset, expiry, blockedClients, request);
     }
 
     public static EngineCall of(Call call) {
@@ -60,7 +78,7 @@ public final class EngineCall implements Call {
         if (args != current) { // avoids a GC write barrier, as in Request
             args = current;
         }
-        Database selected = engine.database(request.session().database());
+        Database selected = dataset.database(request.session().database());
         if (db != selected) {
             db = selected;
         }
@@ -74,7 +92,7 @@ public final class EngineCall implements Call {
     /** Propagates the changes of this call. */
     void propagate(Propagation propagation, boolean last, boolean argsMayChange) {
         updateSizes();
-        engine.stats.unsavedChanges += dirty;
+        env.stats().unsavedChanges += dirty;
         int targets = caller().targets() & rewrite.targets();
         if (targets == PropagationSink.ALL) {
             rewrite.propagate(propagation, db, args, dirty > 0, last, argsMayChange);
@@ -115,13 +133,9 @@ public final class EngineCall implements Call {
         return request.session();
     }
 
-    public Engine engine() {
-        return engine;
-    }
-
     /** Returns the wall time, which is frozen during a transaction or script. */
     public long nowUs() {
-        return engine.dispatcher().nowUs();
+        return dispatcher.nowUs();
     }
 
     public Command command() {
@@ -130,7 +144,7 @@ public final class EngineCall implements Call {
 
     /** Shows the command to monitors before its nested commands. For commands flagged {@code SKIP_MONITOR}. */
     public void feedMonitors() {
-        engine.dispatcher().feedMonitors(request);
+        dispatcher.feedMonitors(request);
     }
 
     /** Marks the reply as the error of a nested call, which is already in the statistics. */
@@ -165,7 +179,7 @@ public final class EngineCall implements Call {
 
     /** Blocks like {@link #park(long, Runnable)}, and runs {@code onEnd} when the wait ends for any reason. */
     public CallOutcome park(long timeoutMs, @Nullable Runnable onTimeout, @Nullable Runnable onEnd) {
-        engine.blockedClients().park(request.client(), timeoutMs, onTimeout, onEnd);
+        blockedClients.park(request.client(), timeoutMs, onTimeout, onEnd);
         return Outcomes.WAITING;
     }
 
@@ -175,7 +189,7 @@ public final class EngineCall implements Call {
      * @param caller {@link #caller()} or a {@linkplain Caller#nested nested} caller; it receives the reply
      */
     public void run(Caller caller, Command command, Args args) {
-        engine.dispatcher().call(caller, command, args);
+        dispatcher.call(caller, command, args);
     }
 
     // ---- call context
@@ -197,30 +211,30 @@ public final class EngineCall implements Call {
 
     @Override
     public Database db(int index) {
-        if (index < 0 || index >= engine.databases().count()) {
+        if (index < 0 || index >= dataset.databases().count()) {
             throw new CommandError("ERR DB index is out of range");
         }
-        return engine.database(index);
+        return dataset.database(index);
     }
 
     @Override
     public long nowMs() {
-        return engine.nowMs();
+        return env.nowMs();
     }
 
     @Override
     public RandomSource random() {
-        return engine.random();
+        return env.random();
     }
 
     @Override
     public ServerConfig config() {
-        return engine.config();
+        return env.config();
     }
 
     @Override
     public boolean clusterEnabled() {
-        return engine.clusterEnabled();
+        return env.clusterEnabled();
     }
 
     // ---- lookups
@@ -281,9 +295,9 @@ public final class EngineCall implements Call {
     public void changed(int index, int type, String event) {
         dirty++;
         keys.updateSize(db, args.buffer(), args.offset(index), args.length(index));
-        if (engine.hasKeyListeners()) {
+        if (dataset.hasKeyListeners()) {
             byte[] key = args.copy(index);
-            engine.keyEvents().notifyChanged(db, key);
+            dataset.keyEvents().notifyChanged(db, key);
             notify(db, key, type, event);
         }
     }
@@ -292,33 +306,33 @@ public final class EngineCall implements Call {
     public void changed(Database database, byte[] key, int type, String event) {
         dirty++;
         keys.updateSize(database, key, 0, key.length);
-        if (engine.hasKeyListeners()) {
-            engine.keyEvents().notifyChanged(database, key);
+        if (dataset.hasKeyListeners()) {
+            dataset.keyEvents().notifyChanged(database, key);
             notify(database, key, type, event);
         }
     }
 
     @Override
     public void notify(Database database, byte[] key, int type, String event) {
-        engine.notifications().publish(database.index(), key, type, event);
+        dataset.notifications().publish(database.index(), key, type, event);
     }
 
     @Override
     public void signalModified(Database database, byte[] key) {
         keys.updateSize(database, key, 0, key.length);
-        engine.keyEvents().notifyChanged(database, key);
+        dataset.keyEvents().notifyChanged(database, key);
     }
 
     @Override
     public void signalKeyReady(int index) {
-        if (!engine.blockedClients().hasNoBlockingKeys()) {
-            engine.blockedClients().signalKeyReady(db, args.copy(index));
+        if (!blockedClients.hasNoBlockingKeys()) {
+            blockedClients.signalKeyReady(db, args.copy(index));
         }
     }
 
     @Override
     public void countLazyFreed(long objects) {
-        engine.stats.lazilyFreed += objects;
+        env.stats().lazilyFreed += objects;
     }
 
     @Override
@@ -328,14 +342,14 @@ public final class EngineCall implements Call {
 
     @Override
     public void reserveMemory(long bytes) {
-        if (!mustObey() && !engine.memory().canStore(bytes)) {
+        if (!mustObey() && !env.memory().canStore(bytes)) {
             throw CommandError.outOfMemory();
         }
     }
 
     @Override
     public boolean hasMemoryFor(long bytes) {
-        return engine.clients().largeReplies().canAllocate(request().client(), bytes);
+        return clients.largeReplies().canAllocate(request().client(), bytes);
     }
 
     @Override
@@ -355,28 +369,28 @@ public final class EngineCall implements Call {
 
     @Override
     public void beforeFlush(List<Database> flushed) {
-        engine.keyEvents().notifyFlush(flushed);
-        engine.memory().onReleased();
+        dataset.keyEvents().notifyFlush(flushed);
+        env.memory().onReleased();
     }
 
     @Override
     public void afterFlushAll() {
-        if (!engine.nestedCalls().isForked() && engine.persistence().onFlushAll()) {
+        if (!execution.isForked() && dataset.persistence().onFlushAll()) {
             // These changes are already saved, so cancel the increment at the end of this call.
-            engine.stats.unsavedChanges -= dirty;
+            env.stats().unsavedChanges -= dirty;
         }
     }
 
     @Override
     public void beforeSwap(Database first, Database second) {
-        engine.keyEvents().notifyReplace(first, second);
-        engine.keyEvents().notifyReplace(second, first);
+        dataset.keyEvents().notifyReplace(first, second);
+        dataset.keyEvents().notifyReplace(second, first);
     }
 
     /** Signals clients blocked on keys that were added without {@link #put}. Called after the change. */
     @Override
     public void signalDatabaseReady(Database filled) {
-        engine.blockedClients().signalAll(filled);
+        blockedClients.signalAll(filled);
     }
 
     // ---- propagation
@@ -418,16 +432,8 @@ public final class EngineCall implements Call {
         if (!mayBlock) {
             return reply.nullArray();
         }
-        engine.blockedClients()
-                .blockForKeys(
-                        request.client(),
-                        request.command(),
-                        retryArgs,
-                        firstKey,
-                        lastKey,
-                        type,
-                        timeoutMs,
-                        unblockOnNoKey);
+        blockedClients.blockForKeys(
+                request.client(), request.command(), retryArgs, firstKey, lastKey, type, timeoutMs, unblockOnNoKey);
         return Outcomes.WAITING;
     }
 

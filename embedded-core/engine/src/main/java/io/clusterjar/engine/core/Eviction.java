@@ -22,16 +22,33 @@ final class Eviction {
     /** A pool entry. The highest rank is evicted first. */
     private record Candidate(KeyName name, long rank) {}
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final CallListeners callListeners;
+    private final UsedMemory usedMemory;
     private final Settings settings;
     private final RandomSource random;
     private final List<Candidate> candidates = new ArrayList<>(); // in ascending rank
     private int nextDatabase;
     private boolean full;
 
-    Eviction(Engine engine, RandomSource random) {
-        this.engine = engine;
-        this.settings = engine.settings();
+    Eviction(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeRole role,
+            CallListeners callListeners,
+            UsedMemory usedMemory,
+            RandomSource random) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
+        this.callListeners = callListeners;
+        this.usedMemory = usedMemory;
+        this.settings = env.settings();
         this.random = random;
     }
 
@@ -50,33 +67,33 @@ final class Eviction {
      * suspended, because replicas would receive the deletions before the script's writes.
      */
     boolean evictIfNeeded() {
-        if (engine.nestedCalls().isSuspended()) {
+        if (execution.isSuspended()) {
             return true;
         }
         full = false;
-        if (!isEnabled() || engine.usedMemory().countedBytes() <= settings.maxMemoryBytes || !isSafeToEvict()) {
-            engine.stats.setAboveMaxMemory(false, engine.monotonicMs());
+        if (!isEnabled() || usedMemory.countedBytes() <= settings.maxMemoryBytes || !isSafeToEvict()) {
+            env.stats().setAboveMaxMemory(false, env.monotonicMs());
             return true;
         }
         if (settings.evictionPolicy.equals("noeviction")) {
-            engine.stats.setAboveMaxMemory(true, engine.monotonicMs());
+            env.stats().setAboveMaxMemory(true, env.monotonicMs());
             full = true;
             return false;
         }
-        long startNs = engine.clock().monotonicNs();
+        long startNs = env.clock().monotonicNs();
         int remaining = maxKeysPerRun(settings.evictionTenacity);
         do {
             full = !evict();
-        } while (!full && --remaining > 0 && engine.usedMemory().countedBytes() > settings.maxMemoryBytes);
-        engine.stats.setAboveMaxMemory(full || remaining == 0, engine.monotonicMs());
-        engine.dispatcher().notifyLatencyEvent("eviction-cycle", engine.clock().monotonicNs() - startNs);
+        } while (!full && --remaining > 0 && usedMemory.countedBytes() > settings.maxMemoryBytes);
+        env.stats().setAboveMaxMemory(full || remaining == 0, env.monotonicMs());
+        callListeners.notifyLatencyEvent("eviction-cycle", env.clock().monotonicNs() - startNs);
         return !full;
     }
 
     private boolean isSafeToEvict() {
-        return !(engine.isReplica() && settings.replicaIgnoresMaxMemory)
-                && !engine.replicator().isLoading()
-                && !engine.pauses().isActive();
+        return !(role.isReplica() && settings.replicaIgnoresMaxMemory)
+                && !role.replicator().isLoading()
+                && !execution.pauses().isActive();
     }
 
     /**
@@ -91,9 +108,9 @@ final class Eviction {
     /** Evicts one key. Returns false if none is evictable. */
     private boolean evict() {
         if (settings.evictionPolicy.endsWith("-random")) {
-            for (int i = 0; i < engine.databases().count(); i++) {
-                nextDatabase = (nextDatabase + 1) % engine.databases().count();
-                Database database = engine.database(nextDatabase);
+            for (int i = 0; i < dataset.databases().count(); i++) {
+                nextDatabase = (nextDatabase + 1) % dataset.databases().count();
+                Database database = dataset.database(nextDatabase);
                 KeyEntry any = randomKey(database);
                 if (any != null) {
                     remove(database, any);
@@ -105,7 +122,7 @@ final class Eviction {
         while (populatePool()) {
             while (!candidates.isEmpty()) {
                 KeyName name = candidates.remove(candidates.size() - 1).name;
-                Database database = engine.database(name.database());
+                Database database = dataset.database(name.database());
                 KeyEntry entry = database.find(name.key());
                 if (entry != null && isEvictable(entry)) {
                     remove(database, entry);
@@ -131,7 +148,7 @@ final class Eviction {
     /** Samples each database. Returns false if no key is evictable. */
     private boolean populatePool() {
         boolean any = false;
-        for (Database database : engine.databases().all()) {
+        for (Database database : dataset.databases().all()) {
             int keys = isVolatilePolicy() ? database.expiresCount() : database.size();
             any |= keys > 0;
             for (int i = Math.min(keys, settings.evictionSamples); i > 0; i--) {
@@ -161,7 +178,7 @@ final class Eviction {
 
     /** Returns the idle time, inverse frequency or inverse expiry time, depending on the policy. */
     private long rank(KeyEntry entry) {
-        long nowMs = engine.nowMs();
+        long nowMs = env.nowMs();
         if (settings.evictionPolicy.endsWith("-ttl")) {
             return Long.MAX_VALUE - entry.expireAtMs();
         }
@@ -172,9 +189,9 @@ final class Eviction {
 
     private void remove(Database database, KeyEntry entry) {
         byte[] key = entry.key();
-        engine.stats.evictedKeys++;
-        engine.remove(database, entry, key, settings.lazyEviction);
-        engine.notifications().publish(database.index(), key, KeyEvent.EVICTED, "evicted");
-        engine.propagation().end(false);
+        env.stats().evictedKeys++;
+        dataset.remove(database, entry, key, settings.lazyEviction);
+        dataset.notifications().publish(database.index(), key, KeyEvent.EVICTED, "evicted");
+        dataset.propagation().end(false);
     }
 }

@@ -21,17 +21,23 @@ public final class Expiry {
     /** Maximum number of keys sampled per cycle. Redis uses a time limit instead. */
     static final int CYCLE_LIMIT = 20_000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
     private final RandomSource random;
     private final ReplicaExpiry replicaExpiry;
     private boolean active = true;
     private int nextDatabase;
     private double stalePercent;
 
-    Expiry(Engine engine, RandomSource random) {
-        this.engine = engine;
+    Expiry(NodeEnvironment env, Dataset dataset, ExecutionState execution, NodeRole role, RandomSource random) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
         this.random = random;
-        replicaExpiry = new ReplicaExpiry(engine);
+        replicaExpiry = new ReplicaExpiry(env, dataset, execution, role, this);
     }
 
     /** Called when the role or {@code replica-read-only} may have changed. */
@@ -57,13 +63,13 @@ public final class Expiry {
         boolean seesAll = client.kind() == Caller.Kind.MASTER
                 || client.kind()
                         == Caller.Kind.NODE; // its deletions must apply during a pause too, as they do on replicas
-        if (!entry.isExpired(engine.nowMs()) || seesAll) {
+        if (!entry.isExpired(env.nowMs()) || seesAll) {
             return false;
         }
-        if (engine.isReplica() && !(forWriting && !engine.settings().replicaReadOnly)) {
+        if (role.isReplica() && !(forWriting && !env.settings().replicaReadOnly)) {
             return true;
         }
-        if (!engine.pauses().isActive()) {
+        if (!execution.pauses().isActive()) {
             remove(db, entry);
         }
         return true;
@@ -71,20 +77,20 @@ public final class Expiry {
 
     /** Returns true if the entry has expired and this node is a master. Has no side effects. */
     boolean isExpiredOnMaster(KeyEntry entry) {
-        return entry.isExpired(engine.nowMs()) && !engine.isReplica();
+        return entry.isExpired(env.nowMs()) && !role.isReplica();
     }
 
     void remove(Database db, KeyEntry entry) {
         byte[] key = entry.key();
-        engine.stats.expiredKeys++;
-        engine.remove(db, entry, key, engine.settings().lazyExpire);
-        engine.notifications().publish(db.index(), key, KeyEvent.EXPIRED, "expired");
+        env.stats().expiredKeys++;
+        dataset.remove(db, entry, key, env.settings().lazyExpire);
+        dataset.notifications().publish(db.index(), key, KeyEvent.EXPIRED, "expired");
     }
 
     /** Returns true if any key has a TTL. */
     boolean hasWork() {
-        for (int i = 0; i < engine.databases().count(); i++) {
-            if (engine.database(i).expiresCount() > 0) {
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            if (dataset.database(i).expiresCount() > 0) {
                 return true;
             }
         }
@@ -93,20 +99,20 @@ public final class Expiry {
 
     /** Runs one active expiry cycle over all databases. */
     void cycle() {
-        if (!active || engine.replicator().isLoading() || engine.pauses().isActive()) {
+        if (!active || role.replicator().isLoading() || execution.pauses().isActive()) {
             return;
         }
-        if (engine.isReplica() && !engine.config().isInjected(InjectedBug.EXPIRES_ON_REPLICAS)) {
+        if (role.isReplica() && !env.config().isInjected(InjectedBug.EXPIRES_ON_REPLICAS)) {
             replicaExpiry.cycle();
             return;
         }
         int budget = CYCLE_LIMIT;
-        for (int i = 0; i < engine.databases().count() && budget > 0; i++) {
-            budget = cycle(engine.database(nextDatabase), budget);
-            nextDatabase = (nextDatabase + 1) % engine.databases().count();
+        for (int i = 0; i < dataset.databases().count() && budget > 0; i++) {
+            budget = cycle(dataset.database(nextDatabase), budget);
+            nextDatabase = (nextDatabase + 1) % dataset.databases().count();
         }
         if (budget <= 0) {
-            engine.stats.expireCyclesCapped++;
+            env.stats().expireCyclesCapped++;
         }
     }
 
@@ -123,9 +129,9 @@ public final class Expiry {
             int expired = 0;
             for (int i = sample - 1; i >= 0; i--) {
                 KeyEntry entry = all ? db.expiring(i) : randomKey(db);
-                if (entry != null && entry.isExpired(engine.nowMs())) {
+                if (entry != null && entry.isExpired(env.nowMs())) {
                     remove(db, entry);
-                    engine.propagation().end(false);
+                    dataset.propagation().end(false);
                     expired++;
                 }
             }

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyAccess {
     private static final int REUSED_ENTRIES = 8;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final Expiry expiry;
+    private final BlockedClients blockedClients;
     private final Request request;
     /** Reusable lookup results, so that a lookup allocates nothing. */
     private final KeyEntry[] entries = new KeyEntry[REUSED_ENTRIES];
@@ -28,10 +31,13 @@ final class KeyAccess {
     /** True if the call has reported any key as changed. */
     private boolean sizeUpdated;
 
-    KeyAccess(Engine engine, Request request) {
-        this.engine = engine;
+    KeyAccess(NodeEnvironment env, Dataset dataset, Expiry expiry, BlockedClients blockedClients, Request request) {
+        this.env = env;
+        this.dataset = dataset;
+        this.expiry = expiry;
+        this.blockedClients = blockedClients;
         this.request = request;
-        Database any = engine.database(0);
+        Database any = dataset.database(0);
         Arrays.setAll(entries, i -> new KeyEntry(any));
     }
 
@@ -73,18 +79,18 @@ final class KeyAccess {
         KeyEntry entry = find(db, buffer, offset, length);
         if (entry != null
                 && entry.expireAtMs() != KeyEntry.NEVER
-                && engine.expiry().expireIfNeeded(db, entry, request.client(), false)) {
+                && expiry.expireIfNeeded(db, entry, request.client(), false)) {
             entry = null;
         }
         if (entry == null) {
-            engine.stats.keyspaceMisses++;
-            if (notifyMiss && engine.notifications().isEnabled(KeyEvent.KEY_MISS)) {
+            env.stats().keyspaceMisses++;
+            if (notifyMiss && dataset.notifications().isEnabled(KeyEvent.KEY_MISS)) {
                 byte[] key = Arrays.copyOfRange(buffer, offset, offset + length);
-                engine.notifications().publish(db.index(), key, KeyEvent.KEY_MISS, "keymiss");
+                dataset.notifications().publish(db.index(), key, KeyEvent.KEY_MISS, "keymiss");
             }
             return null;
         }
-        engine.stats.keyspaceHits++;
+        env.stats().keyspaceHits++;
         touch(entry);
         return entry;
     }
@@ -95,7 +101,7 @@ final class KeyAccess {
         if (entry == null) {
             return null;
         }
-        if (entry.expireAtMs() != KeyEntry.NEVER && engine.expiry().expireIfNeeded(db, entry, request.client(), true)) {
+        if (entry.expireAtMs() != KeyEntry.NEVER && expiry.expireIfNeeded(db, entry, request.client(), true)) {
             return null;
         }
         touch(entry);
@@ -107,7 +113,7 @@ final class KeyAccess {
     /** {@code TOUCH} counts as an access even under {@code CLIENT NO-TOUCH}. */
     private void touch(KeyEntry entry) {
         if (!request.session().noTouch() || request.command().has(CommandFlag.ALWAYS_TOUCHES)) {
-            engine.keyUsage().onAccessed(entry);
+            dataset.keyUsage().onAccessed(entry);
         }
     }
 
@@ -116,7 +122,7 @@ final class KeyAccess {
     KeyEntry peek(Database db, byte[] buffer, int offset, int length) {
         KeyEntry entry = find(db, buffer, offset, length);
         boolean seesAll = request.caller().kind() == Caller.Kind.MASTER;
-        return entry != null && entry.isExpired(engine.nowMs()) && !seesAll ? null : entry;
+        return entry != null && entry.isExpired(env.nowMs()) && !seesAll ? null : entry;
     }
 
     // ---- modifications
@@ -126,7 +132,7 @@ final class KeyAccess {
         KeyEntry old = find(db, buffer, offset, length);
         if (old != null
                 && old.expireAtMs() != KeyEntry.NEVER
-                && engine.expiry().expireIfNeeded(db, old, request.client(), true)) {
+                && expiry.expireIfNeeded(db, old, request.client(), true)) {
             old = db.find(buffer, offset, length); // it is not deleted during a pause or on a replica
         }
         if (old != null) {
@@ -139,12 +145,12 @@ final class KeyAccess {
         }
         KeyEntry entry = db.add(buffer, offset, length, value);
         written = entry;
-        engine.keyUsage().onAdded(entry);
-        if (!engine.blockedClients().hasNoBlockingKeys()) {
-            engine.blockedClients().signalKeyReady(db, entry.key());
+        dataset.keyUsage().onAdded(entry);
+        if (!blockedClients.hasNoBlockingKeys()) {
+            blockedClients.signalKeyReady(db, entry.key());
         }
-        if (engine.notifications().isEnabled(KeyEvent.NEW)) {
-            engine.notifications().publish(db.index(), entry.key(), KeyEvent.NEW, "new");
+        if (dataset.notifications().isEnabled(KeyEvent.NEW)) {
+            dataset.notifications().publish(db.index(), entry.key(), KeyEvent.NEW, "new");
         }
         return entry;
     }

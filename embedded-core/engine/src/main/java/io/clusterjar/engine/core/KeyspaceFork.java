@@ -9,7 +9,10 @@ import java.util.function.BooleanSupplier;
  * invisible to the node and its clients.
  */
 public final class KeyspaceFork implements Continuation {
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final Dispatcher dispatcher;
     private final Keyspace data;
 
     /**
@@ -17,18 +20,21 @@ public final class KeyspaceFork implements Continuation {
      *
      * @throws CommandError if there is not enough memory
      */
-    public KeyspaceFork(Engine engine) {
-        this.engine = engine;
+    KeyspaceFork(NodeEnvironment env, Dataset dataset, ExecutionState execution, Dispatcher dispatcher) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.dispatcher = dispatcher;
         long bytes = 0;
-        for (int i = 0; i < engine.databases().count(); i++) {
-            bytes += engine.database(i).memoryBytes();
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            bytes += dataset.database(i).memoryBytes();
         }
-        if (!engine.memory().canAllocate(bytes)) {
+        if (!env.memory().canAllocate(bytes)) {
             throw CommandError.outOfMemory();
         }
-        long startNs = engine.clock().monotonicNs();
-        data = engine.databases().copy();
-        engine.stats().recordFork(engine.clock().monotonicNs() - startNs);
+        long startNs = env.clock().monotonicNs();
+        data = dataset.databases().copy();
+        env.stats().recordFork(env.clock().monotonicNs() - startNs);
     }
 
     /** Does nothing, because the node's own data is not affected. */
@@ -37,17 +43,17 @@ public final class KeyspaceFork implements Continuation {
 
     @Override
     public void resume(Connection client, BooleanSupplier step) {
-        engine.startBatch();
-        engine.time().beginUnit();
-        long unsavedChanges = engine.stats().unsavedChanges;
-        long expiredKeys = engine.stats().expiredKeys;
+        execution.startBatch();
+        env.time().beginUnit();
+        long unsavedChanges = env.stats().unsavedChanges;
+        long expiredKeys = env.stats().expiredKeys;
         setActive(true);
         try {
-            engine.dispatcher().resume(client, step);
+            dispatcher.resume(client, step);
         } finally {
             setActive(false);
-            engine.stats().unsavedChanges = unsavedChanges;
-            engine.stats().expiredKeys = expiredKeys;
+            env.stats().unsavedChanges = unsavedChanges;
+            env.stats().expiredKeys = expiredKeys;
         }
     }
 
@@ -56,10 +62,10 @@ public final class KeyspaceFork implements Continuation {
     public void advanceTime() {}
 
     private void setActive(boolean active) {
-        engine.databases().swapWith(data);
-        engine.nestedCalls().setForked(active);
-        engine.propagation().setMuted(active);
-        engine.keyEvents().setMuted(active);
-        engine.notifications().setMuted(active);
+        dataset.databases().swapWith(data);
+        execution.setForked(active);
+        dataset.propagation().setMuted(active);
+        dataset.keyEvents().setMuted(active);
+        dataset.notifications().setMuted(active);
     }
 }

@@ -32,7 +32,11 @@ final class LargeReplyScheduler {
         }
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
+    private final Connections connections;
+    private final Dispatcher dispatcher;
+    private final BlockedClients blockedClients;
     private final OutputLimits limits;
     /** Only the first client is retried; the others wait until it has its reply. */
     private final Fifo<Waiting> waiting = new Fifo<>();
@@ -58,8 +62,18 @@ final class LargeReplyScheduler {
 
     private long progressMs;
 
-    LargeReplyScheduler(Engine engine, OutputLimits limits) {
-        this.engine = engine;
+    LargeReplyScheduler(
+            NodeEnvironment env,
+            ExecutionState execution,
+            Connections connections,
+            Dispatcher dispatcher,
+            BlockedClients blockedClients,
+            OutputLimits limits) {
+        this.env = env;
+        this.execution = execution;
+        this.connections = connections;
+        this.dispatcher = dispatcher;
+        this.blockedClients = blockedClients;
         this.limits = limits;
     }
 
@@ -73,7 +87,7 @@ final class LargeReplyScheduler {
 
             @Override
             public boolean canStore(long bytes) {
-                return engine.memory().canStore(bytes);
+                return env.memory().canStore(bytes);
             }
         };
     }
@@ -83,9 +97,9 @@ final class LargeReplyScheduler {
      * false.
      */
     boolean canAllocate(Connection client, long bytes) {
-        boolean retryable = engine.dispatcher().isRetryable(client);
+        boolean retryable = dispatcher.isRetryable(client);
         yielded = retryable && (isBehindOthers(client) || isIterationTooLong(client));
-        if (!yielded && engine.memory().canAllocate(bytes)) {
+        if (!yielded && env.memory().canAllocate(bytes)) {
             lastAllocator = client;
             return true;
         }
@@ -108,7 +122,7 @@ final class LargeReplyScheduler {
     private boolean isIterationTooLong(Connection client) {
         return lastAllocator != null
                 && lastAllocator != client
-                && engine.dispatcher().iterationNs() > MAX_ITERATION_MS * 1_000_000;
+                && execution.iterationNs() > MAX_ITERATION_MS * 1_000_000;
     }
 
     void endIteration() {
@@ -137,19 +151,18 @@ final class LargeReplyScheduler {
             }
             if (waiting.isEmpty()) {
                 unreadBytes = unreadBytes();
-                progressMs = engine.monotonicMs();
+                progressMs = env.monotonicMs();
             }
             waiting.add(new Waiting(client, neededBytes));
         }
-        engine.blockedClients()
-                .awaitReplyMemory(client, call.command(), call.args().detach());
+        blockedClients.awaitReplyMemory(client, call.command(), call.args().detach());
         schedulePoll(yielded ? 0 : POLL_MS);
         return true;
     }
 
     private long unreadBytes() {
         long bytes = 0;
-        for (Connection client : engine.connections()) {
+        for (Connection client : connections.all()) {
             bytes += client.kind() == Caller.Kind.CLIENT ? client.outputBytes() : 0;
         }
         return bytes;
@@ -157,21 +170,21 @@ final class LargeReplyScheduler {
 
     private void schedulePoll(long delayMs) {
         if (timer == null) {
-            timer = engine.timers().after(delayMs, this::poll);
+            timer = env.timers().after(delayMs, this::poll);
         }
     }
 
     /** Retries the first waiting command if memory is available or the timeout has passed. */
     private void poll() {
         timer = null;
-        engine.time().update();
-        long nowMs = engine.monotonicMs();
+        env.time().update();
+        long nowMs = env.monotonicMs();
         long unread = unreadBytes();
         if (retrying || unread < unreadBytes) {
             progressMs = nowMs;
         }
         if (unread <= Memory.SMALL_BYTES && unreadBytes > Memory.SMALL_BYTES) {
-            engine.memory().onReleased();
+            env.memory().onReleased();
         }
         unreadBytes = unread;
         if (retrying) { // the retry did not block again
@@ -188,9 +201,9 @@ final class LargeReplyScheduler {
         lastTry = nowMs - progressMs > (unread > Memory.SMALL_BYTES ? STALL_TIMEOUT_MS : GRACE_MS);
         if (lastTry && first.client.outputBytes() > Memory.SMALL_BYTES) {
             limits.close(first.client); // this client is itself not reading
-        } else if (lastTry || engine.memory().canAllocate(first.neededBytes)) {
+        } else if (lastTry || env.memory().canAllocate(first.neededBytes)) {
             retrying = true;
-            engine.blockedClients().onReplyMemoryAvailable(first.client);
+            blockedClients.onReplyMemoryAvailable(first.client);
         }
         schedulePoll(retrying ? 0 : POLL_MS);
     }

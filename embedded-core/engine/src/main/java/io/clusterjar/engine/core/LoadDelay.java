@@ -24,9 +24,9 @@ public final class LoadDelay {
     private long updatedNs;
 
     /** Starts the delay for {@code keys} keys or AOF commands. */
-    public LoadDelay(Engine engine, long keys) {
-        this.clock = engine.clock();
-        this.config = engine.config();
+    public LoadDelay(NodeEnvironment env, long keys) {
+        this.clock = env.clock();
+        this.config = env.config();
         this.keys = keys;
         outstandingKeys = keys;
         updatedNs = clock.monotonicNs();

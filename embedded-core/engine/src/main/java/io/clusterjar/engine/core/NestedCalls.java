@@ -13,25 +13,50 @@ import org.jspecify.annotations.Nullable;
  * their writes are propagated as one unit.
  */
 public final class NestedCalls implements Continuation {
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final CommandChecks checks;
+    private final Connections connections;
+    private final CallListeners callListeners;
+    private final Dispatcher dispatcher;
+    private final Clients clients;
+    private final BlockedClients blockedClients;
 
-    private boolean suspended;
-    private @Nullable Connection suspendedFor;
     private long suspendedAtMs;
     private long suspendedAtUs;
-    private boolean forked;
     private boolean allowsNoScriptCommands;
     private boolean blocksEvents;
     private List<Runnable> deferred = new ArrayList<>(0);
     private List<Runnable> retryTasks = new ArrayList<>(0);
 
-    NestedCalls(Engine engine) {
-        this.engine = engine;
+    NestedCalls(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeRole role,
+            CommandChecks checks,
+            Connections connections,
+            CallListeners callListeners,
+            Dispatcher dispatcher,
+            Clients clients,
+            BlockedClients blockedClients) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
+        this.checks = checks;
+        this.connections = connections;
+        this.callListeners = callListeners;
+        this.dispatcher = dispatcher;
+        this.clients = clients;
+        this.blockedClients = blockedClients;
     }
 
     /** Returns true if any check currently applies to the command. */
     public boolean needsChecks(Caller caller, Command command) {
-        return engine.checks().appliesTo(command.flags | Request.ANY) || caller.isRestricted();
+        return checks.appliesTo(command.flags | Request.ANY) || caller.isRestricted();
     }
 
     /** Returns whether {@code DEBUG SET-DISABLE-DENY-SCRIPTS} has lifted the {@code noscript} restriction. */
@@ -46,7 +71,7 @@ public final class NestedCalls implements Continuation {
 
     /** Runs one check. Returns the rejection or null. */
     public @Nullable Rejection check(CommandCheck.Stage stage, Caller caller, Command command, Args args) {
-        return engine.dispatcher().check(stage, caller, command, args);
+        return dispatcher.check(stage, caller, command, args);
     }
 
     /**
@@ -55,21 +80,19 @@ public final class NestedCalls implements Continuation {
      * @throws OutOfMemoryError if the heap is exhausted but the node can continue
      */
     public void run(Caller caller, Command command, Args args) {
-        engine.dispatcher().call(caller, command, args);
+        dispatcher.call(caller, command, args);
     }
 
     /** Returns true if there is enough memory to propagate further writes of this unit. */
     public boolean canPropagateMore() {
-        return engine.propagation().canBufferMore(engine.memory());
+        return dataset.propagation().canBufferMore(env.memory());
     }
 
     // ---- suspended commands
 
-    /**
-     * Returns true if a command is suspended. Its changes must not be saved, replicated or served to blocked clients.
-     */
-    public boolean isSuspended() {
-        return suspended;
+    /** Returns a continuation that runs a command on a copy of the keys. */
+    public Continuation forkKeyspace() {
+        return new KeyspaceFork(env, dataset, execution, dispatcher);
     }
 
     /** Returns true while a script runs that is not busy yet. Redis handles no events at all during that time. */
@@ -82,23 +105,14 @@ public final class NestedCalls implements Continuation {
         blocksEvents = blocks;
     }
 
-    /** Returns true during a suspended script or {@code MIGRATE}, when Redis would read no requests. */
-    boolean blocksRequests() {
-        return suspended || engine.pauses().isActive(Pauses.Purpose.MIGRATE);
-    }
-
-    boolean isSuspendedFor(Connection client) {
-        return suspendedFor == client;
-    }
-
     /** Returns true if a suspended command has writes that are not propagated yet. */
     public boolean hasUnpropagatedWrites() {
-        return engine.propagation().hasSuspendedWrites();
+        return dataset.propagation().hasSuspendedWrites();
     }
 
     /** Runs the action now, or when the suspended command finishes. */
     public void runWhenIdle(Runnable action) {
-        if (suspended) {
+        if (execution.suspended) {
             deferred.add(action);
         } else {
             action.run();
@@ -110,42 +124,33 @@ public final class NestedCalls implements Continuation {
         deferred.clear();
     }
 
-    /** Returns true while a command runs on a {@link KeyspaceFork}. It must then change nothing but the copied data. */
-    public boolean isForked() {
-        return forked;
-    }
-
-    void setForked(boolean active) {
-        forked = active;
-    }
-
     @Override
     public void suspend() {
-        suspended = true;
-        suspendedFor = engine.running();
+        execution.suspended = true;
+        execution.suspendedFor = execution.running();
         freezeTime();
-        engine.propagation().suspend();
+        dataset.propagation().suspend();
     }
 
     private void freezeTime() {
-        suspendedAtMs = engine.nowMs();
-        suspendedAtUs = engine.time().unitUs();
+        suspendedAtMs = env.nowMs();
+        suspendedAtUs = env.time().unitUs();
     }
 
     /** Resumes the command with its frozen time. The writes of all its steps form one unit. */
     @Override
     public void resume(Connection client, BooleanSupplier step) {
-        engine.startBatch();
-        engine.time().set(suspendedAtMs, suspendedAtUs);
-        engine.propagation().resume();
-        suspended = !engine.dispatcher().resume(client, step);
-        if (suspended) {
-            engine.propagation().suspend();
+        execution.startBatch();
+        env.time().set(suspendedAtMs, suspendedAtUs);
+        dataset.propagation().resume();
+        execution.suspended = !dispatcher.resume(client, step);
+        if (execution.suspended) {
+            dataset.propagation().suspend();
         } else {
-            suspendedFor = null;
+            execution.suspendedFor = null;
         }
-        engine.time().update();
-        if (!suspended && !deferred.isEmpty()) {
+        env.time().update();
+        if (!execution.suspended && !deferred.isEmpty()) {
             List<Runnable> due = deferred;
             deferred = new ArrayList<>(0);
             due.forEach(Runnable::run);
@@ -154,15 +159,15 @@ public final class NestedCalls implements Continuation {
 
     @Override
     public void advanceTime() {
-        engine.time().update();
-        engine.time().beginUnit();
+        env.time().update();
+        env.time().beginUnit();
         freezeTime();
     }
 
     /** Lets {@code TIME} advance for the running script, as Redis does once a script is busy. Keys do not expire. */
     public void refreshTime() {
-        engine.time().refreshUnit();
-        suspendedAtUs = engine.time().unitUs();
+        env.time().refreshUnit();
+        suspendedAtUs = env.time().unitUs();
     }
 
     /** Runs the task at the next {@link #retry}, before any client. */
@@ -177,20 +182,20 @@ public final class NestedCalls implements Continuation {
             retryTasks = new ArrayList<>(0);
             due.forEach(Runnable::run);
         }
-        engine.blockedClients().onPauseEnded();
-        if (!engine.isReplica()) {
+        blockedClients.onPauseEnded();
+        if (!role.isReplica()) {
             return;
         }
-        for (Connection client : engine.connections()) {
+        for (Connection client : connections.all()) {
             if (client.kind() == Caller.Kind.MASTER) {
-                engine.clients().scheduleResume(client);
+                clients.scheduleResume(client);
             }
         }
     }
 
     /** Notifies call listeners of an ACL denial. */
     public void notifyDenied(Connection client, Denial.Context context, Denial denial) {
-        engine.dispatcher().notifyDenied(client, context, denial);
+        callListeners.notifyDenied(client, context, denial);
     }
 
     /** Counts a rejected call. The command is null if it is unknown. */
@@ -199,6 +204,6 @@ public final class NestedCalls implements Continuation {
             command.rejected++;
         }
         int end = error.indexOf(' ');
-        engine.stats.countError(end < 0 ? error : error.substring(0, end));
+        env.stats().countError(end < 0 ? error : error.substring(0, end));
     }
 }

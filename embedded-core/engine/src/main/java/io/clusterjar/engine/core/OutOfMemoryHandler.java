@@ -16,10 +16,12 @@ import io.clusterjar.engine.util.SafeLog;
  * be partially modified. Strings are updated in one step after allocation; collections are not.
  */
 final class OutOfMemoryHandler {
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
 
-    OutOfMemoryHandler(Engine engine) {
-        this.engine = engine;
+    OutOfMemoryHandler(NodeEnvironment env, Dataset dataset) {
+        this.env = env;
+        this.dataset = dataset;
     }
 
     /** Returns the error reply, or rethrows {@code error} if the node must crash. */
@@ -32,10 +34,10 @@ final class OutOfMemoryHandler {
             if (call.mustObey()) {
                 call.request().client().killAndResync(); // a full resync repairs the data
             } else {
-                engine.forceFullResync(); // some keys may have been written without propagation
+                dataset.forceFullResync(); // some keys may have been written without propagation
             }
         }
-        SafeLog.log(engine.log(), "Out of memory executing ", command.name(), "; the command failed", error);
+        SafeLog.log(env.log(), "Out of memory executing ", command.name(), "; the command failed", error);
         return CommandError.outOfMemory();
     }
 

@@ -17,18 +17,18 @@ final class OutputLimits {
     /** How many bytes of requests Redis reads from a client before it sends replies. */
     static final int REQUEST_BATCH_BYTES = 16 * 1024;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
     private final Settings settings;
     private final NodeTime time;
     private final Stats stats;
     private final Memory memory;
 
-    OutputLimits(Engine engine) {
-        this.engine = engine;
-        memory = engine.memory();
-        settings = engine.settings();
-        time = engine.time();
-        stats = engine.stats;
+    OutputLimits(NodeEnvironment env) {
+        this.env = env;
+        memory = env.memory();
+        settings = env.settings();
+        time = env.time();
+        stats = env.stats();
     }
 
     /** Returns the index of the hard limit of the client's class. The soft limit and its seconds follow it. */
@@ -109,7 +109,7 @@ final class OutputLimits {
     }
 
     void close(Connection client) {
-        engine.log()
+        env.log()
                 .fault("Client " + client.describe()
                         + " scheduled to be closed ASAP for overcoming of output buffer limits.");
         stats.outputLimitDisconnections++;

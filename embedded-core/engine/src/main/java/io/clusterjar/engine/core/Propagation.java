@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The propagation buffer for one execution unit: a command, transaction or script. A single command is propagated as it
  * is; several are wrapped in {@code MULTI} and {@code EXEC}.
  */
-final class Propagation {
+public final class Propagation {
     /** Marks a command that needs no {@code SELECT}. */
     static final int NO_DATABASE = -1;
 
@@ -46,7 +46,7 @@ final class Propagation {
         return Args.of(name.getBytes(StandardCharsets.US_ASCII));
     }
 
-    void add(PropagationSink sink) {
+    public void add(PropagationSink sink) {
         sinks = Arrays.copyOf(sinks, sinks.length + 1);
         sinks[sinks.length - 1] = sink;
     }
@@ -195,7 +195,7 @@ final class Propagation {
     }
 
     /** Forwards bytes of the master's stream verbatim. */
-    void relay(byte[] bytes, int offset, int length) {
+    public void relay(byte[] bytes, int offset, int length) {
         for (PropagationSink sink : sinks) {
             sink.relay(bytes, offset, length);
         }

@@ -14,12 +14,12 @@ final class PropagationErrors {
     private static final int MAX_ERROR_CHARS = 4096;
     private static final String GENERIC_CODE = "ERR ";
 
-    private final Engine engine;
+    private final NodeEnvironment env;
     private long second = Long.MIN_VALUE;
     private int linesInSecond;
 
-    PropagationErrors(Engine engine) {
-        this.engine = engine;
+    PropagationErrors(NodeEnvironment env) {
+        this.env = env;
     }
 
     /**
@@ -30,7 +30,7 @@ final class PropagationErrors {
      */
     void fromMaster(@Nullable Command command, String error) {
         boolean panics = behavior().equals("panic")
-                || (behavior().equals("panic-on-replicas") && engine.settings().replicaReadOnly);
+                || (behavior().equals("panic-on-replicas") && env.settings().replicaReadOnly);
         report("replica", "master", command == null ? "<unknown>" : command.name(), error, panics);
     }
 
@@ -44,15 +44,15 @@ final class PropagationErrors {
     }
 
     private String behavior() {
-        return engine.config().text(ConfigKey.PROPAGATION_ERROR_BEHAVIOR);
+        return env.config().text(ConfigKey.PROPAGATION_ERROR_BEHAVIOR);
     }
 
     private void report(String role, String source, String command, String error, boolean panics) {
-        engine.stats.unexpectedErrorReplies++;
+        env.stats().unexpectedErrorReplies++;
         String after = " after processing the command '" + command + "'";
         if (panics || mayLog()) {
             String shown = error.startsWith(GENERIC_CODE) ? error.substring(GENERIC_CODE.length()) : "-" + error;
-            engine.log()
+            env.log()
                     .warning("== CRITICAL == This " + role + " is sending an error to its " + source + ": '"
                             + shown.substring(0, Math.min(shown.length(), MAX_ERROR_CHARS)) + "'" + after);
         }
@@ -63,7 +63,7 @@ final class PropagationErrors {
     }
 
     private boolean mayLog() {
-        long now = engine.monotonicMs() / 1000;
+        long now = env.monotonicMs() / 1000;
         if (now != second) {
             second = now;
             linesInSecond = 0;

@@ -17,22 +17,30 @@ final class ReplicaExpiry implements KeyListener {
     /** Maximum number of keys examined per cycle. */
     private static final int CYCLE_LIMIT = 1000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final Expiry expiry;
     private final KeyEvents.ListenerHandle registration;
     /** Keys changed since the last cycle, with or without a TTL. */
     private final Set<KeyName> changed = new LinkedHashSet<>();
     /** Keys with a TTL, least recently examined first. */
     private final Set<KeyName> expiring = new LinkedHashSet<>();
 
-    ReplicaExpiry(Engine engine) {
-        this.engine = engine;
-        registration = engine.addKeyListener(this);
+    ReplicaExpiry(NodeEnvironment env, Dataset dataset, ExecutionState execution, NodeRole role, Expiry expiry) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
+        this.expiry = expiry;
+        registration = dataset.keyEvents().add(this);
     }
 
     /** Called when the role or {@code replica-read-only} may have changed. */
     void refresh() {
-        boolean replica = engine.isReplica();
-        registration.setEnabled(replica && !engine.settings().replicaReadOnly);
+        boolean replica = role.isReplica();
+        registration.setEnabled(replica && !env.settings().replicaReadOnly);
         if (!replica) {
             changed.clear(); // a master expires all keys in the normal cycle
             expiring.clear();
@@ -47,7 +55,7 @@ final class ReplicaExpiry implements KeyListener {
     int expiringCount() {
         int count = expiring.size();
         for (KeyName name : changed) {
-            KeyEntry entry = engine.database(name.database()).find(name.key());
+            KeyEntry entry = dataset.database(name.database()).find(name.key());
             if (entry != null && entry.expireAtMs() != KeyEntry.NEVER && !expiring.contains(name)) {
                 count++;
             }
@@ -57,7 +65,7 @@ final class ReplicaExpiry implements KeyListener {
 
     @Override
     public void onChanged(Database db, byte[] key) {
-        Connection client = engine.running();
+        Connection client = execution.running();
         if (client != null && client.kind() != Caller.Kind.MASTER) {
             changed.add(new KeyName(db.index(), key));
         }
@@ -72,7 +80,7 @@ final class ReplicaExpiry implements KeyListener {
     /** Deletes expired keys and stops tracking keys without a TTL. */
     void cycle() {
         for (KeyName name : changed) {
-            KeyEntry entry = engine.database(name.database()).find(name.key());
+            KeyEntry entry = dataset.database(name.database()).find(name.key());
             if (entry != null && entry.expireAtMs() != KeyEntry.NEVER) {
                 expiring.add(name);
             }
@@ -81,14 +89,14 @@ final class ReplicaExpiry implements KeyListener {
         for (int remaining = Math.min(expiring.size(), CYCLE_LIMIT); remaining > 0; remaining--) {
             KeyName name = expiring.iterator().next();
             expiring.remove(name);
-            Database db = engine.database(name.database());
+            Database db = dataset.database(name.database());
             KeyEntry entry = db.find(name.key());
             if (entry == null || entry.expireAtMs() == KeyEntry.NEVER) {
                 continue;
             }
-            if (entry.isExpired(engine.nowMs())) {
-                engine.expiry().remove(db, entry);
-                engine.propagation().end(false);
+            if (entry.isExpired(env.nowMs())) {
+                expiry.remove(db, entry);
+                dataset.propagation().end(false);
             } else {
                 expiring.add(name);
             }

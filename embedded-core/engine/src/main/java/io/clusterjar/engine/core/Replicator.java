@@ -1,7 +1,7 @@
 package io.clusterjar.engine.core;
 
 /**
- * The replication state that the engine depends on. Implementations must call {@link Engine#conditionsChanged()} when
+ * The replication state that the engine depends on. Implementations must call {@link NodeConditions#refresh()} when
  * the role or the loading state changes.
  */
 public interface Replicator {

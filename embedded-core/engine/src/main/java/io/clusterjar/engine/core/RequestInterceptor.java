@@ -29,7 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class RequestInterceptor {
     private static final int MAX_REPLY_BYTES = 1024;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final NodeRole role;
+    private final Dispatcher dispatcher;
+    private final BlockedClients blockedClients;
     private final Function<Connection, String> libraries;
     /** Start of recording. Earlier requests have no arrival time. */
     private final long startNs;
@@ -47,8 +51,19 @@ final class RequestInterceptor {
 
     private record PendingAction(Connection client, RequestAction action) {}
 
-    RequestInterceptor(Engine engine, RequestRules rules, Function<Connection, String> libraries) {
-        this.engine = engine;
+    RequestInterceptor(
+            NodeEnvironment env,
+            Dataset dataset,
+            NodeRole role,
+            Dispatcher dispatcher,
+            BlockedClients blockedClients,
+            RequestRules rules,
+            Function<Connection, String> libraries) {
+        this.env = env;
+        this.dataset = dataset;
+        this.role = role;
+        this.dispatcher = dispatcher;
+        this.blockedClients = blockedClients;
         this.rules = rules;
         this.libraries = libraries;
         startNs = rules.nowNs().getAsLong();
@@ -57,13 +72,13 @@ final class RequestInterceptor {
     /** Replaces the rules. Delays caused by removed rules are cancelled. */
     void setRules(RequestRules newRules) {
         rules = newRules;
-        for (BlockingState state : engine.blockedClients().all()) {
+        for (BlockingState state : blockedClients.all()) {
             List<RequestRule> remaining =
                     state.delays.stream().filter(rules.rules()::contains).toList();
             if (remaining.size() < state.delays.size()) {
                 long reductionMs = durationMs(state.delays) - durationMs(remaining);
                 state.delays = remaining;
-                engine.blockedClients().shortenWait(state, reductionMs);
+                blockedClients.shortenWait(state, reductionMs);
             }
         }
     }
@@ -128,7 +143,7 @@ final class RequestInterceptor {
         delays.retainAll(rules.rules()); // a callback may have removed a rule
         if (!delays.isEmpty()) {
             client.pendingAction = chosen;
-            engine.blockedClients().delay(client, command, args, delays, durationMs(delays));
+            blockedClients.delay(client, command, args, delays, durationMs(delays));
             return true;
         }
         return chosen != null && apply(chosen, client, command, args);
@@ -142,11 +157,11 @@ final class RequestInterceptor {
             throw new InjectedCrashException(crash.phase());
         } else if (action instanceof RequestAction.StubReply stub) {
             if (command != null && command.trait == CommandTrait.EXEC) {
-                engine.watchedKeys().discard(client);
+                dataset.watchedKeys().discard(client);
             }
             stub.reply().accept(client.out);
         } else {
-            engine.dispatcher().reject(client, command, Rejection.redirect(errorOf(action, client, command, args)));
+            dispatcher.reject(client, command, Rejection.redirect(errorOf(action, client, command, args)));
         }
         return true;
     }
@@ -299,7 +314,7 @@ final class RequestInterceptor {
             afterReplies.clear();
             for (RequestAction action : batch) {
                 if (action instanceof RequestAction.Callback callback) {
-                    engine.timers().after(0, callback.action());
+                    env.timers().after(0, callback.action());
                 } else {
                     apply(action);
                 }
@@ -335,7 +350,7 @@ final class RequestInterceptor {
     /** Returns the blocked requests in the order in which they blocked. */
     List<JournalRecord> blockedRequests() {
         List<JournalRecord> found = new ArrayList<>();
-        for (BlockingState state : engine.blockedClients().all()) {
+        for (BlockingState state : blockedClients.all()) {
             if (isIntercepted(state.client) && state.args != null) {
                 found.add(toRecord(state.client, Source.CLIENT, state.command, state.args, Bytes.EMPTY));
             }
@@ -351,7 +366,7 @@ final class RequestInterceptor {
                 arrivalNs,
                 Math.max(0, rules.nowNs().getAsLong() - arrivalNs),
                 rules.node(),
-                engine.isReplica(),
+                role.isReplica(),
                 source,
                 client.id(),
                 request.clientName(),

@@ -10,6 +10,16 @@ import io.clusterjar.engine.protocol.RespWriter;
 
 /** The handlers of {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH} and {@code UNWATCH}. */
 final class TransactionCommands implements CommandGroup {
+    private final Dataset dataset;
+    private final CallListeners callListeners;
+    private final NestedCalls nestedCalls;
+
+    TransactionCommands(Dataset dataset, CallListeners callListeners, NestedCalls nestedCalls) {
+        this.dataset = dataset;
+        this.callListeners = callListeners;
+        this.nestedCalls = nestedCalls;
+    }
+
     @Override
     public CommandDefinition[] definitions() {
         return TransactionCommand.values();
@@ -36,55 +46,54 @@ final class TransactionCommands implements CommandGroup {
         return call.reply().ok();
     }
 
-    private static CallOutcome discard(EngineCall call) {
+    private CallOutcome discard(EngineCall call) {
         if (!call.session().transaction.isActive()) {
             throw new CommandError("ERR DISCARD without MULTI");
         }
-        call.engine().watchedKeys().discard(call.connection());
+        dataset.watchedKeys().discard(call.connection());
         return call.reply().ok();
     }
 
-    private static CallOutcome watch(EngineCall call) {
+    private CallOutcome watch(EngineCall call) {
         Connection client = call.connection();
         if (client.session.transaction.isActive()) {
             throw new CommandError("ERR WATCH inside MULTI is not allowed");
         }
         if (!client.session.transaction.isDirtyWatch()) { // otherwise the transaction will not run anyway
             for (int index = 1; index < call.args().count(); index++) {
-                call.engine().watchedKeys().watch(client, call.db(), call.args().copy(index));
+                dataset.watchedKeys().watch(client, call.db(), call.args().copy(index));
             }
         }
         return call.reply().ok();
     }
 
-    private static CallOutcome unwatch(EngineCall call) {
+    private CallOutcome unwatch(EngineCall call) {
         Connection client = call.connection();
-        call.engine().watchedKeys().unwatch(client);
+        dataset.watchedKeys().unwatch(client);
         client.session.transaction.clearDirtyWatch();
         return call.reply().ok();
     }
 
-    private static CallOutcome exec(EngineCall call) {
+    private CallOutcome exec(EngineCall call) {
         Connection client = call.connection();
         Transaction transaction = client.session.transaction;
-        Engine engine = call.engine();
         if (!transaction.isActive()) {
             throw new CommandError("ERR EXEC without MULTI");
         }
-        boolean changed = transaction.isDirtyWatch() || engine.watchedKeys().anyExpired(client);
+        boolean changed = transaction.isDirtyWatch() || dataset.watchedKeys().anyExpired(client);
         if (transaction.isAborted()) {
-            engine.watchedKeys().discard(client);
+            dataset.watchedKeys().discard(client);
             throw new CommandError("EXECABORT Transaction discarded because of previous errors.");
         }
         if (changed) {
-            engine.watchedKeys().discard(client);
+            dataset.watchedKeys().discard(client);
             return call.reply().nullArray();
         }
-        engine.watchedKeys().unwatch(client);
+        dataset.watchedKeys().unwatch(client);
         try {
             runQueue(call, transaction);
         } finally { // also after heap exhaustion, so that no command runs twice
-            engine.watchedKeys().discard(client);
+            dataset.watchedKeys().discard(client);
         }
         return call.reply().done();
     }
@@ -93,7 +102,7 @@ final class TransactionCommands implements CommandGroup {
      * Runs the queued commands. A queued {@code CLIENT REPLY} takes effect in the middle of the reply, so the client
      * receives only the parts that were written while replies were on.
      */
-    private static void runQueue(EngineCall call, Transaction transaction) {
+    private void runQueue(EngineCall call, Transaction transaction) {
         Connection client = call.connection();
         RespWriter out = client.out;
         int mutedFrom = out.length();
@@ -119,16 +128,16 @@ final class TransactionCommands implements CommandGroup {
     /**
      * Checks ACL rules again, because they may have changed since the command was queued. Writes the error on denial.
      */
-    private static boolean isStillAllowed(EngineCall call, Transaction.Queued queued) {
+    private boolean isStillAllowed(EngineCall call, Transaction.Queued queued) {
         Denial denial = call.caller().isRestricted()
                 ? call.session().user().checkPermissions(queued.command(), queued.args())
                 : null;
         if (denial == null) {
             return true;
         }
-        call.engine().nestedCalls().notifyDenied(call.connection(), Denial.Context.MULTI, denial);
+        callListeners.notifyDenied(call.connection(), Denial.Context.MULTI, denial);
         String error = "NOPERM " + denial.textForTransaction();
-        call.engine().nestedCalls().countRejection(null, error);
+        nestedCalls.countRejection(null, error);
         call.reply().error(error);
         return false;
     }

@@ -15,47 +15,53 @@ public final class UsedMemory {
     /** Includes the per-slot arrays of cluster mode. */
     private static final long CLUSTER_STARTUP_BYTES = 1_600_000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final NodeRole role;
+    private final Connections connections;
     private final SharedIntegers integers = new SharedIntegers();
     private long clientBytes;
     private long functionBytes;
     private long functionsGeneration = -1;
 
-    UsedMemory(Engine engine) {
-        this.engine = engine;
+    UsedMemory(NodeEnvironment env, Dataset dataset, NodeRole role, Connections connections) {
+        this.env = env;
+        this.dataset = dataset;
+        this.role = role;
+        this.connections = connections;
     }
 
     /** Registers for configuration changes. */
     void start() {
-        engine.config().onChange(ConfigKey.MAXMEMORY, this::updateSharing);
-        engine.config().onChange(ConfigKey.MAXMEMORY_POLICY, this::updateSharing);
+        env.config().onChange(ConfigKey.MAXMEMORY, this::updateSharing);
+        env.config().onChange(ConfigKey.MAXMEMORY_POLICY, this::updateSharing);
         updateSharing();
     }
 
     private void updateSharing() {
-        if (integers.isSharing() != engine.config().sharesIntegers()) {
+        if (integers.isSharing() != env.config().sharesIntegers()) {
             integers.setSharing(!integers.isSharing(), smallIntegers());
         }
     }
 
     private long smallIntegers() {
         long count = 0;
-        for (int i = 0; i < engine.databases().count(); i++) {
-            count += engine.database(i).smallIntegers();
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            count += dataset.database(i).smallIntegers();
         }
         return count;
     }
 
     /** Returns the memory of an empty server. */
     public long startupBytes() {
-        return engine.clusterEnabled() ? CLUSTER_STARTUP_BYTES : STANDALONE_STARTUP_BYTES;
+        return env.clusterEnabled() ? CLUSTER_STARTUP_BYTES : STANDALONE_STARTUP_BYTES;
     }
 
     /** Returns the memory of the hash tables of all databases. */
     public long tableBytes() {
         long bytes = 0;
-        for (int i = 0; i < engine.databases().count(); i++) {
-            bytes += tableBytes(engine.database(i));
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            bytes += tableBytes(dataset.database(i));
         }
         return bytes;
     }
@@ -68,8 +74,8 @@ public final class UsedMemory {
     public long keyspaceBytes() {
         long bytes = 0;
         long smallIntegers = 0;
-        for (int i = 0; i < engine.databases().count(); i++) {
-            Database db = engine.database(i);
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            Database db = dataset.database(i);
             if (db.size() > 0) {
                 bytes += db.redisDataBytes() + tableBytes(db);
                 smallIntegers += db.smallIntegers();
@@ -80,7 +86,7 @@ public final class UsedMemory {
 
     /** Returns the memory of all function libraries. */
     public long functionBytes() {
-        FunctionLibraries libraries = engine.libraries();
+        FunctionLibraries libraries = dataset.libraries();
         if (functionsGeneration != libraries.generation()) {
             functionsGeneration = libraries.generation();
             functionBytes = libraries.sizeBytes();
@@ -90,7 +96,7 @@ public final class UsedMemory {
 
     /** Returns the memory of the replication backlog. */
     public long backlogBytes() {
-        return engine.replicator().backlogBytes();
+        return role.replicator().backlogBytes();
     }
 
     /**
@@ -98,15 +104,15 @@ public final class UsedMemory {
      * count against {@code maxmemory}.
      */
     public long replicaOutputBytes() {
-        return Math.max(0, engine.replicator().largestPendingBytes() - backlogBytes());
+        return Math.max(0, role.replicator().largestPendingBytes() - backlogBytes());
     }
 
     /** Measures and returns the memory of normal clients. {@code maxmemory} uses this value until the next call. */
     public long measureClients() {
         clientBytes = 0;
-        for (Connection client : engine.connections()) {
+        for (Connection client : connections.all()) {
             if (client.kind() == Caller.Kind.CLIENT) {
-                clientBytes += ClientMemory.used(client, engine.nowMs());
+                clientBytes += ClientMemory.used(client, env.nowMs());
             }
         }
         return clientBytes;
@@ -114,7 +120,7 @@ public final class UsedMemory {
 
     /** Returns the memory that is compared with {@code maxmemory}: everything except {@link #replicaOutputBytes()}. */
     public long countedBytes() {
-        long scripts = engine.stats.scriptBytes + functionBytes();
+        long scripts = env.stats().scriptBytes + functionBytes();
         return startupBytes() + clientBytes + backlogBytes() + scripts + keyspaceBytes();
     }
 }

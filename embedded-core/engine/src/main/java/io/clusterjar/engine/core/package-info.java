@@ -1,7 +1,10 @@
 /**
- * Request processing for one node. {@link Engine} owns the state. A {@link Connection} parses requests, and the
- * {@link Dispatcher} passes each through the {@link CommandChecks} and runs it as an {@link EngineCall} for a
- * {@link Caller}. {@link Engine#endIteration()} propagates the changes and then sends the replies.
+ * Request processing for one node. A {@link Connection} parses requests, and the {@link Dispatcher} passes each through
+ * the {@link CommandChecks} and runs it as an {@link EngineCall} for a {@link Caller}. {@link Engine#endIteration()}
+ * propagates the changes and then sends the replies.
+ *
+ * <p>{@link Engine} creates the components, and each receives its collaborators in its constructor. Most need only
+ * {@link NodeEnvironment}, {@link Dataset}, {@link ExecutionState} and {@link NodeRole}.
  *
  * <p>Must not depend on replication, cluster or persistence code. Those plug in through {@link CommandCheck},
  * {@link PropagationSink} and {@link io.clusterjar.engine.notification.KeyListener}.

@@ -12,6 +12,7 @@ import io.clusterjar.engine.command.KeyFinder;
 import io.clusterjar.engine.command.KeyFlag;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.core.Command;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
@@ -22,7 +23,12 @@ import java.util.function.Predicate;
 
 /** Implements {@code COMMAND} and its subcommands. */
 public final class CommandCommands implements CommandGroup {
+    private final CommandTable commandTable;
     private final CommandDocs docs = new CommandDocs();
+
+    public CommandCommands(CommandTable commandTable) {
+        this.commandTable = commandTable;
+    }
 
     @Override
     public CommandDefinition[] definitions() {
@@ -34,8 +40,7 @@ public final class CommandCommands implements CommandGroup {
         EngineCall engineCall = EngineCall.of(call);
         return switch ((CommandCommand) definition) {
             case COMMAND -> infoOfAll(engineCall);
-            case COMMAND_COUNT ->
-                call.reply().integer(engineCall.engine().commands().commands().size());
+            case COMMAND_COUNT -> call.reply().integer(commandTable.commands().size());
             case COMMAND_INFO -> info(engineCall);
             case COMMAND_DOCS -> docs(engineCall);
             case COMMAND_LIST -> list(engineCall);
@@ -46,7 +51,7 @@ public final class CommandCommands implements CommandGroup {
     }
 
     private CallOutcome infoOfAll(EngineCall call) {
-        List<Command> commands = call.engine().commands().commands();
+        List<Command> commands = commandTable.commands();
         CommandDescription description = new CommandDescription(docs, call.reply());
         call.reply().array(commands.size());
         commands.forEach(description::info);
@@ -60,7 +65,7 @@ public final class CommandCommands implements CommandGroup {
         CommandDescription description = new CommandDescription(docs, call.reply());
         call.reply().array(call.args().count() - 2);
         for (int i = 2; i < call.args().count(); i++) {
-            Command command = call.engine().commands().find(call.args().text(i));
+            Command command = commandTable.find(call.args().text(i));
             if (command == null) {
                 call.reply().nullBulk();
             } else {
@@ -73,10 +78,10 @@ public final class CommandCommands implements CommandGroup {
     private CallOutcome docs(EngineCall call) {
         List<Command> commands = new ArrayList<>();
         if (call.args().count() == 2) {
-            commands.addAll(call.engine().commands().commands());
+            commands.addAll(commandTable.commands());
         }
         for (int i = 2; i < call.args().count(); i++) {
-            Command command = call.engine().commands().find(call.args().text(i));
+            Command command = commandTable.find(call.args().text(i));
             if (command != null) {
                 commands.add(command);
             }
@@ -87,10 +92,10 @@ public final class CommandCommands implements CommandGroup {
         return call.reply().done();
     }
 
-    private static CallOutcome list(EngineCall call) {
+    private CallOutcome list(EngineCall call) {
         List<String> names = new ArrayList<>();
         Predicate<Command> filter = filter(call.args());
-        for (Command command : call.engine().commands().commands()) {
+        for (Command command : commandTable.commands()) {
             collect(names, command, filter);
         }
         Reply reply = call.reply();
@@ -134,7 +139,7 @@ public final class CommandCommands implements CommandGroup {
         for (int i = 2; i < args.count(); i++) {
             request.add(args.offset(i), args.length(i));
         }
-        Command command = call.engine().commands().find(request);
+        Command command = commandTable.find(request);
         if (command == null) {
             throw new CommandError("ERR Invalid command specified");
         }

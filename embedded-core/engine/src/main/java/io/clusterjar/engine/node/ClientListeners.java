@@ -3,7 +3,7 @@ package io.clusterjar.engine.node;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InvalidConfigException;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.ClientAcceptor;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.net.Net;
@@ -77,10 +77,10 @@ public final class ClientListeners {
      * @param at the node's address; port 0 selects a free port
      * @throws UncheckedIOException if an address cannot be bound
      */
-    public ClientListeners(Net net, ServerConfig config, Address at, Engine engine) {
+    public ClientListeners(Net net, ServerConfig config, Address at, ClientAcceptor acceptor) {
         this.config = config;
-        plain = new ListenerGroup(net, ConfigKey.PORT, Transport.TCP, engine);
-        tls = new ListenerGroup(net, ConfigKey.TLS_PORT, Transport.TLS, engine::acceptTls);
+        plain = new ListenerGroup(net, ConfigKey.PORT, Transport.TCP, acceptor);
+        tls = new ListenerGroup(net, ConfigKey.TLS_PORT, Transport.TLS, acceptor::acceptTls);
         String socket = config.path(ConfigKey.UNIXSOCKET);
         boolean socketOnly = !socket.isEmpty() && !listensOnTcp(config);
         if (!socketOnly && !BindAddress.covers(BindAddress.of(config), at.host())) {
@@ -100,7 +100,7 @@ public final class ClientListeners {
         // Opened after the ports, so that a second start of the same server fails before it replaces the socket.
         unixSocket = socket.isEmpty()
                 ? null
-                : net.listenOnUnixSocket(socket, config.integer(ConfigKey.UNIXSOCKETPERM), engine);
+                : net.listenOnUnixSocket(socket, config.integer(ConfigKey.UNIXSOCKETPERM), acceptor);
         for (ConfigKey key : List.of(ConfigKey.PORT, ConfigKey.TLS_PORT, ConfigKey.BIND)) {
             initialSettings.put(key, config.text(key));
         }

@@ -4,8 +4,11 @@ import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.AccessControl;
+import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.DryRun;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.DumpPayload;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.slot.SlotSet;
@@ -19,28 +22,40 @@ import org.jspecify.annotations.Nullable;
 public final class NodeInspector {
     private static final byte[] RESTORE = Bytes.latin1("RESTORE");
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final AccessControl access;
+    private final CommandTable commands;
     private final Replication replication;
     private final @Nullable ClusterAgent cluster;
 
-    NodeInspector(Engine engine, Replication replication, @Nullable ClusterAgent cluster) {
-        this.engine = engine;
+    NodeInspector(
+            NodeEnvironment env,
+            Dataset dataset,
+            AccessControl access,
+            CommandTable commands,
+            Replication replication,
+            @Nullable ClusterAgent cluster) {
+        this.env = env;
+        this.dataset = dataset;
+        this.access = access;
+        this.commands = commands;
         this.replication = replication;
         this.cluster = cluster;
     }
 
     public ServerConfig config() {
-        return engine.config();
+        return env.config();
     }
 
     /** Simulates a new client connection. */
     public DryRun dryRun() {
-        return new DryRun(engine);
+        return new DryRun(access, commands);
     }
 
     /** Returns the value of {@code DEBUG DIGEST}. */
     public String digest() {
-        return new DatasetDigest().of(engine.databases());
+        return new DatasetDigest().of(dataset.databases());
     }
 
     public String replicationId() {
@@ -56,7 +71,7 @@ public final class NodeInspector {
     }
 
     public long expiredKeys() {
-        return engine.stats().expiredKeys;
+        return env.stats().expiredKeys;
     }
 
     public boolean clusterOk() {
@@ -118,23 +133,23 @@ public final class NodeInspector {
     }
 
     public int countKeysInSlot(int slot) {
-        return engine.database(0).countInSlot(slot);
+        return dataset.database(0).countInSlot(slot);
     }
 
     /** Returns true if the key exists and has not expired. */
     public boolean hasKey(byte[] key) {
-        KeyEntry entry = engine.database(0).find(key);
-        return entry != null && !entry.isExpired(engine.nowMs());
+        KeyEntry entry = dataset.database(0).find(key);
+        return entry != null && !entry.isExpired(env.nowMs());
     }
 
     /** Returns the {@code RESTORE} command that recreates a key, or an empty array if it is missing or expired. */
     public byte[][] restoreCommand(byte[] key) {
-        KeyEntry entry = engine.database(0).find(key);
-        if (entry == null || entry.isExpired(engine.nowMs())) {
+        KeyEntry entry = dataset.database(0).find(key);
+        if (entry == null || entry.isExpired(env.nowMs())) {
             return new byte[0][];
         }
-        long ttlMs = entry.expireAtMs() == KeyEntry.NEVER ? 0 : Math.max(1, entry.expireAtMs() - engine.nowMs());
-        byte[] payload = DumpPayload.encode(engine.config().profile().rdbDialect(), entry.value());
+        long ttlMs = entry.expireAtMs() == KeyEntry.NEVER ? 0 : Math.max(1, entry.expireAtMs() - env.nowMs());
+        byte[] payload = DumpPayload.encode(env.config().profile().rdbDialect(), entry.value());
         return new byte[][] {RESTORE, key, Bytes.latin1(Long.toString(ttlMs)), payload};
     }
 
@@ -161,7 +176,7 @@ public final class NodeInspector {
 
     /** Returns up to {@code limit} keys of a slot. */
     public List<byte[]> keysInSlot(int slot, int limit) {
-        return engine.database(0).keysInSlot(slot, limit);
+        return dataset.database(0).keysInSlot(slot, limit);
     }
 
     /** Returns the last epoch taken without an election, by a takeover or a slot import, or 0. */

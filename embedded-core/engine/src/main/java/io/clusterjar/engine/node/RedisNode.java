@@ -6,6 +6,7 @@ import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.ClusterPlan;
 import io.clusterjar.engine.cluster.ClusterTrace;
+import io.clusterjar.engine.cluster.KeyMigrator;
 import io.clusterjar.engine.cluster.gossip.Announcement;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -27,6 +28,7 @@ import io.clusterjar.engine.command.zset.SortedSetCommands;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
@@ -104,25 +106,61 @@ public final class RedisNode implements RedisInstance {
         this.config = config;
         this.trace = trace;
         limitDatabasesInClusterMode();
-        engine = new Engine(new Engine.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory()), config);
-        engine.setLog(trace);
-        DATA_COMMANDS.forEach(engine::addCommands);
-        snapshotWriter = new SnapshotWriter(engine, config);
-        loading = new SnapshotLoader(engine, config);
-        replication = new Replication(engine, snapshotWriter, loading, config, ports.net(), ports.disk());
-        engine.setReplicator(replication);
-        engine.addSink(replication);
-        engine.addCommands(new ReplicationCommands(replication));
-        saving = new RdbPersistence(engine, snapshotWriter, loading, config, ports.disk(), replication::rdbInfo);
-        engine.setPersistence(saving);
-        engine.addCommands(new SaveCommands(saving));
-        aof = new AppendOnlyFile(engine, snapshotWriter, saving, ports.disk(), replication::onAofFsynced);
+        engine = new Engine(
+                new NodeEnvironment.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory(), trace),
+                config);
+        DATA_COMMANDS.forEach(engine.commands()::add);
+        snapshotWriter = new SnapshotWriter(engine.env(), engine.dataset());
+        loading = new SnapshotLoader(
+                engine.env(), engine.dataset(), engine.conditions(), engine.blockedClients(), engine.nestedCalls());
+        replication = new Replication(
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
+                engine.conditions(),
+                engine.clients(),
+                engine.blockedClients(),
+                snapshotWriter,
+                loading,
+                ports.net(),
+                ports.disk());
+        engine.role().attachReplicator(replication);
+        engine.dataset().propagation().add(replication);
+        engine.commands().add(new ReplicationCommands(engine.env(), replication));
+        saving = new RdbPersistence(
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
+                engine.role(),
+                engine.conditions(),
+                snapshotWriter,
+                loading,
+                ports.disk(),
+                replication::rdbInfo);
+        engine.dataset().attachPersistence(saving);
+        engine.commands().add(new SaveCommands(saving));
+        aof = new AppendOnlyFile(
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
+                engine.role(),
+                engine.conditions(),
+                engine.commands(),
+                engine.callListeners(),
+                engine.clients(),
+                engine.inProcessCalls(),
+                snapshotWriter,
+                saving,
+                ports.disk(),
+                replication::onAofFsynced);
         replication.setFsyncedOffsetSource(aof::fsyncedOffset);
         OffHeapConfig annex = ports.disk().offHeapConfig();
         checkpoints = annex == null
                 ? null
                 : new Checkpoints(
-                        engine,
+                        engine.env(),
+                        engine.dataset(),
+                        engine.execution(),
                         ports.disk(),
                         annex,
                         aof,
@@ -131,26 +169,56 @@ public final class RedisNode implements RedisInstance {
         if (checkpoints != null) {
             saving.onSaved(checkpoints::onRdbSaved);
         }
-        shutdown = new Shutdown(engine, replication, saving, aof, process);
-        engine.addCommands(shutdown);
+        shutdown = new Shutdown(
+                engine.env(),
+                engine.execution(),
+                engine.role(),
+                engine.blockedClients(),
+                replication,
+                saving,
+                aof,
+                process);
+        engine.commands().add(shutdown);
         commands = new EngineCommands(engine);
-        scripts = new ScriptingService(engine);
+        scripts = new ScriptingService(
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
+                engine.conditions(),
+                engine.commands(),
+                engine.blockedClients(),
+                engine.nestedCalls());
         commands.info().set(InfoSections.Name.REPLICATION, replication::writeInfo);
         commands.info().set(InfoSections.Name.PERSISTENCE, aof::writeInfo);
         TlsConfigurer.install(ports.net(), config, trace);
-        listeners = new ClientListeners(ports.net(), config, address, engine);
+        listeners = new ClientListeners(ports.net(), config, address, engine.acceptor());
+        KeyMigrator migrations = new KeyMigrator(
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
+                engine.blockedClients(),
+                engine.inProcessCalls(),
+                ports.net());
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
             cluster = new ClusterAgent(
-                    new ClusterAgent.Ports(ports.clock(), ports.timers(), ports.random(), ports.net(), ports.disk()),
-                    engine,
+                    ports.net(),
+                    ports.disk(),
+                    engine.env(),
+                    engine.dataset(),
+                    engine.execution(),
+                    engine.role(),
+                    engine.commands(),
+                    engine.blockedClients(),
+                    engine.nestedCalls(),
                     replication,
+                    migrations,
                     commands.pubSub(),
                     busAddress(),
                     listeners.hosts(),
                     trace);
         } else {
             cluster = null;
-            ClusterAgent.commandsWithoutCluster(ports.net(), engine).forEach(engine::addCommands);
+            ClusterAgent.commandsWithoutCluster(migrations, engine.env()).forEach(engine.commands()::add);
         }
         engine.commands().rename(config.commandRenames());
         commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
@@ -195,7 +263,7 @@ public final class RedisNode implements RedisInstance {
     private StartupLoader startupLoader() {
         StartupLoader loader = startupLoader;
         if (loader == null) {
-            loader = new StartupLoader(engine, loading, saving, aof, checkpoints, !isMaster(), trace::log);
+            loader = new StartupLoader(engine.env(), loading, saving, aof, checkpoints, !isMaster(), trace::log);
             startupLoader = loader;
         }
         return loader;
@@ -232,11 +300,11 @@ public final class RedisNode implements RedisInstance {
 
     @Override
     public void prepareShutdown() {
-        if (engine.nestedCalls().isSuspended()) {
+        if (engine.execution().isSuspended()) {
             scripts.finish();
             engine.endIteration();
         }
-        if (!engine.nestedCalls().isSuspended()) { // otherwise the last save is consistent and the current data is not
+        if (!engine.execution().isSuspended()) { // otherwise the last save is consistent and the current data is not
             shutdown.saveAsOnSigterm();
             if (checkpoints == null) { // a final checkpoint would already contain all data
                 aof.writeFirstBase();
@@ -297,7 +365,7 @@ public final class RedisNode implements RedisInstance {
      */
     @Override
     public void reset(ServerConfig initial) {
-        boolean paused = engine.pauses().isActive();
+        boolean paused = engine.execution().pauses().isActive();
         if (cluster != null) {
             cluster.leave();
         }
@@ -305,10 +373,10 @@ public final class RedisNode implements RedisInstance {
         started = false;
         shutdown.abortIfPending();
         if (paused) {
-            engine.pauses().endAll();
+            engine.execution().pauses().endAll();
             engine.endIteration(); // run paused writes now, so that they do not survive the reset
         }
-        engine.pauseCron(false); // DEBUG may have changed this setting and the next
+        engine.execution().pauseCron(false); // DEBUG may have changed this setting and the next
         engine.expiry().setActive(true);
         saving.reset();
         aof.reset();
@@ -318,7 +386,7 @@ public final class RedisNode implements RedisInstance {
         }
         replication.reset();
         engine.dropRequestsOnReset();
-        engine.clear();
+        engine.dataset().clear();
         scripts.reset();
         config.restore(listeners.withInitialAddresses(initial));
         saving.removeFile(); // a file may have been saved under the restored name
@@ -389,29 +457,29 @@ public final class RedisNode implements RedisInstance {
 
     /** Enables request faults and the journal for client connections. */
     public void intercept(RequestRules rules) {
-        engine.setRequestRules(rules, commands::libraryOf);
+        engine.dispatcher().setRequestRules(rules, commands::libraryOf);
     }
 
     /** Returns the intercepted requests that have no reply yet. */
     public List<JournalRecord> pendingRequests() {
-        return engine.blockedRequests();
+        return engine.dispatcher().blockedRequests();
     }
 
     @Override
     public byte[] execute(Args args) {
         scripts.drain();
-        return engine.execute(0, args);
+        return engine.inProcessCalls().execute(0, args);
     }
 
     @Override
     public byte[] executeAsAdmin(Args args) {
         scripts.drain();
-        return engine.executeAsAdmin(args);
+        return engine.inProcessCalls().executeAsAdmin(args);
     }
 
     @Override
     public boolean canRecoverFrom(OutOfMemoryError error) {
-        return engine.tryRecover(error);
+        return engine.inProcessCalls().tryRecover(error);
     }
 
     @Override
@@ -435,7 +503,7 @@ public final class RedisNode implements RedisInstance {
 
     /** Runs an internal command without permission or state checks. */
     public void executeInternal(Args args) {
-        engine.executeInternal(0, args);
+        engine.inProcessCalls().executeInternal(0, args);
     }
 
     /**
@@ -477,7 +545,7 @@ public final class RedisNode implements RedisInstance {
     public NodeStatus status() {
         boolean master = !replication.isReplica();
         Optional<Address> masterAddress = Optional.ofNullable(replication.master());
-        long keys = engine.databases().size();
+        long keys = engine.dataset().databases().size();
         ClusterAgent agent = cluster;
         if (agent == null) {
             return new NodeStatus(
@@ -553,7 +621,8 @@ public final class RedisNode implements RedisInstance {
     }
 
     public NodeInspector inspector() {
-        return new NodeInspector(engine, replication, cluster);
+        return new NodeInspector(
+                engine.env(), engine.dataset(), engine.access(), engine.commands(), replication, cluster);
     }
 
     @Override

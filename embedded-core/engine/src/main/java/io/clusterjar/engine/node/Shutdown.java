@@ -6,9 +6,12 @@ import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
@@ -39,7 +42,10 @@ final class Shutdown implements CommandGroup {
         NEVER
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final BlockedClients blockedClients;
     private final Replication replication;
     private final RdbPersistence saving;
     private final AppendOnlyFile aof;
@@ -51,8 +57,18 @@ final class Shutdown implements CommandGroup {
     private Timers.@Nullable Timer check;
 
     Shutdown(
-            Engine engine, Replication replication, RdbPersistence saving, AppendOnlyFile aof, ProcessControl process) {
-        this.engine = engine;
+            NodeEnvironment env,
+            ExecutionState execution,
+            NodeRole role,
+            BlockedClients blockedClients,
+            Replication replication,
+            RdbPersistence saving,
+            AppendOnlyFile aof,
+            ProcessControl process) {
+        this.env = env;
+        this.execution = execution;
+        this.role = role;
+        this.blockedClients = blockedClients;
         this.replication = replication;
         this.saving = saving;
         this.aof = aof;
@@ -96,13 +112,13 @@ final class Shutdown implements CommandGroup {
                 throw new CommandError("ERR No shutdown in progress.");
             }
             abort();
-            engine.log().notice("Shutdown manually aborted.");
+            env.log().notice("Shutdown manually aborted.");
             return call.reply().ok();
         }
         if (!now && !engineCall.mayBlock()) {
             throw new CommandError("ERR SHUTDOWN without NOW or ABORT isn't allowed for DENY BLOCKING client");
         }
-        if (!noSaveFlag && engine.nestedCalls().isSuspended()) {
+        if (!noSaveFlag && execution.isSuspended()) {
             throw new CommandError(
                     "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.");
         }
@@ -135,18 +151,18 @@ final class Shutdown implements CommandGroup {
 
     private ShutdownState start(SaveMode mode, boolean now, boolean force) {
         if (check == null) {
-            engine.log().notice("User requested shutdown...");
+            env.log().notice("User requested shutdown...");
             save = mode;
             forced = force;
-            long waitMs = now ? 0 : engine.config().number(ConfigKey.SHUTDOWN_TIMEOUT) * 1000;
+            long waitMs = now ? 0 : env.config().number(ConfigKey.SHUTDOWN_TIMEOUT) * 1000;
             if (waitMs == 0 || replication.isReplica() || replication.isAcknowledged()) {
                 return finish() ? ShutdownState.EXITING : ShutdownState.FAILED;
             }
-            engine.log().notice("Waiting for replicas before shutting down.");
-            deadlineMs = engine.monotonicMs() + waitMs;
-            engine.pauses().begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, Pauses.Mode.WRITE);
+            env.log().notice("Waiting for replicas before shutting down.");
+            deadlineMs = env.monotonicMs() + waitMs;
+            execution.pauses().begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, Pauses.Mode.WRITE);
             replication.sendGetAck();
-            check = engine.timers().after(CHECK_INTERVAL_MS, this::check);
+            check = env.timers().after(CHECK_INTERVAL_MS, this::check);
         }
         return ShutdownState.WAITING;
     }
@@ -158,11 +174,11 @@ final class Shutdown implements CommandGroup {
      * @return false if the data could not be saved
      */
     boolean onSignal(ConfigKey flags) {
-        if (engine.nestedCalls().isSuspended()) { // the script's partial changes must not be saved
-            engine.timers().after(CHECK_INTERVAL_MS, () -> onSignal(flags));
+        if (execution.isSuspended()) { // the script's partial changes must not be saved
+            env.timers().after(CHECK_INTERVAL_MS, () -> onSignal(flags));
             return true;
         }
-        List<String> options = List.of(engine.config().text(flags).split(" "));
+        List<String> options = List.of(env.config().text(flags).split(" "));
         SaveMode mode = options.contains("save")
                 ? SaveMode.ALWAYS
                 : options.contains("nosave") ? SaveMode.NEVER : SaveMode.AS_CONFIGURED;
@@ -172,9 +188,9 @@ final class Shutdown implements CommandGroup {
     /** Saves the data if {@code shutdown-on-sigterm} or the save points require it, when a test stops the node. */
     void saveAsOnSigterm() {
         List<String> flags =
-                List.of(engine.config().text(ConfigKey.SHUTDOWN_ON_SIGTERM).split(" "));
+                List.of(env.config().text(ConfigKey.SHUTDOWN_ON_SIGTERM).split(" "));
         saving.cancel();
-        if (flags.contains("save") && !engine.isLoading()) {
+        if (flags.contains("save") && !role.isLoading()) {
             saving.save();
         } else if (!flags.contains("nosave")) {
             saving.saveIfConfigured();
@@ -182,8 +198,8 @@ final class Shutdown implements CommandGroup {
     }
 
     private void check() {
-        if (!replication.isAcknowledged() && engine.clock().monotonicNs() / 1_000_000 < deadlineMs) {
-            check = engine.timers().after(CHECK_INTERVAL_MS, this::check);
+        if (!replication.isAcknowledged() && env.clock().monotonicNs() / 1_000_000 < deadlineMs) {
+            check = env.timers().after(CHECK_INTERVAL_MS, this::check);
         } else if (!finish()) {
             abort();
         }
@@ -192,11 +208,11 @@ final class Shutdown implements CommandGroup {
     /** Saves and exits after this iteration. Returns false if saving fails and the shutdown is not forced. */
     private boolean finish() {
         saving.cancel();
-        boolean shouldSave = !engine.isLoading() // partly loaded data must not replace the saved file
+        boolean shouldSave = !role.isLoading() // partly loaded data must not replace the saved file
                 && (save == SaveMode.ALWAYS
-                        || save == SaveMode.AS_CONFIGURED && engine.config().savePoints().length > 0);
+                        || save == SaveMode.AS_CONFIGURED && env.config().savePoints().length > 0);
         if ((!aof.canShutDown() && !canForceExit("Writing initial AOF")) || (shouldSave && !saveFinalSnapshot())) {
-            engine.log().fault("Errors trying to shut down the server. Check the logs for more information.");
+            env.log().fault("Errors trying to shut down the server. Check the logs for more information.");
             process.onShutdownAborted();
             return false;
         }
@@ -208,13 +224,13 @@ final class Shutdown implements CommandGroup {
 
     /** Returns true if the shutdown can continue. */
     private boolean saveFinalSnapshot() {
-        engine.log().notice("Saving the final RDB snapshot before exiting.");
+        env.log().notice("Saving the final RDB snapshot before exiting.");
         return saving.save() || canForceExit("Error trying to save the DB");
     }
 
     /** Logs a problem and returns true if the shutdown is forced. */
     private boolean canForceExit(String problem) {
-        engine.log().warning(problem + (forced ? ". Exit anyway." : ", can't exit."));
+        env.log().warning(problem + (forced ? ". Exit anyway." : ", can't exit."));
         return forced;
     }
 
@@ -222,9 +238,9 @@ final class Shutdown implements CommandGroup {
     private void abort() {
         stop();
         process.onShutdownAborted();
-        engine.pauses().end(Pauses.Purpose.SHUTDOWN);
+        execution.pauses().end(Pauses.Purpose.SHUTDOWN);
         for (Connection client : List.copyOf(waiting)) {
-            engine.blockedClients().resume(client, reply -> reply.error(FAILED));
+            blockedClients.resume(client, reply -> reply.error(FAILED));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.clusterjar.engine.node;
 
 import io.clusterjar.engine.core.DatasetLoader;
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.LoadDelay;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.offheap.Checkpoints;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
@@ -47,7 +47,7 @@ final class StartupLoader {
     /** The number of bytes loaded between clock reads. */
     private static final long STEP_BYTES = 16 * 1024;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
     private final SnapshotLoader loading;
     private final RdbPersistence saving;
     private final AppendOnlyFile aof;
@@ -63,14 +63,14 @@ final class StartupLoader {
 
     /** Creates the loader. {@code logger} receives progress messages. */
     StartupLoader(
-            Engine engine,
+            NodeEnvironment env,
             SnapshotLoader loading,
             RdbPersistence saving,
             AppendOnlyFile aof,
             @Nullable Checkpoints checkpoints,
             boolean asReplica,
             Consumer<String> logger) {
-        this.engine = engine;
+        this.env = env;
         this.loading = loading;
         this.saving = saving;
         this.aof = aof;
@@ -107,7 +107,7 @@ final class StartupLoader {
     }
 
     private boolean load(long durationNs) {
-        long endNs = engine.clock().monotonicNs() + durationNs;
+        long endNs = env.clock().monotonicNs() + durationNs;
         if (!started) {
             started = true;
             start();
@@ -115,7 +115,7 @@ final class StartupLoader {
         while (current != null) {
             if (loadStep()) {
                 current = null;
-            } else if (engine.clock().monotonicNs() - endNs >= 0) {
+            } else if (env.clock().monotonicNs() - endNs >= 0) {
                 return false;
             }
         }

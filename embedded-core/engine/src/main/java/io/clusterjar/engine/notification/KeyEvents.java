@@ -39,6 +39,13 @@ public final class KeyEvents {
         return registration;
     }
 
+    /** Adds a listener like {@link #add}, but before all others. */
+    public ListenerHandle addFirst(KeyListener listener) {
+        ListenerHandle registration = new ListenerHandle(listener);
+        registrations.add(0, registration);
+        return registration;
+    }
+
     /** Suppresses all key events while set. */
     public void setMuted(boolean value) {
         muted = value;

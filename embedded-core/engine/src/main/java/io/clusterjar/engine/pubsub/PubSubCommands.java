@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.pubsub.PubSub.Kind;
 import io.clusterjar.engine.util.Bytes;
@@ -17,9 +18,11 @@ import java.util.List;
 
 /** The handlers of the pub/sub commands. */
 public final class PubSubCommands implements CommandGroup {
+    private final ExecutionState execution;
     private final PubSub pubSub;
 
-    public PubSubCommands(PubSub pubSub) {
+    public PubSubCommands(ExecutionState execution, PubSub pubSub) {
+        this.execution = execution;
         this.pubSub = pubSub;
     }
 
@@ -76,7 +79,7 @@ public final class PubSubCommands implements CommandGroup {
 
     private CallOutcome publish(Call call) {
         byte[] channel = call.args().copy(1);
-        int receivers = shouldDeliver(call)
+        int receivers = shouldDeliver()
                 ? pubSub.publishAndBroadcast(channel, call.args().copy(2))
                 : pubSub.receiverCount(channel);
         if (!call.clusterEnabled()) { // in a cluster, the bus also delivers it to replicas
@@ -87,7 +90,7 @@ public final class PubSubCommands implements CommandGroup {
 
     private CallOutcome publishToShard(Call call) {
         byte[] channel = call.args().copy(1);
-        int receivers = shouldDeliver(call)
+        int receivers = shouldDeliver()
                 ? pubSub.publishAndBroadcastToShard(channel, call.args().copy(2))
                 : pubSub.shardSubscribers(Bytes.text(channel));
         if (!call.clusterEnabled()) {
@@ -97,8 +100,8 @@ public final class PubSubCommands implements CommandGroup {
     }
 
     /** Returns false in a forked script debugging session, whose messages are not delivered. */
-    private static boolean shouldDeliver(Call call) {
-        return !EngineCall.of(call).engine().nestedCalls().isForked();
+    private boolean shouldDeliver() {
+        return !execution.isForked();
     }
 
     private static CallOutcome list(Call call, List<String> channels) {

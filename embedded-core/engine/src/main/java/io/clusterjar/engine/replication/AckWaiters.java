@@ -1,6 +1,7 @@
 package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.protocol.RespWriter;
 import java.util.LinkedHashMap;
@@ -20,11 +21,13 @@ final class AckWaiters {
 
     private record Waiter(Connection client, long offset, boolean local, long replicas, AckType type) {}
 
+    private final BlockedClients blockedClients;
     private final Replication replication;
     /** In order of arrival. */
     private final Map<Connection, Waiter> waiting = new LinkedHashMap<>();
 
-    AckWaiters(Replication replication) {
+    AckWaiters(BlockedClients blockedClients, Replication replication) {
+        this.blockedClients = blockedClients;
         this.replication = replication;
     }
 
@@ -68,14 +71,12 @@ final class AckWaiters {
         boolean aofEnabled = replication.config().flag(ConfigKey.APPENDONLY);
         for (Waiter waiter : List.copyOf(waiting.values())) {
             if (waiter.local() && !aofEnabled) {
-                replication.engine().blockedClients().resume(waiter.client(), reply -> reply.error(AOF_DISABLED));
+                blockedClients.resume(waiter.client(), reply -> reply.error(AOF_DISABLED));
                 continue;
             }
             if (isReached(waiter.offset(), waiter.local(), waiter.replicas(), waiter.type())) {
-                replication
-                        .engine()
-                        .blockedClients()
-                        .resume(waiter.client(), reply -> writeReply(reply.out(), waiter.offset(), waiter.type()));
+                blockedClients.resume(
+                        waiter.client(), reply -> writeReply(reply.out(), waiter.offset(), waiter.type()));
             }
         }
     }

@@ -3,6 +3,8 @@ package io.clusterjar.engine.replication;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
@@ -37,13 +39,17 @@ final class CoordinatedFailover {
         }
     }
 
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
     private final Replication replication;
     private State state = State.NONE;
     private @Nullable Address target;
     private boolean forced;
     private long deadlineMs; // 0 for no timeout
 
-    CoordinatedFailover(Replication replication) {
+    CoordinatedFailover(NodeEnvironment env, ExecutionState execution, Replication replication) {
+        this.env = env;
+        this.execution = execution;
         this.replication = replication;
     }
 
@@ -123,14 +129,14 @@ final class CoordinatedFailover {
         forced = force;
         deadlineMs = timeoutMs == 0 ? 0 : replication.nowMs() + timeoutMs;
         state = State.WAITING_FOR_SYNC;
-        replication.engine().pauses().begin(Pauses.Purpose.FAILOVER, Long.MAX_VALUE, Pauses.Mode.WRITE);
+        execution.pauses().begin(Pauses.Purpose.FAILOVER, Long.MAX_VALUE, Pauses.Mode.WRITE);
         replication.sendGetAck();
         scheduleCheck();
     }
 
     /** Polls faster than the one-second replication cron, because clients are paused. */
     private void scheduleCheck() {
-        replication.engine().timers().after(PERIOD_MS, () -> {
+        env.timers().after(PERIOD_MS, () -> {
             check();
             if (state == State.WAITING_FOR_SYNC) {
                 scheduleCheck();
@@ -206,12 +212,12 @@ final class CoordinatedFailover {
     }
 
     private void log(String text) {
-        replication.engine().log().notice(text);
+        env.log().notice(text);
     }
 
     private void end() {
         state = State.NONE;
         target = null;
-        replication.engine().pauses().end(Pauses.Purpose.FAILOVER);
+        execution.pauses().end(Pauses.Purpose.FAILOVER);
     }
 }

@@ -1,6 +1,8 @@
 package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbSpool;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.ByteSource;
@@ -39,13 +41,23 @@ final class FullResyncs {
         }
     }
 
+    private final NodeEnvironment env;
+    private final Dataset dataset;
     private final Replication replication;
     private final SnapshotWriter snapshotWriter;
     private final Timers timers;
     private final RandomSource random;
     private @Nullable PendingSnapshot pending;
 
-    FullResyncs(Replication replication, SnapshotWriter snapshotWriter, Timers timers, RandomSource random) {
+    FullResyncs(
+            NodeEnvironment env,
+            Dataset dataset,
+            Replication replication,
+            SnapshotWriter snapshotWriter,
+            Timers timers,
+            RandomSource random) {
+        this.env = env;
+        this.dataset = dataset;
         this.replication = replication;
         this.snapshotWriter = snapshotWriter;
         this.timers = timers;
@@ -153,7 +165,7 @@ final class FullResyncs {
     }
 
     private void reject(List<ReplicaLink> links, UncheckedIOException cause) {
-        replication.engine().log().warning("BGSAVE for replication failed: " + cause.getMessage());
+        env.log().warning("BGSAVE for replication failed: " + cause.getMessage());
         for (ReplicaLink link : List.copyOf(links)) {
             link.resetSync();
             link.sendLine(REFUSED);
@@ -195,14 +207,14 @@ final class FullResyncs {
             link.sendLine("$" + rdb.lengthBytes() + "\r\n");
         }
         long delayMicros = Math.max(0, replication.config().number(ConfigKey.RDB_KEY_SAVE_DELAY));
-        long durationMs = delayMicros * replication.engine().databases().size() / 1000;
+        long durationMs = delayMicros * dataset.databases().size() / 1000;
         long nowMs = replication.nowMs();
         link.startTransfer(new RdbSender(link.stream(), source, eofMark, nowMs, durationMs), nowMs);
         continueTransfer(link, MIN_WAIT_MS);
     }
 
     private void abort(ReplicaLink link, UncheckedIOException cause) {
-        replication.engine().log().warning("Read error sending DB to replica: " + cause.getMessage());
+        env.log().warning("Read error sending DB to replica: " + cause.getMessage());
         link.connection().kill();
     }
 

@@ -1,18 +1,18 @@
 package io.clusterjar.engine.replication;
 
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
+import io.clusterjar.engine.util.NodeLog;
 import org.jspecify.annotations.Nullable;
 
 /** A replica's log messages about its master link, in Redis' wording. */
 final class MasterLinkLog {
-    private final Engine engine;
+    private final NodeLog log;
     /** The last authentication failure since the link was in sync. */
     private @Nullable String authFailure;
 
-    MasterLinkLog(Engine engine) {
-        this.engine = engine;
+    MasterLinkLog(NodeLog log) {
+        this.log = log;
     }
 
     /** Returns the failure reason for a link that closed in {@code state}, or empty if it was in sync. */
@@ -44,29 +44,29 @@ final class MasterLinkLog {
     }
 
     void connecting(Address master, boolean wasInSync) {
-        engine.log().progress((wasInSync ? "Reconnecting" : "Connecting") + " to MASTER " + master);
-        engine.log().progress("MASTER <-> REPLICA sync started");
+        log.progress((wasInSync ? "Reconnecting" : "Connecting") + " to MASTER " + master);
+        log.progress("MASTER <-> REPLICA sync started");
     }
 
     void continued(@Nullable String changedId) {
         authFailure = null;
-        engine.log().progress("Successful partial resynchronization with master.");
+        log.progress("Successful partial resynchronization with master.");
         if (changedId != null) {
-            engine.log().progress("Master replication ID changed to " + changedId);
+            log.progress("Master replication ID changed to " + changedId);
         }
-        engine.log().progress("MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.");
+        log.progress("MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.");
     }
 
     void loading(boolean flushes) {
         if (flushes) {
-            engine.log().progress("MASTER <-> REPLICA sync: Flushing old data");
+            log.progress("MASTER <-> REPLICA sync: Flushing old data");
         }
-        engine.log().progress("MASTER <-> REPLICA sync: Loading DB in memory");
+        log.progress("MASTER <-> REPLICA sync: Loading DB in memory");
     }
 
     void loaded() {
         authFailure = null;
-        engine.log().progress("MASTER <-> REPLICA sync: Finished with success");
+        log.progress("MASTER <-> REPLICA sync: Finished with success");
     }
 
     /** Logs the end of a link. The replica retries every second, so an authentication failure warns only once. */
@@ -75,12 +75,12 @@ final class MasterLinkLog {
                 reason.startsWith(MasterLink.AUTH_FAILED) || reason.contains("NOAUTH") || reason.contains("NOPERM");
         if (denied && !reason.equals(authFailure)) {
             authFailure = reason;
-            engine.log().warning(reason);
+            log.warning(reason);
         } else if (!reason.isEmpty()) {
-            engine.log().fault(reason);
+            log.fault(reason);
         }
         if (wasConnected) {
-            engine.log().progress("Connection with master lost.");
+            log.progress("Connection with master lost.");
         }
     }
 }

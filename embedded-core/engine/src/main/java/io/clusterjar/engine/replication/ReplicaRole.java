@@ -2,7 +2,11 @@ package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Clients;
 import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbSpool;
 import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
 import io.clusterjar.engine.port.disk.ByteSource;
@@ -19,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A link that was in sync is reopened immediately after a failure; any other on the next one-second cron tick.
  */
 final class ReplicaRole implements MasterLink.Owner {
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final Clients clients;
     private final Replication replication;
     private final Net net;
     private final MasterLinkLog linkLog;
@@ -33,10 +41,20 @@ final class ReplicaRole implements MasterLink.Owner {
     private long lostAtMs;
     private long fullSyncs;
 
-    ReplicaRole(Replication replication, Net net) {
+    ReplicaRole(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            Clients clients,
+            Replication replication,
+            Net net) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.clients = clients;
         this.replication = replication;
         this.net = net;
-        linkLog = new MasterLinkLog(replication.engine());
+        linkLog = new MasterLinkLog(env.log());
     }
 
     boolean isReplica() {
@@ -276,8 +294,8 @@ final class ReplicaRole implements MasterLink.Owner {
             replication
                     .replState()
                     .setFromMaster(id, offset, replication.config().number(ConfigKey.REPL_BACKLOG_SIZE));
-            replication.engine().dataReceived();
-            streamDb = SnapshotLoading.streamDatabase(replication, loaded);
+            dataset.notifyReceived();
+            streamDb = SnapshotLoading.streamDatabase(dataset, replication, loaded);
             fullSyncs++;
             canPartialResync = id != null;
             linkLog.loaded();
@@ -300,7 +318,7 @@ final class ReplicaRole implements MasterLink.Owner {
     private Connection masterClient(MasterLink source) {
         Connection current = masterClient;
         if (current == null) {
-            current = replication.engine().openMaster(source.stream());
+            current = clients.openMaster(source.stream());
             current.session().setDatabase(streamDb);
             current.onClosed(this::onMasterClientClosed);
             current.onResumed(() -> {
@@ -331,7 +349,7 @@ final class ReplicaRole implements MasterLink.Owner {
         if (source == null) {
             return;
         }
-        replication.engine().stats().netReplInputBytes += length;
+        env.stats().netReplInputBytes += length;
         Connection client;
         try {
             client = masterClient(source);
@@ -348,7 +366,7 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public boolean hasPendingCommands() {
-        return unappliedBytes() > 0 && replication.engine().nestedCalls().isSuspended();
+        return unappliedBytes() > 0 && execution.isSuspended();
     }
 
     private void relayAndTrim() {
@@ -382,7 +400,7 @@ final class ReplicaRole implements MasterLink.Owner {
             return;
         }
         int applied = (int) (client.appliedBytes() - relayedTotal);
-        replication.engine().relay(raw.buffer(), relayedBytes, applied);
+        dataset.propagation().relay(raw.buffer(), relayedBytes, applied);
         relayedBytes += applied;
         relayedTotal += applied;
     }
@@ -398,7 +416,7 @@ final class ReplicaRole implements MasterLink.Owner {
             if (psyncSent) {
                 replication.failover().abort("Failover target rejected psync request");
             } else { // retry until the target is back or the failover is aborted
-                replication.engine().timers().after(CoordinatedFailover.PERIOD_MS, this::connectIfNeeded);
+                env.timers().after(CoordinatedFailover.PERIOD_MS, this::connectIfNeeded);
             }
         } else if (wasInSync) {
             lostAtMs = replication.nowMs();
@@ -408,12 +426,12 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public void awaitMemory() {
-        replication.engine().memory().await();
+        env.memory().await();
     }
 
     @Override
     public NodeLog log() {
-        return replication.engine().log();
+        return env.log();
     }
 
     @Override

@@ -4,7 +4,11 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.core.Clients;
 import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
@@ -21,14 +25,28 @@ final class Replicas {
     /** The exclusive limit on the length of an announced address. */
     private static final int MAX_IP_LENGTH = 256;
 
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
+    private final Clients clients;
     private final Replication replication;
     private final FullResyncs transfers;
     private final RdbVersionFallback versionFallback = new RdbVersionFallback();
     private final List<ReplicaLink> links = new ArrayList<>();
 
-    Replicas(Replication replication, SnapshotWriter snapshotWriter, Timers timers, RandomSource random) {
+    Replicas(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            Clients clients,
+            Replication replication,
+            SnapshotWriter snapshotWriter,
+            Timers timers,
+            RandomSource random) {
+        this.env = env;
+        this.execution = execution;
+        this.clients = clients;
         this.replication = replication;
-        this.transfers = new FullResyncs(replication, snapshotWriter, timers, random);
+        this.transfers = new FullResyncs(env, dataset, replication, snapshotWriter, timers, random);
         snapshotWriter.onIdle(() -> startDueTransfers(replication.nowMs()));
     }
 
@@ -131,7 +149,7 @@ final class Replicas {
         for (int i = 0; i < links.size(); ) {
             ReplicaLink link = links.get(i);
             link.feed(bytes, offset, length);
-            replication.engine().checkReplicaOutput(link.connection(), link.pendingBytes());
+            clients.checkOutput(link.connection(), link.pendingBytes());
             if (i < links.size() && links.get(i) == link) {
                 i++; // otherwise it exceeded its output buffer limit and was removed
             }
@@ -164,7 +182,7 @@ final class Replicas {
         if (replState.canPartialResync(id, from)) {
             log().progress("Partial resynchronization request from " + link.address() + " accepted. Sending "
                     + (replState.offset() + 1 - from) + " bytes of backlog starting from offset " + from + ".");
-            replication.engine().stats().syncPartialOk++;
+            env.stats().syncPartialOk++;
             link.sendLine(link.supportsPsync2() ? "+CONTINUE " + replState.id() + "\r\n" : "+CONTINUE\r\n");
             Backlog backlog = replState.backlog();
             if (backlog != null) {
@@ -176,7 +194,7 @@ final class Replicas {
             return;
         }
         if (!id.startsWith("?")) {
-            replication.engine().stats().syncPartialErr++;
+            env.stats().syncPartialErr++;
         }
         log().progress(fullResyncReason(link, id, from));
         requestFullResync(link);
@@ -207,12 +225,12 @@ final class Replicas {
     }
 
     private NodeLog log() {
-        return replication.engine().log();
+        return env.log();
     }
 
     /** Queues a replica for a full resync. */
     void requestFullResync(ReplicaLink link) {
-        replication.engine().stats().syncFull++;
+        env.stats().syncFull++;
         link.markWaiting(replication.nowMs());
         if (replication.replState().backlog() == null) {
             replication
@@ -243,7 +261,7 @@ final class Replicas {
                 due |= nowMs - link.waitingSinceMs() >= delayMs || !isDiskless(link);
             }
         }
-        boolean inScript = replication.engine().nestedCalls().isSuspended();
+        boolean inScript = execution.isSuspended();
         if (!waiting.isEmpty() && !inScript && (due || (maxReplicas > 0 && waiting.size() >= maxReplicas))) {
             transfers.start(waiting);
         }
@@ -304,7 +322,7 @@ final class Replicas {
                 case WAIT_BGSAVE_START -> link.sendLine("\n");
                 case WAIT_BGSAVE_END -> {
                     link.sendLine("\n");
-                    replication.engine().checkReplicaOutput(link.connection(), link.pendingBytes());
+                    clients.checkOutput(link.connection(), link.pendingBytes());
                 }
                 case TRANSFER -> {
                     link.checkProgress(nowMs);
@@ -323,7 +341,7 @@ final class Replicas {
                     + link.address());
             link.connection().kill();
         } else {
-            replication.engine().checkReplicaOutput(link.connection(), link.pendingBytes());
+            clients.checkOutput(link.connection(), link.pendingBytes());
         }
     }
 }

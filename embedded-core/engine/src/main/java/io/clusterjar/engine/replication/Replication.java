@@ -4,7 +4,12 @@ import io.clusterjar.engine.admin.InfoText;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.BlockedClients;
+import io.clusterjar.engine.core.Clients;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.core.PropagationSink;
 import io.clusterjar.engine.core.Replicator;
@@ -35,7 +40,11 @@ public final class Replication implements Replicator, PropagationSink {
     private static final long CRON_PERIOD_MS = 1000;
     private static final byte[] PING = bytes("ping");
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeConditions conditions;
+    private final BlockedClients blockedClients;
     private final SnapshotLoader loading;
     private final ServerConfig config;
     private final Clock clock;
@@ -45,7 +54,7 @@ public final class Replication implements Replicator, PropagationSink {
     private final Replicas replicas;
     private final ReplicaRole replicaRole;
     private final AckWaiters waiters;
-    private final CoordinatedFailover failover = new CoordinatedFailover(this);
+    private final CoordinatedFailover failover;
     private final RespWriter pending = new RespWriter();
     private final Runnable cronTick = this::cron;
     private Timers.@Nullable Timer cron;
@@ -61,23 +70,33 @@ public final class Replication implements Replicator, PropagationSink {
      * {@code disk}, and {@code loading} loads those received from a master.
      */
     public Replication(
-            Engine engine,
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeConditions conditions,
+            Clients clients,
+            BlockedClients blockedClients,
             SnapshotWriter snapshotWriter,
             SnapshotLoader loading,
-            ServerConfig config,
             Net net,
             Disk disk) {
-        RandomSource random = engine.random();
-        this.engine = engine;
-        this.config = config;
+        RandomSource random = env.random();
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.conditions = conditions;
+        this.blockedClients = blockedClients;
+        this.config = env.config();
         this.loading = loading;
-        this.clock = engine.clock();
-        this.timers = engine.timers();
+        this.clock = env.clock();
+        this.timers = env.timers();
         this.replState = new ReplicationState(random.fork("replication-id"), pending);
-        this.snapshots = new SyncSnapshots(this, disk);
-        this.replicas = new Replicas(this, snapshotWriter, timers, random.fork("replication-mark"));
-        this.replicaRole = new ReplicaRole(this, net);
-        this.waiters = new AckWaiters(this);
+        this.snapshots = new SyncSnapshots(env, dataset, this, disk);
+        this.replicas = new Replicas(
+                env, dataset, execution, clients, this, snapshotWriter, timers, random.fork("replication-mark"));
+        this.replicaRole = new ReplicaRole(env, dataset, execution, clients, this, net);
+        this.failover = new CoordinatedFailover(env, execution, this);
+        this.waiters = new AckWaiters(blockedClients, this);
         this.noReplicasSinceMs = clock.nowMs();
         config.onChange(
                 ConfigKey.REPL_BACKLOG_SIZE, () -> replState.resizeBacklog(config.number(ConfigKey.REPL_BACKLOG_SIZE)));
@@ -118,10 +137,6 @@ public final class Replication implements Replicator, PropagationSink {
     public void close() {
         stop();
         replicaRole.close();
-    }
-
-    Engine engine() {
-        return engine;
     }
 
     ServerConfig config() {
@@ -283,9 +298,9 @@ public final class Replication implements Replicator, PropagationSink {
     public void replicateFrom(Address master) {
         flush();
         replicaRole.replicateFrom(master);
-        engine.conditionsChanged();
-        engine.pauses().end(Pauses.Purpose.MIGRATE); // the keys now belong to the master
-        engine.blockedClients().onRoleChanged();
+        conditions.refresh();
+        execution.pauses().end(Pauses.Purpose.MIGRATE); // the keys now belong to the master
+        blockedClients.onRoleChanged();
     }
 
     /** Promotes a replica. The replication ID changes, so its own replicas are disconnected to resync partially. */
@@ -295,11 +310,11 @@ public final class Replication implements Replicator, PropagationSink {
         }
         replicaRole.unsetMaster();
         if (loading.pollDataLoss()) {
-            engine.dataReplaced(); // the AOF still has the discarded data, which was useful only to a replica
+            dataset.notifyReplaced(); // the AOF still has the discarded data, which was useful only to a replica
         }
-        engine.conditionsChanged();
+        conditions.refresh();
         replState.shiftId();
-        engine.log()
+        env.log()
                 .notice("Setting secondary replication ID to " + replState.secondaryId() + ", valid up to offset: "
                         + replState.secondaryOffset() + ". New replication ID is " + replState.id());
         replicas.disconnectAll();
@@ -311,7 +326,7 @@ public final class Replication implements Replicator, PropagationSink {
         stop();
         failover.abort("The node was reset");
         replicaRole.unsetMaster();
-        engine.conditionsChanged();
+        conditions.refresh();
         replicas.disconnectAll();
         flush();
         replState.regenerateId();
@@ -413,13 +428,12 @@ public final class Replication implements Replicator, PropagationSink {
     void flush() {
         if (pending.length() > 0) {
             try {
-                engine.stats().netReplOutputBytes += (long) pending.length() * replicas.countOnline();
+                env.stats().netReplOutputBytes += (long) pending.length() * replicas.countOnline();
                 replicas.feed(pending.buffer(), 0, pending.length());
             } catch (OutOfMemoryError e) {
-                engine.memory().await();
+                env.memory().await();
                 replicas.disconnectAll(); // what each received is unknown; they reconnect and resync from the backlog
-                SafeLog.log(
-                        engine.log(), "Out of memory sending the replication stream; disconnecting the replicas", e);
+                SafeLog.log(env.log(), "Out of memory sending the replication stream; disconnecting the replicas", e);
             }
             pending.truncate(0);
         }
@@ -432,7 +446,7 @@ public final class Replication implements Replicator, PropagationSink {
 
     /** Returns true during a pause in which the offset must not advance, so that replicas can catch up. */
     private boolean isStreamPaused() {
-        Pauses pauses = engine.pauses();
+        Pauses pauses = execution.pauses();
         return pauses.isActive(Pauses.Purpose.FAILOVER)
                 || pauses.isActive(Pauses.Purpose.SHUTDOWN)
                 || pauses.isActive(Pauses.Purpose.CLIENT_COMMAND);
@@ -453,15 +467,15 @@ public final class Replication implements Replicator, PropagationSink {
 
     private void cron() {
         scheduleCron();
-        if (engine.isCronPaused()) {
+        if (execution.isCronPaused()) {
             return;
         }
         try {
             runCron();
         } catch (OutOfMemoryError e) {
-            engine.memory().await();
+            env.memory().await();
             forceFullResync(); // a partial command may have been appended to the stream
-            SafeLog.log(engine.log(), "Out of memory checking the replication links; retrying in 1s", e);
+            SafeLog.log(env.log(), "Out of memory checking the replication links; retrying in 1s", e);
         }
     }
 
@@ -482,7 +496,7 @@ public final class Replication implements Replicator, PropagationSink {
                 && !isReplica()
                 && replicas.count() > 0
                 // A failover waits for the replicas to reach a fixed offset.
-                && !engine.pauses().isActive(Pauses.Purpose.FAILOVER)) {
+                && !execution.pauses().isActive(Pauses.Purpose.FAILOVER)) {
             replState.append(-1, Args.of(PING));
         }
     }
@@ -494,7 +508,7 @@ public final class Replication implements Replicator, PropagationSink {
         }
         long ttlMs = config.number(ConfigKey.REPL_BACKLOG_TTL) * 1000;
         if (replState.backlog() != null && ttlMs > 0 && nowMs - noReplicasSinceMs > ttlMs) {
-            engine.log()
+            env.log()
                     .progress(
                             "Replication backlog freed after " + ttlMs / 1000 + " seconds without connected replicas.");
             replState.regenerateId();

@@ -11,6 +11,7 @@ import io.clusterjar.engine.command.Timeouts;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
@@ -20,9 +21,11 @@ import java.util.List;
 public final class ReplicationCommands implements CommandGroup {
     private static final int MAX_PORT = 65535;
 
+    private final NodeEnvironment env;
     private final Replication replication;
 
-    public ReplicationCommands(Replication replication) {
+    public ReplicationCommands(NodeEnvironment env, Replication replication) {
+        this.env = env;
         this.replication = replication;
     }
 
@@ -68,7 +71,7 @@ public final class ReplicationCommands implements CommandGroup {
 
     /** Handles {@code PSYNC ... FAILOVER}, with which the demoted master promotes this node. */
     private void takeOver(EngineCall call, String id) {
-        call.engine().log().notice("Failover request received for replid " + id + ".");
+        env.log().notice("Failover request received for replid " + id + ".");
         if (!replication.isReplica()) {
             throw new CommandError("ERR PSYNC FAILOVER can't be sent to a master.");
         }
@@ -81,15 +84,14 @@ public final class ReplicationCommands implements CommandGroup {
     private void becomeMaster(EngineCall call, String cause) {
         if (replication.isReplica()) {
             replication.becomeMaster();
-            call.engine()
-                    .log()
+            env.log()
                     .notice("MASTER MODE enabled (" + cause + " request from '"
                             + call.connection().describe() + "')");
         }
     }
 
-    private static void markAsReplica(EngineCall call, ReplicaLink link) {
-        call.engine().log().progress("Replica " + link.address() + " asks for synchronization");
+    private void markAsReplica(EngineCall call, ReplicaLink link) {
+        env.log().progress("Replica " + link.address() + " asks for synchronization");
         call.connection().becomeReplica();
     }
 
@@ -182,8 +184,7 @@ public final class ReplicationCommands implements CommandGroup {
             return call.reply().status("OK Already connected to specified master");
         }
         replication.replicateFrom(master);
-        call.engine()
-                .log()
+        env.log()
                 .progress("REPLICAOF " + master + " enabled (user request from '"
                         + call.connection().describe() + "')");
         return call.reply().ok();

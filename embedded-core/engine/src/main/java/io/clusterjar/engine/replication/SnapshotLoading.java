@@ -1,6 +1,7 @@
 package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +21,10 @@ final class SnapshotLoading {
     }
 
     /** Returns the database that is selected when the replication stream continues after the snapshot. */
-    static int streamDatabase(Replication replication, RdbLoader loaded) {
+    static int streamDatabase(Dataset dataset, Replication replication, RdbLoader loaded) {
         try {
             int index = Integer.parseInt(loaded.auxiliary().getOrDefault("repl-stream-db", "0"));
-            return index > 0 && index < replication.engine().databases().count() ? index : 0;
+            return index > 0 && index < dataset.databases().count() ? index : 0;
         } catch (NumberFormatException e) {
             return 0; // the stream then starts with a SELECT
         }

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.replication;
 
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.persistence.rdb.RdbSpool;
@@ -11,11 +12,15 @@ import java.io.UncheckedIOException;
 /** The RDB metadata and temporary storage for full resyncs. */
 final class SyncSnapshots {
     private static final String FILE_PREFIX = "temp-sync-";
+    private final NodeEnvironment env;
+    private final Dataset dataset;
     private final Replication replication;
     private final Disk disk;
     private long spoolCount;
 
-    SyncSnapshots(Replication replication, Disk disk) {
+    SyncSnapshots(NodeEnvironment env, Dataset dataset, Replication replication, Disk disk) {
+        this.env = env;
+        this.dataset = dataset;
         this.replication = replication;
         this.disk = disk;
     }
@@ -51,15 +56,14 @@ final class SyncSnapshots {
      * @throws UncheckedIOException if it cannot be stored
      */
     RdbSpool writeFunctions() {
-        Engine engine = replication.engine();
         RdbSpool spool = newSpool();
         try {
             RdbSnapshots.write(
                     new Keyspace(1, 0, false),
-                    engine.libraries().sources(),
+                    dataset.libraries().sources(),
                     info(),
                     replication.config(),
-                    engine.memory(),
+                    env.memory(),
                     spool);
             return spool;
         } catch (UncheckedIOException e) {

@@ -9,7 +9,9 @@ import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.DumpPayload;
 import io.clusterjar.engine.persistence.rdb.FunctionsPayload;
 import io.clusterjar.engine.protocol.Args;
@@ -27,10 +29,14 @@ final class FunctionCommands implements CommandGroup {
     private static final int FIRST_KEY = 3;
     private static final String ENGINE = "LUA";
 
+    private final NodeEnvironment env;
+    private final Dataset dataset;
     private final FunctionRegistry functions;
     private final ScriptRunner runner;
 
-    FunctionCommands(FunctionRegistry functions, ScriptRunner runner) {
+    FunctionCommands(NodeEnvironment env, Dataset dataset, FunctionRegistry functions, ScriptRunner runner) {
+        this.env = env;
+        this.dataset = dataset;
         this.functions = functions;
         this.runner = runner;
     }
@@ -199,7 +205,7 @@ final class FunctionCommands implements CommandGroup {
         return reply.done();
     }
 
-    private static void describe(FunctionLibrary library, boolean withCode, Reply reply) {
+    private void describe(FunctionLibrary library, boolean withCode, Reply reply) {
         reply.map(withCode ? 4 : 3);
         reply.bulk("library_name");
         reply.bulk(library.name());
@@ -216,7 +222,7 @@ final class FunctionCommands implements CommandGroup {
         }
     }
 
-    private static void describe(LibraryFunction function, Reply reply) {
+    private void describe(LibraryFunction function, Reply reply) {
         reply.map(3);
         reply.bulk("name");
         reply.bulk(function.script().name());
@@ -244,7 +250,7 @@ final class FunctionCommands implements CommandGroup {
         if (run != null && run.isEval) {
             throw new CommandError(BusyCheck.rejection(run).text());
         }
-        FunctionLibraries libraries = EngineCall.of(call).engine().libraries();
+        FunctionLibraries libraries = dataset.libraries();
         Reply reply = call.reply();
         reply.map(2);
         reply.bulk("running_script");
@@ -263,7 +269,7 @@ final class FunctionCommands implements CommandGroup {
         return reply.integer(libraries.functionCount());
     }
 
-    private static void describe(ScriptRun run, Call call) {
+    private void describe(ScriptRun run, Call call) {
         Reply reply = call.reply();
         reply.map(3);
         reply.bulk("name");
@@ -274,6 +280,6 @@ final class FunctionCommands implements CommandGroup {
             reply.bulk(run.request.copy(i));
         }
         reply.bulk("duration_ms");
-        reply.integer((EngineCall.of(call).engine().clock().monotonicNs() - run.startNs) / 1_000_000);
+        reply.integer((env.clock().monotonicNs() - run.startNs) / 1_000_000);
     }
 }

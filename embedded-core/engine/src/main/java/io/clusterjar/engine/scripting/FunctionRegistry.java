@@ -1,6 +1,9 @@
 package io.clusterjar.engine.scripting;
 
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.LibraryHeader;
@@ -22,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * functions.
  */
 final class FunctionRegistry {
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final CommandTable commands;
+    private final NestedCalls nestedCalls;
     private final FunctionLibraries sources;
     private final MathLibrary math;
     private final Supplier<@Nullable ScriptRun> currentRun;
@@ -43,9 +48,18 @@ final class FunctionRegistry {
      * @param currentRun supplies the running script, or null
      * @param hook the interpreter hook for running functions
      */
-    FunctionRegistry(Engine engine, MathLibrary math, Supplier<@Nullable ScriptRun> currentRun, ScriptSupervisor hook) {
-        this.engine = engine;
-        this.sources = engine.libraries();
+    FunctionRegistry(
+            NodeEnvironment env,
+            Dataset dataset,
+            CommandTable commands,
+            NestedCalls nestedCalls,
+            MathLibrary math,
+            Supplier<@Nullable ScriptRun> currentRun,
+            ScriptSupervisor hook) {
+        this.env = env;
+        this.commands = commands;
+        this.nestedCalls = nestedCalls;
+        this.sources = dataset.libraries();
         this.math = math;
         this.currentRun = currentRun;
         this.hook = hook;
@@ -56,7 +70,8 @@ final class FunctionRegistry {
     private LibraryCompiler compiler() {
         LibraryCompiler current = compiler;
         if (current == null || currentRun.get() != null) { // A paused function still occupies its Lua state.
-            current = new LibraryCompiler(engine, new LuaSandbox(engine, math, currentRun, true), hook);
+            current =
+                    new LibraryCompiler(env, new LuaSandbox(env, commands, nestedCalls, math, currentRun, true), hook);
             compiler = current;
         }
         return current;

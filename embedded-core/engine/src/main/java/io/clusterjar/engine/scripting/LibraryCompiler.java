@@ -1,6 +1,6 @@
 package io.clusterjar.engine.scripting;
 
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.store.LibraryHeader;
 import io.clusterjar.engine.util.Bytes;
@@ -26,7 +26,7 @@ final class LibraryCompiler {
     /** Limit in virtual time, in interpreter checks. There is one check per 10,000 jumps and calls. */
     private static final int VIRTUAL_TIME_LIMIT = 2_000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
     private final LuaSandbox sandbox;
     private final ScriptSupervisor defaultHook;
 
@@ -35,8 +35,8 @@ final class LibraryCompiler {
      *
      * @param defaultHook the interpreter hook to restore after each load
      */
-    LibraryCompiler(Engine engine, LuaSandbox sandbox, ScriptSupervisor defaultHook) {
-        this.engine = engine;
+    LibraryCompiler(NodeEnvironment env, LuaSandbox sandbox, ScriptSupervisor defaultHook) {
+        this.env = env;
         this.sandbox = sandbox;
         this.defaultHook = defaultHook;
         sandbox.lua.setSupervisor(defaultHook);
@@ -53,7 +53,7 @@ final class LibraryCompiler {
         byte[] code = Arrays.copyOfRange(source, header.lengthBytes(), source.length);
         FunctionRegistrar registration = new FunctionRegistrar(header.name(), sandbox);
         sandbox.setGlobals(globals(registration));
-        sandbox.lua.setSupervisor(new TimeLimit(engine, trusted ? TRUSTED_LIMIT_NS : CLIENT_LIMIT_NS));
+        sandbox.lua.setSupervisor(new TimeLimit(env, trusted ? TRUSTED_LIMIT_NS : CLIENT_LIMIT_NS));
         try {
             run(header.name(), LuaString.of(code));
         } finally {
@@ -69,7 +69,7 @@ final class LibraryCompiler {
     }
 
     private LuaTable globals(FunctionRegistrar registration) {
-        LuaTable redis = RedisLibrary.openLoading(engine, registration::register);
+        LuaTable redis = RedisLibrary.openLoading(env, registration::register);
         LuaSandbox.rejectMissingFields(redis);
         LuaTable globals = new LuaTable(0, 1);
         globals.set("redis", redis);
@@ -85,7 +85,7 @@ final class LibraryCompiler {
         } catch (LuaError error) {
             throw new IllegalArgumentException("Error compiling function: " + error.getMessage(), error);
         } catch (RuntimeException unexpected) {
-            String message = LuaSandbox.logInternalError(engine, library, unexpected);
+            String message = LuaSandbox.logInternalError(env.log(), library, unexpected);
             throw new IllegalArgumentException("Error compiling function: " + message, unexpected);
         }
         try {
@@ -101,23 +101,23 @@ final class LibraryCompiler {
             throw new IllegalArgumentException("Error registering functions: ERR " + stopped.getMessage(), stopped);
         } catch (RuntimeException unexpected) {
             sandbox.lua.reset();
-            String message = LuaSandbox.logInternalError(engine, library, unexpected);
+            String message = LuaSandbox.logInternalError(env.log(), library, unexpected);
             throw new IllegalArgumentException("Error registering functions: ERR " + message, unexpected);
         }
     }
 
     /** Aborts a library that takes too long to load. */
     private static final class TimeLimit implements ScriptSupervisor {
-        private final Engine engine;
+        private final NodeEnvironment env;
         private final long limitNs;
         private final Processor processor;
         private final long startNs;
         private int checks;
 
-        TimeLimit(Engine engine, long limitNs) {
-            this.engine = engine;
+        TimeLimit(NodeEnvironment env, long limitNs) {
+            this.env = env;
             this.limitNs = limitNs;
-            processor = engine.timers().processor();
+            processor = env.timers().processor();
             startNs = processor.realNs();
         }
 
@@ -131,7 +131,7 @@ final class LibraryCompiler {
 
         @Override
         public boolean canAllocate(long bytes) {
-            return engine.memory().canAllocate(bytes);
+            return env.memory().canAllocate(bytes);
         }
     }
 }

@@ -1,8 +1,11 @@
 package io.clusterjar.engine.scripting;
 
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.engine.util.NodeLog;
 import io.clusterjar.engine.util.SafeLog;
 import io.clusterjar.lua.LuaVm;
 import io.clusterjar.lua.library.BitLibrary;
@@ -40,7 +43,13 @@ final class LuaSandbox {
      * @param math holds the node's random state, which outlives this object
      * @param currentRun supplies the running script, or null
      */
-    LuaSandbox(Engine engine, MathLibrary math, Supplier<@Nullable ScriptRun> currentRun, boolean forFunctions) {
+    LuaSandbox(
+            NodeEnvironment env,
+            CommandTable commands,
+            NestedCalls nestedCalls,
+            MathLibrary math,
+            Supplier<@Nullable ScriptRun> currentRun,
+            boolean forFunctions) {
         LuaTable globals = forFunctions ? new LuaTable() : lua.globals();
         LuaTable base = lua.baseFunctions();
         for (Object name = base.next(null); name != null; name = base.next(name)) {
@@ -58,7 +67,7 @@ final class LuaSandbox {
         globals.set("cmsgpack", MessagePackLibrary.open());
         globals.set("struct", StructLibrary.open());
         globals.set("bit", BitLibrary.open());
-        globals.set("redis", new RedisLibrary(engine, currentRun).open(forFunctions));
+        globals.set("redis", new RedisLibrary(env, commands, nestedCalls, currentRun).open(forFunctions));
         if (!forFunctions) {
             globals.set("__redis__err__handler", (JavaFunction) call -> call.returns(toErrorTable(call.get(1), null)));
         }
@@ -145,8 +154,8 @@ final class LuaSandbox {
      * Logs an unexpected interpreter error and returns the message for the client. Only the script fails, because the
      * interpreter holds no node data.
      */
-    static String logInternalError(Engine engine, String script, RuntimeException error) {
-        String problem = engine.log().prefix() + "Internal error in the Lua interpreter while running ";
+    static String logInternalError(NodeLog log, String script, RuntimeException error) {
+        String problem = log.prefix() + "Internal error in the Lua interpreter while running ";
         SafeLog.log(LOG, Level.WARNING, problem, script, "", error);
         return "Script stopped by an internal error. Check server logs.";
     }

@@ -2,7 +2,9 @@ package io.clusterjar.engine.scripting;
 
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Command;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
@@ -36,7 +38,9 @@ final class RedisLibrary {
     /** Maximum total size of a call's arguments: the JVM's array limit. */
     private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final CommandTable commands;
+    private final NestedCalls nestedCalls;
     private final Supplier<@Nullable ScriptRun> currentRun;
     private final RespToLua replies = new RespToLua();
     private final Args args = new Args();
@@ -48,8 +52,14 @@ final class RedisLibrary {
      *
      * @param currentRun supplies the running script, or null while a library loads
      */
-    RedisLibrary(Engine engine, Supplier<@Nullable ScriptRun> currentRun) {
-        this.engine = engine;
+    RedisLibrary(
+            NodeEnvironment env,
+            CommandTable commands,
+            NestedCalls nestedCalls,
+            Supplier<@Nullable ScriptRun> currentRun) {
+        this.env = env;
+        this.commands = commands;
+        this.nestedCalls = nestedCalls;
         this.currentRun = currentRun;
     }
 
@@ -66,25 +76,25 @@ final class RedisLibrary {
         table.set("REPL_SLAVE", (double) REPL_REPLICA);
         table.set("REPL_REPLICA", (double) REPL_REPLICA);
         table.set("REPL_ALL", (double) REPL_ALL);
-        addCommon(engine, table);
+        addCommon(env, table);
         return table;
     }
 
     /** Builds the restricted table that a library sees while it loads. */
-    static LuaTable openLoading(Engine engine, JavaFunction registration) {
+    static LuaTable openLoading(NodeEnvironment env, JavaFunction registration) {
         LuaTable table = new LuaTable(0, 8);
         table.set("register_function", registration);
-        addCommon(engine, table);
+        addCommon(env, table);
         return table;
     }
 
-    private static void addCommon(Engine engine, LuaTable table) {
-        table.set("log", (JavaFunction) call -> log(engine, call));
+    private static void addCommon(NodeEnvironment env, LuaTable table) {
+        table.set("log", (JavaFunction) call -> log(env, call));
         String[] levels = {"LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING"};
         for (int i = 0; i < levels.length; i++) {
             table.set(levels[i], (double) i);
         }
-        String version = engine.config().profile().version();
+        String version = env.config().profile().version();
         table.set("REDIS_VERSION", LuaString.of(version));
         int number = 0;
         for (String part : version.split("\\.")) {
@@ -157,17 +167,17 @@ final class RedisLibrary {
         }
         run.isInCommand = true;
         try {
-            Command command = engine.commands().find(args);
+            Command command = commands.find(args);
             String error = checkCommand(run, command);
             if (error != null || command == null) {
-                engine.nestedCalls().countRejection(command, String.valueOf(error));
+                nestedCalls.countRejection(command, String.valueOf(error));
                 if (session != null) {
                     session.onRejected(String.valueOf(error));
                 }
                 run.isInCommand = false;
                 return ErrorTables.counted(LuaString.of(Bytes.latin1(String.valueOf(error))));
             }
-            engine.nestedCalls().run(run.caller, command, args);
+            nestedCalls.run(run.caller, command, args);
             run.isInCommand = false;
             return reply(run, call);
         } catch (OutOfMemoryError e) { // The node survives this, and so does a script that catches it.
@@ -180,9 +190,9 @@ final class RedisLibrary {
 
     private @Nullable String checkCommand(ScriptRun run, @Nullable Command command) {
         if (command == null) {
-            return engine.config().profile().text(VersionedError.UNKNOWN_COMMAND_IN_SCRIPT);
+            return env.config().profile().text(VersionedError.UNKNOWN_COMMAND_IN_SCRIPT);
         } else if (!command.spec().acceptsArgCount(args.count())) {
-            return engine.config().profile().text(VersionedError.WRONG_ARITY_IN_SCRIPT);
+            return env.config().profile().text(VersionedError.WRONG_ARITY_IN_SCRIPT);
         }
         return run.rules.check(command, args);
     }
@@ -272,7 +282,7 @@ final class RedisLibrary {
         if (problem != null) {
             throw error(problem);
         }
-        Command command = engine.commands().find(args);
+        Command command = commands.find(args);
         if (command == null) {
             throw error("Invalid command passed to redis.acl_check_cmd()");
         }
@@ -316,7 +326,7 @@ final class RedisLibrary {
         requireRun().caller.setTargets((flags & REPL_AOF) != 0, (flags & REPL_REPLICA) != 0);
     }
 
-    private static void log(Engine engine, LuaCall call) {
+    private static void log(NodeEnvironment env, LuaCall call) {
         if (call.count() < 2) {
             throw error("redis.log() requires two arguments or more.");
         }
@@ -326,7 +336,7 @@ final class RedisLibrary {
         }
         int level = LuaNumbers.toInt(levelArg);
         if (level < 0 || level >= LEVELS.length) {
-            throw error(engine.config().profile().text(VersionedError.INVALID_LOG_LEVEL));
+            throw error(env.config().profile().text(VersionedError.INVALID_LOG_LEVEL));
         }
         StringBuilder line = new StringBuilder();
         for (int i = 2; i <= call.count(); i++) {
@@ -335,7 +345,7 @@ final class RedisLibrary {
                 line.append(line.isEmpty() ? "" : " ").append(call.string(i));
             }
         }
-        LOG.log(LEVELS[level], engine.log().prefix() + line);
+        LOG.log(LEVELS[level], env.log().prefix() + line);
     }
 
     private static @Nullable LuaString text(LuaCall call) {

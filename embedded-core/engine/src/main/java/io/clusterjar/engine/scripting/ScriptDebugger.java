@@ -2,10 +2,13 @@ package io.clusterjar.engine.scripting;
 
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.Connection;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Continuation;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.KeyspaceFork;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.lua.library.MathLibrary;
 import java.util.LinkedHashSet;
@@ -24,7 +27,9 @@ final class ScriptDebugger {
         private boolean synchronous;
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final CommandTable commands;
+    private final NestedCalls nestedCalls;
     private final ScriptRunner runner;
     private final MathLibrary math;
     /** Runners of the forked sessions. */
@@ -36,8 +41,15 @@ final class ScriptDebugger {
      * @param runner the node's own script runner
      * @param math holds the node's random state
      */
-    ScriptDebugger(Engine engine, ScriptRunner runner, MathLibrary math) {
-        this.engine = engine;
+    ScriptDebugger(
+            NodeEnvironment env,
+            CommandTable commands,
+            NestedCalls nestedCalls,
+            ScriptRunner runner,
+            MathLibrary math) {
+        this.env = env;
+        this.commands = commands;
+        this.nestedCalls = nestedCalls;
         this.runner = runner;
         this.math = math;
     }
@@ -69,16 +81,21 @@ final class ScriptDebugger {
             throw new CommandError("ERR a script can't be debugged within a transaction");
         }
         DebugMode mode = call.connection().attach(DebugMode.class, DebugMode::new);
-        ScriptRunner sessionRunner = mode.synchronous ? runner : new ScriptRunner(engine, fork(mode));
-        LuaSandbox sandbox =
-                new LuaSandbox(engine, mode.synchronous ? math : new MathLibrary(math), sessionRunner::current, false);
+        ScriptRunner sessionRunner = mode.synchronous ? runner : runner.forkedOn(fork(mode));
+        LuaSandbox sandbox = new LuaSandbox(
+                env,
+                commands,
+                nestedCalls,
+                mode.synchronous ? math : new MathLibrary(math),
+                sessionRunner::current,
+                false);
         DebugSession session =
                 new DebugSession(call.connection(), sandbox, call.args().copy(1), sessionRunner);
         sandbox.lua.setSupervisor(sessionRunner);
         sandbox.lua.setLineListener(session);
         try {
             CompiledScript script =
-                    ScriptingService.compile(engine, sandbox, call.args().copy(1));
+                    ScriptingService.compile(env, sandbox, call.args().copy(1));
             ScriptingService.setKeysAndArgv(sandbox, call.args());
             CallOutcome outcome = sessionRunner.debug(call, sandbox, script, readOnly, session);
             if (!mode.synchronous) {
@@ -92,9 +109,9 @@ final class ScriptDebugger {
         }
     }
 
-    private KeyspaceFork fork(DebugMode mode) {
+    private Continuation fork(DebugMode mode) {
         try {
-            return new KeyspaceFork(engine);
+            return nestedCalls.forkKeyspace();
         } catch (CommandError noMemory) {
             mode.enabled = false;
             throw new CommandError("ERR Fork() failed: can't run EVAL in debugging mode: Cannot allocate memory");

@@ -8,8 +8,9 @@ import io.clusterjar.engine.command.KeyFlag;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.CommandCheck.Stage;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Rejection;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.slot.Slots;
@@ -21,6 +22,7 @@ final class ScriptRules {
 
     private final CompiledScript script;
     private final Caller caller;
+    private final ExecutionState execution;
     private final NestedCalls calls;
     private final boolean readOnly;
     /** True if all keys must hash to the same slot. */
@@ -30,13 +32,22 @@ final class ScriptRules {
     private boolean hasWritten;
 
     /** Creates the rules for one execution. The keys of the {@code declared} request determine the slot. */
-    ScriptRules(CompiledScript script, boolean readOnly, Caller caller, Engine engine, Command command, Args declared) {
+    ScriptRules(
+            CompiledScript script,
+            boolean readOnly,
+            Caller caller,
+            NodeEnvironment env,
+            ExecutionState execution,
+            NestedCalls nestedCalls,
+            Command command,
+            Args declared) {
         this.script = script;
         this.caller = caller;
         this.readOnly = readOnly || script.has(ScriptFlag.NO_WRITES);
-        calls = engine.nestedCalls();
+        this.execution = execution;
+        calls = nestedCalls;
         singleSlot =
-                engine.clusterEnabled() && !script.has(ScriptFlag.EVAL_COMPAT_MODE | ScriptFlag.ALLOW_CROSS_SLOT_KEYS);
+                env.clusterEnabled() && !script.has(ScriptFlag.EVAL_COMPAT_MODE | ScriptFlag.ALLOW_CROSS_SLOT_KEYS);
         if (singleSlot) {
             slot = slotOf(command, declared);
         }
@@ -69,7 +80,7 @@ final class ScriptRules {
             return forbidden;
         } else if (readOnly && (command.spec().flags() & (CommandFlag.WRITE | CommandFlag.MAY_REPLICATE)) != 0) {
             return "ERR Write commands are not allowed from read-only scripts.";
-        } else if (calls.isForked() && command.has(CommandFlag.ADMIN)) {
+        } else if (execution.isForked() && command.has(CommandFlag.ADMIN)) {
             return "ERR This command may change the server state and requires SCRIPT DEBUG SYNC";
         }
         boolean writes = command.has(CommandFlag.WRITE);

@@ -3,15 +3,16 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Caller;
-import io.clusterjar.engine.core.Command;
-import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Continuation;
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.core.KeyspaceFork;
-import io.clusterjar.engine.core.Rejection;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.RespWriter;
@@ -44,7 +45,12 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
     /** The caller that executes the commands of a client's scripts, attached to its connection. */
     private record ScriptCaller(Caller caller) {}
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final ExecutionState execution;
+    private final NodeConditions conditions;
+    private final BlockedClients blockedClients;
+    private final NestedCalls nestedCalls;
+    private final ScriptChecks checks;
     private final Continuation continuation;
     private final Processor processor;
     private final LuaToResp replies = new LuaToResp();
@@ -52,19 +58,29 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
     private @Nullable LuaSandbox sandbox;
     private boolean paused;
     private Timers.@Nullable Timer nextSlice;
-    private @Nullable Command getCommand;
 
-    /** Creates the node's own runner. */
-    ScriptRunner(Engine engine) {
-        this(engine, engine.nestedCalls());
-        engine.setCheck(CommandCheck.Stage.BUSY, new BusyCheck(this));
+    /** Creates a runner whose paused scripts continue through {@code continuation}. */
+    ScriptRunner(
+            NodeEnvironment env,
+            ExecutionState execution,
+            NodeConditions conditions,
+            BlockedClients blockedClients,
+            NestedCalls nestedCalls,
+            ScriptChecks checks,
+            Continuation continuation) {
+        this.env = env;
+        this.execution = execution;
+        this.conditions = conditions;
+        this.blockedClients = blockedClients;
+        this.nestedCalls = nestedCalls;
+        this.checks = checks;
+        this.continuation = continuation;
+        processor = env.timers().processor();
     }
 
     /** Creates a runner for a forked debug session, which does not block other clients. */
-    ScriptRunner(Engine engine, Continuation continuation) {
-        this.engine = engine;
-        this.continuation = continuation;
-        processor = engine.timers().processor();
+    ScriptRunner forkedOn(Continuation fork) {
+        return new ScriptRunner(env, execution, conditions, blockedClients, nestedCalls, checks, fork);
     }
 
     @Nullable
@@ -112,19 +128,20 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
             boolean isEval,
             boolean readOnly,
             @Nullable Object... arguments) {
-        checkFlags(script, readOnly);
+        checks.checkFlags(script, readOnly);
         Caller caller = scriptCaller(call).caller;
         caller.reset();
         caller.out().version(2);
-        checkStaleness(script, caller, call);
+        checks.checkStaleness(script, caller, call);
         sandbox = vm;
         vm.lua.reset(); // An earlier error may have left frames on the stack.
-        ScriptRules rules = new ScriptRules(script, readOnly, caller, engine, call.command(), call.args());
-        LuaExecution execution = vm.lua.start(script.function(), arguments);
+        ScriptRules rules =
+                new ScriptRules(script, readOnly, caller, env, execution, nestedCalls, call.command(), call.args());
+        LuaExecution started = vm.lua.start(script.function(), arguments);
         ScriptPacing pacing = new ScriptPacing(processor);
         pacing.beginSlice(); // Limits the clock speed before the start time is read.
-        long nowNs = engine.clock().monotonicNs();
-        ScriptRun run = new ScriptRun(script, isEval, caller, rules, execution, pacing, call.mayBlock(), nowNs);
+        long nowNs = env.clock().monotonicNs();
+        ScriptRun run = new ScriptRun(script, isEval, caller, rules, started, pacing, call.mayBlock(), nowNs);
         current = run;
         return run;
     }
@@ -134,9 +151,9 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
         run.request = call.args().detach();
         paused = true;
         if (run.session == null) {
-            engine.nestedCalls().setBlocksEvents(true);
+            nestedCalls.setBlocksEvents(true);
         }
-        engine.conditionsChanged();
+        conditions.refresh();
         scheduleSlice(run);
         return call.park(0, null);
     }
@@ -154,52 +171,24 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
     }
 
     private long ageMs(ScriptRun run) {
-        return (engine.clock().monotonicNs() - run.startNs) / 1_000_000;
+        return (env.clock().monotonicNs() - run.startNs) / 1_000_000;
     }
 
     private long thresholdMs() {
-        return engine.config().number(ConfigKey.BUSY_REPLY_THRESHOLD);
+        return env.config().number(ConfigKey.BUSY_REPLY_THRESHOLD);
     }
 
     private boolean exceeds(ScriptRun run, long thresholdMs) {
         return thresholdMs > 0 && (ageMs(run) >= thresholdMs || run.pacing.hasRunInRealTimeFor(thresholdMs));
     }
 
-    private void checkFlags(CompiledScript script, boolean readOnly) {
-        if (script.has(ScriptFlag.EVAL_COMPAT_MODE)) {
-            return;
-        }
-        if (script.has(ScriptFlag.NO_CLUSTER) && engine.clusterEnabled()) {
-            throw new CommandError("ERR Can not run script on cluster, 'no-cluster' flag is set.");
-        } else if (readOnly && !script.has(ScriptFlag.NO_WRITES)) {
-            throw new CommandError("ERR Can not execute a script with write flag using *_ro command.");
-        }
-    }
-
-    /** Rejects a script without a shebang on a stale replica, using the same check as for {@code GET}. */
-    private void checkStaleness(CompiledScript script, Caller caller, EngineCall call) {
-        Command get = getCommand;
-        if (get == null) {
-            get = engine.commands().findOriginal("get");
-            getCommand = get;
-        }
-        if (script.has(ScriptFlag.EVAL_COMPAT_MODE)
-                && get != null
-                && engine.nestedCalls().needsChecks(caller, get)) {
-            Rejection rejection = engine.nestedCalls().check(CommandCheck.Stage.STALENESS, caller, get, call.args());
-            if (rejection != null) {
-                throw new CommandError(rejection.text());
-            }
-        }
-    }
-
-    private static ScriptCaller scriptCaller(EngineCall call) {
+    private ScriptCaller scriptCaller(EngineCall call) {
         Connection client = call.connection();
         ScriptCaller existing = client.attached(ScriptCaller.class);
         if (existing != null) {
             return existing;
         }
-        RespWriter out = new RespWriter(call.engine().memory());
+        RespWriter out = new RespWriter(env.memory());
         return client.attach(
                 ScriptCaller.class, () -> new ScriptCaller(call.caller().nested(out)));
     }
@@ -229,13 +218,13 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
             LuaError.SourcePosition position = vm.lua.position();
             vm.lua.reset();
             run.error = vm.toErrorTable(
-                    ErrorTables.of(LuaSandbox.logInternalError(engine, run.script.name(), unexpected)), position);
+                    ErrorTables.of(LuaSandbox.logInternalError(env.log(), run.script.name(), unexpected)), position);
         } finally {
             if (ended) {
                 current = null;
                 run.pacing.release();
                 if (run.memoryDenied && run.grantedBytes >= LARGE_SCRIPT_BYTES) {
-                    engine.memory().onReleased();
+                    env.memory().onReleased();
                 }
             } else {
                 run.pacing.endSlice();
@@ -261,18 +250,15 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
         if (current == null) {
             paused = false;
             if (session == null) {
-                engine.nestedCalls().setBlocksEvents(false);
+                nestedCalls.setBlocksEvents(false);
             }
-            engine.conditionsChanged();
-            engine.nestedCalls().retry();
+            conditions.refresh();
+            nestedCalls.retry();
             if (session != null) {
                 session.end();
             }
-            engine.blockedClients()
-                    .resume(
-                            run.client(),
-                            run.isErrorCounted(),
-                            reply -> run.writeReplyAfterPause(replies, reply.out()));
+            blockedClients.resume(
+                    run.client(), run.isErrorCounted(), reply -> run.writeReplyAfterPause(replies, reply.out()));
             return;
         }
         if (session != null && session.isStopped()) {
@@ -282,15 +268,15 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
         }
         if (session == null && !run.isBusy && exceeds(run, thresholdMs())) {
             run.isBusy = true;
-            engine.nestedCalls().setBlocksEvents(false);
-            engine.nestedCalls().retry();
+            nestedCalls.setBlocksEvents(false);
+            nestedCalls.retry();
         }
         scheduleSlice(run);
     }
 
     private void refreshTimeIfBusy(ScriptRun run) {
         if (run.session == null && exceeds(run, thresholdMs())) {
-            engine.nestedCalls().refreshTime();
+            nestedCalls.refreshTime();
         }
     }
 
@@ -299,7 +285,7 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
     /** Returns true if a paused script is deferring other clients and is not yet busy. */
     boolean isDeferringClients() {
         ScriptRun run = current;
-        return paused && run != null && !run.isBusy && run.session == null && engine.running() == null;
+        return paused && run != null && !run.isBusy && run.session == null && execution.running() == null;
     }
 
     /** Runs slices of a paused script until it ends, becomes busy or stuck, or the time limit passes. */
@@ -319,7 +305,7 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
     public void resume() {
         ScriptRun run = current;
         if (run != null) {
-            run.startNs = engine.clock().monotonicNs();
+            run.startNs = env.clock().monotonicNs();
             run.pacing.restart();
             continuation.advanceTime();
             scheduleSlice(run);
@@ -435,7 +421,7 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
 
     @Override
     public boolean canAllocate(long bytes) {
-        boolean granted = engine.memory().canAllocate(bytes);
+        boolean granted = env.memory().canAllocate(bytes);
         ScriptRun run = current;
         if (run != null) {
             run.grantedBytes += granted ? bytes : 0;

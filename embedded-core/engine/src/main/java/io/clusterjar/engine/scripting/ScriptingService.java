@@ -3,8 +3,15 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.BlockedClients;
+import io.clusterjar.engine.core.CommandCheck;
+import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.lua.library.MathLibrary;
@@ -21,7 +28,9 @@ public final class ScriptingService {
     private static final LuaString ARGV = LuaString.of("ARGV");
     private static final int FIRST_KEY = 3;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final CommandTable commands;
+    private final NestedCalls nestedCalls;
     private final ScriptCache cache = new ScriptCache();
     private final ScriptRunner runner;
     private final MathLibrary math = new MathLibrary();
@@ -30,13 +39,24 @@ public final class ScriptingService {
     private @Nullable LuaSandbox sandbox;
 
     /** Registers the scripting commands. Create one instance per engine. */
-    public ScriptingService(Engine engine) {
-        this.engine = engine;
-        runner = new ScriptRunner(engine);
-        debugger = new ScriptDebugger(engine, runner, math);
-        engine.addCommands(new ScriptCommands(this));
-        functions = new FunctionRegistry(engine, math, runner::current, runner);
-        engine.addCommands(new FunctionCommands(functions, runner));
+    public ScriptingService(
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeConditions conditions,
+            CommandTable commands,
+            BlockedClients blockedClients,
+            NestedCalls nestedCalls) {
+        this.env = env;
+        this.commands = commands;
+        this.nestedCalls = nestedCalls;
+        ScriptChecks checks = new ScriptChecks(env, commands, nestedCalls);
+        runner = new ScriptRunner(env, execution, conditions, blockedClients, nestedCalls, checks, nestedCalls);
+        conditions.setCheck(CommandCheck.Stage.BUSY, new BusyCheck(runner));
+        debugger = new ScriptDebugger(env, commands, nestedCalls, runner, math);
+        commands.add(new ScriptCommands(this));
+        functions = new FunctionRegistry(env, dataset, commands, nestedCalls, math, runner::current, runner);
+        commands.add(new FunctionCommands(env, dataset, functions, runner));
     }
 
     ScriptRunner runner() {
@@ -54,7 +74,7 @@ public final class ScriptingService {
     private LuaSandbox sandbox() {
         LuaSandbox current = sandbox;
         if (current == null) {
-            current = new LuaSandbox(engine, math, runner::current, false);
+            current = new LuaSandbox(env, commands, nestedCalls, math, runner::current, false);
             current.lua.setSupervisor(runner);
             sandbox = current;
         }
@@ -92,8 +112,8 @@ public final class ScriptingService {
     }
 
     private void updateStats() {
-        engine.stats().cachedScripts = cache.size();
-        engine.stats().scriptBytes = cache.sizeBytes();
+        env.stats().cachedScripts = cache.size();
+        env.stats().scriptBytes = cache.sizeBytes();
     }
 
     /** Returns the effective command flags for the script whose source or SHA-1 is argument 1. */
@@ -176,7 +196,7 @@ public final class ScriptingService {
         byte[] source = args.copy(argIndex);
         CompiledScript script = cache.findBySha(Sha1.hex(source, 0, source.length));
         if (script == null) {
-            script = compile(engine, sandbox(), source);
+            script = compile(env, sandbox(), source);
             cache.add(script);
             updateStats();
         }
@@ -184,7 +204,7 @@ public final class ScriptingService {
         return script;
     }
 
-    static CompiledScript compile(Engine engine, LuaSandbox sandbox, byte[] source) {
+    static CompiledScript compile(NodeEnvironment env, LuaSandbox sandbox, byte[] source) {
         Shebang shebang = Shebang.parse(source, 0, source.length);
         try {
             return new CompiledScript(
@@ -197,7 +217,7 @@ public final class ScriptingService {
         } catch (RuntimeException unexpected) {
             String name = Sha1.hex(source, 0, source.length);
             throw new CommandError("ERR Error compiling script (new function): "
-                    + LuaSandbox.logInternalError(engine, name, unexpected));
+                    + LuaSandbox.logInternalError(env.log(), name, unexpected));
         }
     }
 }

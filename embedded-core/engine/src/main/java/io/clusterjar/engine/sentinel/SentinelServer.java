@@ -11,6 +11,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.DryRun;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.ServerMode;
 import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.node.NodePorts;
@@ -109,16 +110,16 @@ public final class SentinelServer implements ServerInstance {
         this.environment = environment;
         random = ports.random().fork("sentinel");
         engine = new Engine(
-                new Engine.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory()),
+                new NodeEnvironment.Ports(
+                        ports.clock(), ports.timers(), ports.random(), ports.memory(), trace.nodeLog()),
                 config,
                 ServerMode.SENTINEL);
-        engine.setLog(trace.nodeLog());
         stateMachine = newStateMachine();
-        engine.addCommands(new SentinelCommands(this));
+        engine.commands().add(new SentinelCommands(this));
         commands = new EngineCommands(engine);
         engine.commands().rename(config.commandRenames());
         TlsConfigurer.install(ports.net(), config, trace.nodeLog());
-        listeners = new ClientListeners(ports.net(), config, address, engine);
+        listeners = new ClientListeners(ports.net(), config, address, engine.acceptor());
         String configuredPath = config.filePath();
         fileName = configuredPath == null
                 ? FILE
@@ -223,7 +224,7 @@ public final class SentinelServer implements ServerInstance {
 
     @Override
     public boolean canRecoverFrom(OutOfMemoryError error) {
-        return engine.tryRecover(error);
+        return engine.inProcessCalls().tryRecover(error);
     }
 
     @Override
@@ -300,12 +301,12 @@ public final class SentinelServer implements ServerInstance {
 
     /** Executes a command as a superuser and returns the RESP2 reply. */
     public byte[] execute(Args args) {
-        return engine.execute(0, args);
+        return engine.inProcessCalls().execute(0, args);
     }
 
     /** Simulates a new client connection. */
     public DryRun dryRun() {
-        return new DryRun(engine);
+        return new DryRun(engine.access(), engine.commands());
     }
 
     public List<CommandSpec> commands() {

@@ -118,7 +118,7 @@ class BlockedClientsTest {
     @Test
     void shouldCheckBlockedClientsForRedirectsEverySecond() {
         first.send("T.TAKE k 0");
-        fixture.engine().setRedirects(new Redirects() {
+        fixture.engine().role().attachRedirects(new Redirects() {
             @Override
             public Rejection check(Request request) {
                 return Rejection.redirect("MOVED 1 127.0.0.1:7001");
@@ -161,7 +161,7 @@ class BlockedClientsTest {
     @Test
     void shouldPublishKeyspaceNotifications() {
         java.util.List<String> events = new java.util.ArrayList<>();
-        fixture.engine().setPublisher((channel, message) -> {
+        fixture.engine().dataset().notifications().setPublisher((channel, message) -> {
             events.add(new String(channel) + " " + new String(message));
             return 1;
         });

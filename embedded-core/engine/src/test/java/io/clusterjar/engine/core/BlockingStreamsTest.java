@@ -139,11 +139,13 @@ class BlockingStreamsTest {
     @Test
     void shouldServeReadersWhenDataSetIsReplaced() {
         writer.call("XADD s 1-1 a b");
-        Keyspace loaded = fixture.engine().databases().copy();
+        Keyspace loaded = fixture.engine().dataset().databases().copy();
         writer.call("DEL s");
         first.send("XREAD BLOCK 0 STREAMS s 0");
         assertThat(first.replies()).isEmpty();
-        fixture.engine().replaceData(loaded, fixture.engine().libraries().emptyCopy());
+        fixture.engine()
+                .dataset()
+                .replace(loaded, fixture.engine().dataset().libraries().emptyCopy());
         fixture.engine().endIteration();
         assertThat(first.replies()).contains("1-1");
     }

@@ -133,7 +133,7 @@ class CommandTableLikeRedisTest {
     }
 
     private byte[] execute(String line) {
-        return engine.execute(0, Args.of(RespText.splitArgs(line)));
+        return engine.inProcessCalls().execute(0, Args.of(RespText.splitArgs(line)));
     }
 
     private RespValue executeAndParse(String line) {

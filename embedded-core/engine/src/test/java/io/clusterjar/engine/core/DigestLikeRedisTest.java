@@ -45,15 +45,18 @@ class DigestLikeRedisTest {
                     client.call(args);
                     byte[] payload = body(client.call(RespText.splitArgs("dump " + key(args))));
                     byte[][] restore = {bytes("restore"), args[1], bytes(line.contains(" px ") ? "5" : "0"), payload};
-                    assertThat(text(fixture.engine().execute(db, Args.of(restore))))
+                    assertThat(text(fixture.engine().inProcessCalls().execute(db, Args.of(restore))))
                             .as(line)
                             .isEqualTo("+OK\r\n");
                     assertThat(text(fixture.engine()
+                                    .inProcessCalls()
                                     .execute(db, Args.of(RespText.splitArgs("debug digest-value " + key(args))))))
                             .as(line)
                             .isEqualTo(text(client.call(RespText.splitArgs("debug digest-value " + key(args)))));
                 }
-                assertThat(text(fixture.engine().execute(db, Args.of(RespText.splitArgs("debug digest")))))
+                assertThat(text(fixture.engine()
+                                .inProcessCalls()
+                                .execute(db, Args.of(RespText.splitArgs("debug digest")))))
                         .isEqualTo(text(client.call(RespText.splitArgs("debug digest"))));
             }
         }

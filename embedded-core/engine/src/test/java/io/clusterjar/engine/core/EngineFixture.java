@@ -13,6 +13,7 @@ import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.NodeLog;
 import io.clusterjar.testing.RespText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,7 @@ public final class EngineFixture {
     private long wallMs = 1_700_000_000_000L;
     private long monotonicNs = 1_000_000_000L;
     private final Engine engine;
+    private NodeLog log = new NodeLog() {};
     private int nextPort = 40_000;
 
     /**
@@ -44,10 +46,12 @@ public final class EngineFixture {
             int equals = setting.indexOf('=');
             config.set(setting.substring(0, equals), setting.substring(equals + 1));
         }
-        engine = new Engine(new Engine.Ports(new FakeClock(), timers, new SeededRandom(7), memory), config);
-        List.of(more).forEach(engine::addCommands);
-        engine.addCommands(new StringCommands());
-        engine.addCommands(new TestCommands(this::sleep));
+        engine = new Engine(
+                new NodeEnvironment.Ports(new FakeClock(), timers, new SeededRandom(7), memory, new ForwardingLog()),
+                config);
+        List.of(more).forEach(engine.commands()::add);
+        engine.commands().add(new StringCommands());
+        engine.commands().add(new TestCommands(engine, this::sleep));
     }
 
     public EngineFixture() {
@@ -61,8 +65,8 @@ public final class EngineFixture {
     /** Installs a recorder as the engine's replicator and only propagation sink. */
     Recorder record() {
         Recorder recorder = new Recorder();
-        engine.setReplicator(recorder);
-        engine.addSink(recorder);
+        engine.role().attachReplicator(recorder);
+        engine.dataset().propagation().add(recorder);
         return recorder;
     }
 
@@ -121,7 +125,7 @@ public final class EngineFixture {
 
         Client(String host) {
             super(new Address("127.0.0.1", 6379), new Address(host, nextPort++), "client", StreamPlane.CLIENT);
-            connection = engine.onAccept(this);
+            connection = engine.acceptor().onAccept(this);
             engine.endIteration();
         }
 
@@ -376,6 +380,18 @@ public final class EngineFixture {
         @Override
         public RandomSource fork(String purpose) {
             return new SeededRandom(purpose.hashCode());
+        }
+    }
+
+    /** Sends the engine's further log lines to {@code log}. */
+    void setLog(NodeLog log) {
+        this.log = log;
+    }
+
+    private final class ForwardingLog implements NodeLog {
+        @Override
+        public void log(Severity severity, String text) {
+            log.log(severity, text);
         }
     }
 }

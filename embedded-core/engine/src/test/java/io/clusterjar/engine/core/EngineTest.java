@@ -44,7 +44,7 @@ class EngineTest {
         browser.raw("POST / HTTP/1.1\r\nHost: x\r\n");
         assertThat(browser.replies()).isEmpty();
         assertThat(browser.isOpen()).isFalse();
-        assertThat(fixture.engine().connections()).isEmpty();
+        assertThat(fixture.engine().connections().all()).isEmpty();
     }
 
     @Test
@@ -56,7 +56,7 @@ class EngineTest {
         assertThat(second.isOpen()).isFalse();
         first.disconnect();
         assertThat(small.client().call("T.PING")).isEqualTo("+PONG\\r\\n");
-        assertThat(small.engine().stats().rejectedConnections).isEqualTo(1);
+        assertThat(small.engine().env().stats().rejectedConnections).isEqualTo(1);
     }
 
     @Test
@@ -103,9 +103,9 @@ class EngineTest {
         assertThat(get.rejectedCalls()).isEqualTo(1);
         assertThat(incr).isNotNull();
         assertThat(incr.failedCalls()).isEqualTo(1);
-        assertThat(fixture.engine().stats().errorsByCode()).containsOnlyKeys("ERR");
-        assertThat(fixture.engine().stats().keyspaceHits).isEqualTo(1);
-        assertThat(fixture.engine().stats().keyspaceMisses).isEqualTo(1);
+        assertThat(fixture.engine().env().stats().errorsByCode()).containsOnlyKeys("ERR");
+        assertThat(fixture.engine().env().stats().keyspaceHits).isEqualTo(1);
+        assertThat(fixture.engine().env().stats().keyspaceMisses).isEqualTo(1);
     }
 
     // ---- expiry
@@ -122,8 +122,8 @@ class EngineTest {
         recorder.propagated.clear();
         assertThat(client.call("GET k")).isEqualTo("$-1\\r\\n");
         assertThat(recorder.propagated).containsExactly("0:DEL k");
-        assertThat(fixture.engine().stats().expiredKeys).isEqualTo(1);
-        assertThat(fixture.engine().database(0).size()).isZero();
+        assertThat(fixture.engine().env().stats().expiredKeys).isEqualTo(1);
+        assertThat(fixture.engine().dataset().database(0).size()).isZero();
     }
 
     @Test
@@ -136,7 +136,7 @@ class EngineTest {
         client.call("SET stays v");
         recorder.propagated.clear();
         fixture.advance(2_000);
-        assertThat(fixture.engine().database(0).size()).isEqualTo(1);
+        assertThat(fixture.engine().dataset().database(0).size()).isEqualTo(1);
         assertThat(recorder.propagated).hasSize(500).allMatch(fed -> fed.startsWith("0:DEL k"));
     }
 
@@ -146,15 +146,15 @@ class EngineTest {
         client.call("SET k v");
         client.call("T.PEXPIREAT k " + (fixture.wallMs() + 10));
         recorder.replica = true;
-        fixture.engine().conditionsChanged();
+        fixture.engine().conditions().refresh();
         recorder.propagated.clear();
         fixture.advance(2_000);
         assertThat(client.call("GET k")).isEqualTo("$-1\\r\\n");
-        assertThat(fixture.engine().database(0).size()).isEqualTo(1);
-        Connection master = fixture.engine().openMaster(fixture.client());
+        assertThat(fixture.engine().dataset().database(0).size()).isEqualTo(1);
+        Connection master = fixture.engine().clients().openMaster(fixture.client());
         byte[] append = EngineFixture.request("APPEND k w").getBytes();
         master.feed(append, 0, append.length);
-        assertThat(fixture.engine().database(0).find("k".getBytes())).isNotNull();
+        assertThat(fixture.engine().dataset().database(0).find("k".getBytes())).isNotNull();
         assertThat(master.appliedBytes()).isEqualTo(append.length);
         assertThat(recorder.propagated).isEmpty();
     }
@@ -170,7 +170,7 @@ class EngineTest {
         assertThat(client.call("SET k v")).isEqualTo("-NOREPLICAS Not enough good replicas to write.\\r\\n");
         assertThat(client.call("GET k")).isEqualTo("$1\\r\\nv\\r\\n");
         recorder.replica = true;
-        fixture.engine().conditionsChanged();
+        fixture.engine().conditions().refresh();
         assertThat(client.call("SET k v")).isEqualTo("-READONLY You can't write against a read only replica.\\r\\n");
         recorder.linkUp = false;
         fixture.config().set("replica-serve-stale-data", "no");
@@ -179,13 +179,13 @@ class EngineTest {
         assertThat(client.call("T.PING")).isEqualTo("+PONG\\r\\n");
         recorder.linkUp = true;
         recorder.loading = true;
-        fixture.engine().conditionsChanged();
+        fixture.engine().conditions().refresh();
         assertThat(client.call("GET k")).isEqualTo("-LOADING Redis is loading the dataset in memory\\r\\n");
     }
 
     @Test
     void shouldHoldWritesDuringAPause() {
-        fixture.engine().pauses().begin(Pauses.Purpose.CLIENT_COMMAND, 1000, Pauses.Mode.WRITE);
+        fixture.engine().execution().pauses().begin(Pauses.Purpose.CLIENT_COMMAND, 1000, Pauses.Mode.WRITE);
         assertThat(client.call("GET k")).isEqualTo("$-1\\r\\n");
         client.raw(EngineFixture.request("SET k v") + EngineFixture.request("GET k"));
         assertThat(client.replies()).isEmpty();
@@ -203,7 +203,7 @@ class EngineTest {
         Client monitor = fixture.client();
         monitor.connection().setMonitor(true);
         for (Pauses.Purpose purpose : List.of(Pauses.Purpose.MIGRATE, Pauses.Purpose.CLIENT_COMMAND)) {
-            fixture.engine().pauses().begin(purpose, 1000, Pauses.Mode.WRITE);
+            fixture.engine().execution().pauses().begin(purpose, 1000, Pauses.Mode.WRITE);
             client.send("SET k " + purpose);
             fixture.advance(1000);
             assertThat(client.replies()).isEqualTo("+OK\\r\\n");
@@ -213,9 +213,9 @@ class EngineTest {
 
     @Test
     void shouldResumePausedClientsWhenUnpaused() {
-        fixture.engine().pauses().begin(Pauses.Purpose.FAILOVER, 1_000_000, Pauses.Mode.ALL);
+        fixture.engine().execution().pauses().begin(Pauses.Purpose.FAILOVER, 1_000_000, Pauses.Mode.ALL);
         assertThat(client.call("T.PING")).isEmpty();
-        fixture.engine().pauses().end(Pauses.Purpose.FAILOVER);
+        fixture.engine().execution().pauses().end(Pauses.Purpose.FAILOVER);
         fixture.engine().endIteration();
         assertThat(client.replies()).isEqualTo("+PONG\\r\\n");
     }
@@ -243,7 +243,7 @@ class EngineTest {
         client.send("GET k");
         assertThat(client.isOpen()).isFalse();
         assertThat(client.wasReset()).isFalse();
-        assertThat(fixture.engine().connections()).isEmpty();
+        assertThat(fixture.engine().connections().all()).isEmpty();
     }
 
     @Test
@@ -305,7 +305,7 @@ class EngineTest {
     void shouldPropagateToActiveSinksOnAReplica() {
         EngineFixture.Recorder replicas = fixture.record();
         List<String> log = new ArrayList<>();
-        fixture.engine().addSink(new PropagationSink() {
+        fixture.engine().dataset().propagation().add(new PropagationSink() {
             @Override
             public void feed(int database, Args args) {
                 log.add(database + ":" + RespText.line(args.toArray()));
@@ -323,12 +323,12 @@ class EngineTest {
         });
         client.send("SET k v");
         replicas.replica = true;
-        fixture.engine().conditionsChanged();
-        Connection master = fixture.engine().openMaster(fixture.client());
+        fixture.engine().conditions().refresh();
+        Connection master = fixture.engine().clients().openMaster(fixture.client());
         log.clear();
         byte[] set = EngineFixture.request("SET m 1").getBytes();
         master.feed(set, 0, set.length);
-        fixture.engine().relay(set, 0, set.length);
+        fixture.engine().dataset().propagation().relay(set, 0, set.length);
         fixture.engine().endIteration();
 
         assertThat(replicas.propagated).containsExactly("0:SET k v");
@@ -338,17 +338,20 @@ class EngineTest {
     @Test
     void shouldNotifyKeyListenerOnlyWhileEnabled() {
         List<String> events = new ArrayList<>();
-        KeyEvents.ListenerHandle subscription = fixture.engine().addKeyListener(new KeyListener() {
-            @Override
-            public void onChanged(Database db, byte[] key) {
-                events.add(db.index() + ":" + new String(key));
-            }
+        KeyEvents.ListenerHandle subscription = fixture.engine()
+                .dataset()
+                .keyEvents()
+                .add(new KeyListener() {
+                    @Override
+                    public void onChanged(Database db, byte[] key) {
+                        events.add(db.index() + ":" + new String(key));
+                    }
 
-            @Override
-            public void endIteration() {
-                events.add("end");
-            }
-        });
+                    @Override
+                    public void endIteration() {
+                        events.add("end");
+                    }
+                });
         client.call("SET before 1");
         subscription.setEnabled(true);
         client.call("SET k 1");
@@ -370,7 +373,7 @@ class EngineTest {
     @Test
     void shouldClearAskingAfterNextCommandOrTransaction() {
         boolean[] asking = new boolean[1];
-        fixture.engine().setRedirects(new Redirects() {
+        fixture.engine().role().attachRedirects(new Redirects() {
             @Override
             public @org.jspecify.annotations.Nullable Rejection check(Request request) {
                 asking[0] = request.session().asking();

@@ -27,7 +27,7 @@ class ExpiredKeyInspectionTest {
         fixture.advance(10);
 
         assertThat(client.call(command)).isEqualTo(before).doesNotContain("ERR");
-        assertThat(fixture.engine().database(0).size()).isEqualTo(1);
+        assertThat(fixture.engine().dataset().database(0).size()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -36,6 +36,6 @@ class ExpiredKeyInspectionTest {
         fixture.advance(10);
 
         assertThat(client.call(command)).contains("no such key");
-        assertThat(fixture.engine().database(0).size()).isZero();
+        assertThat(fixture.engine().dataset().database(0).size()).isZero();
     }
 }

@@ -14,10 +14,10 @@ class FailedMasterCommandsTest {
     private final EngineFixture fixture = new EngineFixture();
     private final RecordedLog log = new RecordedLog();
     private final Connection master =
-            fixture.engine().openMaster(Objects.requireNonNull(fixture.client().connection().stream()));
+            fixture.engine().clients().openMaster(Objects.requireNonNull(fixture.client().connection().stream()));
 
     FailedMasterCommandsTest() {
-        fixture.engine().setLog(log);
+        fixture.setLog(log);
     }
 
     @ParameterizedTest
@@ -34,7 +34,7 @@ class FailedMasterCommandsTest {
     void shouldCountAndLogWhenCommandFails(String stream, String error, String command) {
         feed(stream);
 
-        assertThat(fixture.engine().stats().unexpectedErrorReplies).isEqualTo(1);
+        assertThat(fixture.engine().env().stats().unexpectedErrorReplies).isEqualTo(1);
         assertThat(log.lines())
                 .containsExactly("# == CRITICAL == This replica is sending an error to its master: '" + error
                         + "' after processing the command '" + command + "'");
@@ -44,7 +44,7 @@ class FailedMasterCommandsTest {
     void shouldReportTwoErrorsWhenTransactionContainsUnknownCommand() {
         feed("MULTI; HSETEX h; SET k v; EXEC");
 
-        assertThat(fixture.engine().stats().unexpectedErrorReplies).isEqualTo(2);
+        assertThat(fixture.engine().env().stats().unexpectedErrorReplies).isEqualTo(2);
         assertThat(log.lines().get(1)).contains("'-EXECABORT Transaction discarded because of previous errors.'");
     }
 
@@ -52,7 +52,7 @@ class FailedMasterCommandsTest {
     void shouldNotCountWhenOrdinaryClientFails() {
         fixture.client().call("HSETEX h");
 
-        assertThat(fixture.engine().stats().unexpectedErrorReplies).isZero();
+        assertThat(fixture.engine().env().stats().unexpectedErrorReplies).isZero();
         assertThat(log.lines()).isEmpty();
     }
 
@@ -63,7 +63,7 @@ class FailedMasterCommandsTest {
         fixture.advance(1000);
         feed("HSETEX h");
 
-        assertThat(fixture.engine().stats().unexpectedErrorReplies).isEqualTo(limit + 6);
+        assertThat(fixture.engine().env().stats().unexpectedErrorReplies).isEqualTo(limit + 6);
         assertThat(log.lines()).hasSize(limit + 1);
     }
 

@@ -123,7 +123,7 @@ class FrequencyLikeRedisTest {
                 byte[][] args = RespText.splitArgs("restore k 0 payload " + options);
                 args[3] = payload;
                 real.call(args);
-                engine.execute(0, Args.of(args));
+                engine.inProcessCalls().execute(0, Args.of(args));
                 assertThat(call("object freq k"))
                         .as(options)
                         .isEqualTo(RespText.show(real.call(RespText.splitArgs("object freq k"))));
@@ -138,6 +138,6 @@ class FrequencyLikeRedisTest {
     }
 
     private String call(String line) {
-        return RespText.show(engine.execute(0, Args.of(RespText.splitArgs(line))));
+        return RespText.show(engine.inProcessCalls().execute(0, Args.of(RespText.splitArgs(line))));
     }
 }

@@ -97,7 +97,7 @@ class MemoryLimitsTest {
     void shouldNotDriftWhenValuesAreChangedInEveryWay() {
         client.call("CONFIG SET list-max-listpack-size 4 set-max-listpack-entries 8 stream-node-max-entries 3");
         long empty = used();
-        Database db = fixture.engine().database(0);
+        Database db = fixture.engine().dataset().database(0);
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 4000; i++) {
             String request = fill(WRITES.get(random.nextInt(WRITES.size())), random);
@@ -117,7 +117,7 @@ class MemoryLimitsTest {
         client.call("CONFIG SET list-max-listpack-size 4");
         List<String> writes =
                 WRITES.stream().filter(write -> write.contains(" lK")).toList();
-        Database db = fixture.engine().database(0);
+        Database db = fixture.engine().dataset().database(0);
         SplittableRandom random = new SplittableRandom(2);
         for (int i = 0; i < 1000; i++) {
             String request = fill(writes.get(random.nextInt(writes.size())), random);
@@ -162,7 +162,7 @@ class MemoryLimitsTest {
             greedy.call(command + " item:" + items++ + ":");
         }
         assertThat(items).isBetween(1300, 3300);
-        assertThat(fixture.engine().stats.evictedClients).isOne();
+        assertThat(fixture.engine().env().stats().evictedClients).isOne();
         assertThat(client.call("PING")).startsWith("+PONG");
     }
 }

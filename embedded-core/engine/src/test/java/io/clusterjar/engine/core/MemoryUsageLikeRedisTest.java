@@ -41,14 +41,14 @@ class MemoryUsageLikeRedisTest {
         try (RespClient real = redis.connect()) {
             for (String line : lines()) {
                 real.call(RespText.splitArgs(line));
-                engine.execute(0, Args.of(RespText.splitArgs(line)));
+                engine.inProcessCalls().execute(0, Args.of(RespText.splitArgs(line)));
             }
             for (byte[] key : RespText.bulkStrings(real.call(RespText.splitArgs("keys *")))) {
                 String name = new String(key, StandardCharsets.ISO_8859_1);
                 for (String samples : new String[] {"", " samples 1000", " samples 0"}) {
                     String usage = "memory usage " + name + samples;
                     long expected = integer(real.call(RespText.splitArgs(usage)));
-                    assertThat(integer(engine.execute(0, Args.of(RespText.splitArgs(usage)))))
+                    assertThat(integer(engine.inProcessCalls().execute(0, Args.of(RespText.splitArgs(usage)))))
                             .as(usage)
                             .isCloseTo(
                                     expected,
@@ -81,8 +81,9 @@ class MemoryUsageLikeRedisTest {
         try (RespClient real = redis.connect()) {
             real.call("FLUSHALL");
             real.call(write);
-            engine.execute(0, Args.of(write));
-            assertThat(RespText.show(engine.execute(0, Args.of(query)))).isEqualTo(RespText.show(real.call(query)));
+            engine.inProcessCalls().execute(0, Args.of(write));
+            assertThat(RespText.show(engine.inProcessCalls().execute(0, Args.of(query))))
+                    .isEqualTo(RespText.show(real.call(query)));
         }
     }
 

@@ -42,13 +42,13 @@ class OutOfMemoryHandlerTest {
 
     private FailingListener failNextChange(OutOfMemoryError error) {
         FailingListener listener = new FailingListener(error);
-        fixture.engine().addKeyListener(listener).setEnabled(true);
+        fixture.engine().dataset().keyEvents().add(listener).setEnabled(true);
         return listener;
     }
 
     /** Throws an {@code OutOfMemoryError} after the first execution of the command {@code name}. */
     private void failAfter(String name) {
-        fixture.engine().addCallListener(new CallListener() {
+        fixture.engine().callListeners().add(new CallListener() {
             private boolean thrown;
 
             @Override
@@ -119,7 +119,14 @@ class OutOfMemoryHandlerTest {
     /** A script could catch the error and continue with the corrupt value. */
     @Test
     void shouldCrashWhenScriptLeavesValuePartlyModified() {
-        new ScriptingService(fixture.engine());
+        new ScriptingService(
+                fixture.engine().env(),
+                fixture.engine().dataset(),
+                fixture.engine().execution(),
+                fixture.engine().conditions(),
+                fixture.engine().commands(),
+                fixture.engine().blockedClients(),
+                fixture.engine().nestedCalls());
         EngineFixture.Client client = fixture.client();
         client.call("HSET h f v");
         failNextChange();
@@ -131,7 +138,14 @@ class OutOfMemoryHandlerTest {
     /** Otherwise the next call would receive the stale reply. */
     @Test
     void shouldDiscardReplyThatScriptDidNotReceive() {
-        new ScriptingService(fixture.engine());
+        new ScriptingService(
+                fixture.engine().env(),
+                fixture.engine().dataset(),
+                fixture.engine().execution(),
+                fixture.engine().conditions(),
+                fixture.engine().commands(),
+                fixture.engine().blockedClients(),
+                fixture.engine().nestedCalls());
         EngineFixture.Client client = fixture.client();
         client.call("SET k v");
         failAfter("strlen");
@@ -141,7 +155,14 @@ class OutOfMemoryHandlerTest {
 
     @Test
     void shouldPassErrorToPcall() {
-        new ScriptingService(fixture.engine());
+        new ScriptingService(
+                fixture.engine().env(),
+                fixture.engine().dataset(),
+                fixture.engine().execution(),
+                fixture.engine().conditions(),
+                fixture.engine().commands(),
+                fixture.engine().blockedClients(),
+                fixture.engine().nestedCalls());
         failAfter("strlen");
         assertThat(fixture.client().call("EVAL \"return {select(2, pcall(redis.call, 'strlen', 'k'))}\" 0"))
                 .isEqualTo("*1\\r\\n$17\\r\\nnot enough memory\\r\\n");
@@ -150,7 +171,7 @@ class OutOfMemoryHandlerTest {
     /** The stream cannot continue after a lost command, so the replica needs a full resynchronisation. */
     @Test
     void shouldDropMasterLinkWhenReplicatedCommandFails() {
-        Connection master = fixture.engine().openMaster(fixture.client());
+        Connection master = fixture.engine().clients().openMaster(fixture.client());
         FailingListener listener = failNextChange();
         feed(master, "SET", "missed", "1");
         feed(master, "SET", "behind", "2");

@@ -18,7 +18,7 @@ class OutputLimitsTest {
 
     OutputLimitsTest() {
         new EngineCommands(fixture.engine());
-        fixture.engine().setLog(log);
+        fixture.setLog(log);
         other = fixture.client();
         client = fixture.client();
         other.call("SET large " + "x".repeat(100_000));
@@ -30,7 +30,7 @@ class OutputLimitsTest {
         client.raw(request("PING") + request("GET large") + request("SET after 1"));
 
         assertClosedWithoutReply();
-        assertThat(fixture.engine().database(0).size()).isEqualTo(2);
+        assertThat(fixture.engine().dataset().database(0).size()).isEqualTo(2);
         assertThat(log.lines())
                 .singleElement()
                 .asString()
@@ -49,7 +49,7 @@ class OutputLimitsTest {
         client.raw(request("MULTI") + request("GET large") + request("SET after 1") + request("EXEC"));
 
         assertClosedWithoutReply();
-        assertThat(fixture.engine().database(0).size()).isEqualTo(3);
+        assertThat(fixture.engine().dataset().database(0).size()).isEqualTo(3);
     }
 
     @Test

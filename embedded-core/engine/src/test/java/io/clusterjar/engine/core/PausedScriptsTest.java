@@ -17,7 +17,14 @@ class PausedScriptsTest {
     private final EngineFixture fixture = new EngineFixture(List.of("maxmemory=1200000"));
     private final Client client = fixture.client();
     private final Client other = fixture.client();
-    private final ScriptingService scripts = new ScriptingService(fixture.engine());
+    private final ScriptingService scripts = new ScriptingService(
+            fixture.engine().env(),
+            fixture.engine().dataset(),
+            fixture.engine().execution(),
+            fixture.engine().conditions(),
+            fixture.engine().commands(),
+            fixture.engine().blockedClients(),
+            fixture.engine().nestedCalls());
 
     /** Starts a script on {@link #client} that runs {@code first}, works for 300 ms and returns {@code result}. */
     private void startScript(String first, String result) {
@@ -46,7 +53,14 @@ class PausedScriptsTest {
             }
         };
         EngineFixture small = new EngineFixture(oneMegabyte, List.of());
-        ScriptingService unused = new ScriptingService(small.engine());
+        ScriptingService unused = new ScriptingService(
+                small.engine().env(),
+                small.engine().dataset(),
+                small.engine().execution(),
+                small.engine().conditions(),
+                small.engine().commands(),
+                small.engine().blockedClients(),
+                small.engine().nestedCalls());
         Client reader = small.client();
 
         reader.send(
@@ -106,7 +120,12 @@ class PausedScriptsTest {
     @Test
     void shouldDeferLoadingUntilScriptEnds() {
         byte[] empty = Arrays.copyOf("REDIS0011\u00ff".getBytes(StandardCharsets.ISO_8859_1), 18);
-        SnapshotLoader loading = new SnapshotLoader(fixture.engine(), fixture.config());
+        SnapshotLoader loading = new SnapshotLoader(
+                fixture.engine().env(),
+                fixture.engine().dataset(),
+                fixture.engine().conditions(),
+                fixture.engine().blockedClients(),
+                fixture.engine().nestedCalls());
         boolean[] loaded = new boolean[1];
         other.call("SET k 1");
         startScript("", "redis.call('get', 'k')");

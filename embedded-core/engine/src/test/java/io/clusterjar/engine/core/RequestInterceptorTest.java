@@ -20,7 +20,9 @@ class RequestInterceptorTest {
     private final Client client = fixture.client();
 
     private void setRules(List<RequestRule> rules, JournalBuffer... logs) {
-        fixture.engine().setRequestRules(new RequestRules("node-1", rules, List.of(logs), () -> 0), each -> "");
+        fixture.engine()
+                .dispatcher()
+                .setRequestRules(new RequestRules("node-1", rules, List.of(logs), () -> 0), each -> "");
     }
 
     private static RequestRule rule(RequestAction action) {

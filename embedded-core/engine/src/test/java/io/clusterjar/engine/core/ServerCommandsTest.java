@@ -38,7 +38,7 @@ class ServerCommandsTest {
     @Test
     void shouldCountItsMasterAmongItsClients() {
         EngineFixture.Client client = fixture.client();
-        fixture.engine().openMaster(fixture.client());
+        fixture.engine().clients().openMaster(fixture.client());
         assertThat(client.call("info clients")).contains("\\r\\nconnected_clients:3\\r\\n");
     }
 

@@ -63,9 +63,11 @@ final class TestCommands implements CommandGroup {
         }
     }
 
+    private final Engine engine;
     private final LongConsumer sleep;
 
-    TestCommands(LongConsumer sleep) {
+    TestCommands(Engine engine, LongConsumer sleep) {
+        this.engine = engine;
         this.sleep = sleep;
     }
 
@@ -82,8 +84,7 @@ final class TestCommands implements CommandGroup {
                 return call.reply().status("PONG");
             }
             case T_AUTH -> {
-                client.authenticate(
-                        EngineCall.of(call).engine().access().users().defaultUser());
+                client.authenticate(engine.access().users().defaultUser());
                 return call.reply().ok();
             }
             case T_DB -> {
@@ -150,14 +151,14 @@ final class TestCommands implements CommandGroup {
         throw new CommandError("ERR no such row");
     }
 
-    private static CallOutcome within(EngineCall call) {
+    private CallOutcome within(EngineCall call) {
         byte[][] all = call.args().toArray();
         Args args = Args.of(Arrays.copyOfRange(all, 2, all.length));
         RespWriter out = new RespWriter();
         out.version(3);
         Caller inner = call.caller().nested(out);
         inner.session().setDatabase((int) NumericArgs.parseLong(call.args(), 1));
-        Command command = call.engine().commands().find(args);
+        Command command = engine.commands().find(args);
         assert command != null;
         call.run(inner, command, args);
         return call.reply().bulk(out.buffer(), 0, out.length());

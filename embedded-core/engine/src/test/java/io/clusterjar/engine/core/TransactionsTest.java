@@ -138,7 +138,7 @@ class TransactionsTest {
 
     @Test
     void shouldCountAppliedBytesOnlyAtTheEndOfATransaction() {
-        Connection master = fixture.engine().openMaster(fixture.client());
+        Connection master = fixture.engine().clients().openMaster(fixture.client());
         byte[] multi = EngineFixture.request("MULTI").getBytes();
         byte[] set = EngineFixture.request("SET a 1").getBytes();
         byte[] exec = EngineFixture.request("EXEC").getBytes();

@@ -44,7 +44,7 @@ class UsedMemoryTest {
     }
 
     private void checkBytes() {
-        Database db = fixture.engine().database(0);
+        Database db = fixture.engine().dataset().database(0);
         assertThat(db.memoryBytes()).isCloseTo(bytesOfCopy(db), Percentage.withPercentage(30));
     }
 
@@ -75,7 +75,7 @@ class UsedMemoryTest {
         for (int i = 0; i < 5 * COUNT; i++) {
             client.call("SADD s " + TEXT + i);
         }
-        Database db = fixture.engine().database(0);
+        Database db = fixture.engine().dataset().database(0);
         client.call("SPOP s " + (5 * COUNT - 10));
         long reported = db.memoryBytes();
         client.call("SADD s another");
@@ -103,10 +103,10 @@ class UsedMemoryTest {
             client.call("RPUSH l" + i + " " + TEXT);
         }
         client.call("SELECT 0");
-        long empty = fixture.engine().database(0).memoryBytes();
+        long empty = fixture.engine().dataset().database(0).memoryBytes();
         client.call("RPUSH l " + TEXT);
         assertThat(client.call("MOVE l 1")).isEqualTo(":1\\r\\n");
-        assertThat(fixture.engine().database(0).memoryBytes()).isCloseTo(empty, Offset.offset(100L));
+        assertThat(fixture.engine().dataset().database(0).memoryBytes()).isCloseTo(empty, Offset.offset(100L));
     }
 
     @Test
@@ -127,14 +127,21 @@ class UsedMemoryTest {
                 "EVAL \"return {ok = 'OK', more = string.rep('x', 40000000)}\" 0"
             })
     void shouldReleaseLargeBuffersBeforeNextRequest(String requests) {
-        new ScriptingService(fixture.engine());
+        new ScriptingService(
+                fixture.engine().env(),
+                fixture.engine().dataset(),
+                fixture.engine().execution(),
+                fixture.engine().conditions(),
+                fixture.engine().commands(),
+                fixture.engine().blockedClients(),
+                fixture.engine().nestedCalls());
         client.call("EVAL \"return 1\" 0");
         long before = Allocated.inUseBytes();
         for (String request : requests.split("; ")) {
             assertThat(client.call(request.formatted("x".repeat(40_000_000)))).doesNotStartWith("-");
         }
         fixture.advance(1000);
-        assertThat(fixture.engine().database(0).size()).isZero();
+        assertThat(fixture.engine().dataset().database(0).size()).isZero();
         assertThat(Allocated.inUseBytes() - before).isLessThan(20_000_000);
     }
 
@@ -154,7 +161,7 @@ class UsedMemoryTest {
             }
         };
         EngineFixture small = new EngineFixture(memory, List.of());
-        Database db = small.engine().database(0);
+        Database db = small.engine().dataset().database(0);
         for (int i = 0; i < 100_000; i++) {
             db.put(Bytes.latin1("key:" + i), StringValue.of(i), false);
         }

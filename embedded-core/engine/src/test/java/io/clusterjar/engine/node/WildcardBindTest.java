@@ -34,8 +34,11 @@ class WildcardBindTest {
         config.set(ConfigKey.BIND, bind);
         EngineFixture fixture = new EngineFixture(List.of());
 
-        ClientListeners listeners =
-                new ClientListeners(new FakeNet(hasIpv6), config, new Address("127.0.0.1", 7000), fixture.engine());
+        ClientListeners listeners = new ClientListeners(
+                new FakeNet(hasIpv6),
+                config,
+                new Address("127.0.0.1", 7000),
+                fixture.engine().acceptor());
 
         assertThat(listeners.hosts()).containsExactly(expected.split(" "));
         config.set(ConfigKey.PORT, 7001);

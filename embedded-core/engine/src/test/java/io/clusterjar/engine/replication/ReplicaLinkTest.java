@@ -29,7 +29,8 @@ class ReplicaLinkTest {
     @Test
     void shouldReleaseTheBufferedStreamWhenTheReplicaGoesOnline() {
         UnbufferedStream stream = new UnbufferedStream();
-        ReplicaLink link = new ReplicaLink(new EngineFixture().engine().onAccept(stream));
+        ReplicaLink link =
+                new ReplicaLink(new EngineFixture().engine().acceptor().onAccept(stream));
         byte[] chunk = new byte[CHUNK_BYTES];
         long before = Allocated.inUseBytes();
         link.startBuffering();

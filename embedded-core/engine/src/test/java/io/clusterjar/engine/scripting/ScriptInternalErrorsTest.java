@@ -28,16 +28,29 @@ class ScriptInternalErrorsTest {
     private static final String NAME = "a".repeat(ScriptCache.HEX_DIGITS);
 
     private final EngineFixture fixture = new EngineFixture();
-    private final ScriptingService scripts = new ScriptingService(fixture.engine());
+    private final ScriptingService scripts = new ScriptingService(
+            fixture.engine().env(),
+            fixture.engine().dataset(),
+            fixture.engine().execution(),
+            fixture.engine().conditions(),
+            fixture.engine().commands(),
+            fixture.engine().blockedClients(),
+            fixture.engine().nestedCalls());
 
     private String call(String... args) {
         byte[][] bytes = Stream.of(args).map(Bytes::latin1).toArray(byte[][]::new);
-        return Bytes.text(fixture.engine().execute(0, Args.of(bytes)));
+        return Bytes.text(fixture.engine().inProcessCalls().execute(0, Args.of(bytes)));
     }
 
     /** Returns {@code redis.call}, for use by a Java function that runs as a script. */
     private LuaFunction redisCall() {
-        LuaSandbox machine = new LuaSandbox(fixture.engine(), new MathLibrary(), scripts.runner()::current, false);
+        LuaSandbox machine = new LuaSandbox(
+                fixture.engine().env(),
+                fixture.engine().commands(),
+                fixture.engine().nestedCalls(),
+                new MathLibrary(),
+                scripts.runner()::current,
+                false);
         LuaTable redis = (LuaTable) Objects.requireNonNull(machine.lua.globals().get("redis"));
         return (LuaFunction) Objects.requireNonNull(redis.get("call"));
     }
@@ -105,7 +118,9 @@ class ScriptInternalErrorsTest {
     void shouldCrashNodeWhenCommandFails() {
         IllegalStateException error = new IllegalStateException("as if");
         fixture.engine()
-                .addKeyListener(new KeyListener() {
+                .dataset()
+                .keyEvents()
+                .add(new KeyListener() {
                     @Override
                     public void onChanged(Database db, byte[] key) {
                         throw error;

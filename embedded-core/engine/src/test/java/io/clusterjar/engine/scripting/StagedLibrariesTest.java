@@ -14,17 +14,24 @@ import org.junit.jupiter.api.Test;
 /** Tests function libraries that are loaded alongside the current data, as with {@code repl-diskless-load swapdb}. */
 class StagedLibrariesTest {
     private final EngineFixture fixture = new EngineFixture();
-    private final FunctionLibraries libraries = fixture.engine().libraries();
+    private final FunctionLibraries libraries = fixture.engine().dataset().libraries();
 
     @BeforeEach
     void loadOne() {
-        new ScriptingService(fixture.engine());
+        new ScriptingService(
+                fixture.engine().env(),
+                fixture.engine().dataset(),
+                fixture.engine().execution(),
+                fixture.engine().conditions(),
+                fixture.engine().commands(),
+                fixture.engine().blockedClients(),
+                fixture.engine().nestedCalls());
         assertThat(call("FUNCTION", "LOAD", library("a", "f", "old"))).isEqualTo("$1\r\na\r\n");
     }
 
     private String call(String... args) {
         byte[][] bytes = Stream.of(args).map(Bytes::latin1).toArray(byte[][]::new);
-        return Bytes.text(fixture.engine().execute(0, Args.of(bytes)));
+        return Bytes.text(fixture.engine().inProcessCalls().execute(0, Args.of(bytes)));
     }
 
     private static String library(String name, String function, String result) {

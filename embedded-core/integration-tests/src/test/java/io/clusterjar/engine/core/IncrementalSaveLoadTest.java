@@ -33,17 +33,26 @@ class IncrementalSaveLoadTest {
     private static final class Node {
         final EngineFixture fixture = new EngineFixture(List.of(), new GenericCommands());
         final Engine engine = fixture.engine();
-        final SnapshotWriter snapshotWriter = new SnapshotWriter(engine, fixture.config());
-        final SnapshotLoader loading = new SnapshotLoader(engine, fixture.config());
+        final SnapshotWriter snapshotWriter = new SnapshotWriter(engine.env(), engine.dataset());
+        final SnapshotLoader loading = new SnapshotLoader(
+                engine.env(), engine.dataset(), engine.conditions(), engine.blockedClients(), engine.nestedCalls());
         final RdbPersistence saving;
         final EngineFixture.Client client;
 
         Node(Disk disk) {
             saving = new RdbPersistence(
-                    engine, snapshotWriter, loading, fixture.config(), disk, () -> RdbInfo.of("7.2.4", 1, 1));
-            engine.setPersistence(saving);
-            engine.addCommands(new SaveCommands(saving));
-            engine.setReplicator(new EngineFixture.Recorder() {
+                    engine.env(),
+                    engine.dataset(),
+                    engine.execution(),
+                    engine.role(),
+                    engine.conditions(),
+                    snapshotWriter,
+                    loading,
+                    disk,
+                    () -> RdbInfo.of("7.2.4", 1, 1));
+            engine.dataset().attachPersistence(saving);
+            engine.commands().add(new SaveCommands(saving));
+            engine.role().attachReplicator(new EngineFixture.Recorder() {
                 @Override
                 public boolean isLoading() {
                     return Node.this.loading.rejectsClients();
@@ -77,7 +86,7 @@ class IncrementalSaveLoadTest {
         }
 
         void assertFilled() {
-            assertThat(engine.databases().size()).isEqualTo(KEYS);
+            assertThat(engine.dataset().databases().size()).isEqualTo(KEYS);
             for (int i = 0; i < KEYS; i += 7) {
                 assertThat(call("GET key:" + i)).endsWith("value-of-" + i);
             }
@@ -188,7 +197,8 @@ class IncrementalSaveLoadTest {
 
         assertThat(ended).singleElement().asString().startsWith("wrong checksum at byte ");
         assertThat(node.call("EXISTS old")).isEqualTo(manner == SnapshotLoader.Mode.FLUSH_FIRST ? ":0" : ":1");
-        assertThat(node.engine.databases().size()).isEqualTo(manner == SnapshotLoader.Mode.FLUSH_FIRST ? 0 : 1);
+        assertThat(node.engine.dataset().databases().size())
+                .isEqualTo(manner == SnapshotLoader.Mode.FLUSH_FIRST ? 0 : 1);
     }
 
     @Test
@@ -224,7 +234,7 @@ class IncrementalSaveLoadTest {
 
         Node restarted = new Node(disk);
         Objects.requireNonNull(restarted.saving.open(false, line -> {})).load(Long.MAX_VALUE);
-        assertThat(restarted.engine.databases().size()).isEqualTo(40);
+        assertThat(restarted.engine.dataset().databases().size()).isEqualTo(40);
         assertThat(restarted.call("STRLEN long:0")).isEqualTo(":1000001");
     }
 }

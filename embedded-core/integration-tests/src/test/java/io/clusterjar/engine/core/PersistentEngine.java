@@ -28,13 +28,37 @@ final class PersistentEngine {
     PersistentEngine(Disk disk, MemoryBlobStore blobs, long tailBytes) {
         Engine engine = fixture.engine();
         new EngineCommands(engine).users().load(); // registers SELECT
-        SnapshotWriter snapshotWriter = new SnapshotWriter(engine, fixture.config());
-        SnapshotLoader loading = new SnapshotLoader(engine, fixture.config());
+        SnapshotWriter snapshotWriter = new SnapshotWriter(engine.env(), engine.dataset());
+        SnapshotLoader loading = new SnapshotLoader(
+                engine.env(), engine.dataset(), engine.conditions(), engine.blockedClients(), engine.nestedCalls());
         RdbPersistence saving = new RdbPersistence(
-                engine, snapshotWriter, loading, fixture.config(), disk, () -> RdbInfo.of("7.2.4", 1, 1));
-        aof = new AppendOnlyFile(engine, snapshotWriter, saving, disk, () -> {});
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
+                engine.role(),
+                engine.conditions(),
+                snapshotWriter,
+                loading,
+                disk,
+                () -> RdbInfo.of("7.2.4", 1, 1));
+        aof = new AppendOnlyFile(
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
+                engine.role(),
+                engine.conditions(),
+                engine.commands(),
+                engine.callListeners(),
+                engine.clients(),
+                engine.inProcessCalls(),
+                snapshotWriter,
+                saving,
+                disk,
+                () -> {});
         checkpoints = new Checkpoints(
-                engine,
+                engine.env(),
+                engine.dataset(),
+                engine.execution(),
                 disk,
                 new OffHeapConfig(blobs.opener(), 1 << 20, tailBytes),
                 aof,

@@ -31,16 +31,25 @@ class RdbPersistenceTest {
 
         Node(Disk disk, String... settings) {
             fixture = new EngineFixture(List.of(settings), new GenericCommands());
-            snapshotWriter = new SnapshotWriter(fixture.engine(), fixture.config());
+            snapshotWriter =
+                    new SnapshotWriter(fixture.engine().env(), fixture.engine().dataset());
             saving = new RdbPersistence(
-                    fixture.engine(),
+                    fixture.engine().env(),
+                    fixture.engine().dataset(),
+                    fixture.engine().execution(),
+                    fixture.engine().role(),
+                    fixture.engine().conditions(),
                     snapshotWriter,
-                    new SnapshotLoader(fixture.engine(), fixture.config()),
-                    fixture.config(),
+                    new SnapshotLoader(
+                            fixture.engine().env(),
+                            fixture.engine().dataset(),
+                            fixture.engine().conditions(),
+                            fixture.engine().blockedClients(),
+                            fixture.engine().nestedCalls()),
                     disk,
                     () -> RdbInfo.of("7.2.4", 1, 1));
-            fixture.engine().setPersistence(saving);
-            fixture.engine().addCommands(new SaveCommands(saving));
+            fixture.engine().dataset().attachPersistence(saving);
+            fixture.engine().commands().add(new SaveCommands(saving));
             client = fixture.client();
             saving.start();
         }
@@ -63,11 +72,12 @@ class RdbPersistenceTest {
         node.call("SET k v");
         node.call("SET t v PX 100000");
         assertThat(node.call("SAVE")).isEqualTo("+OK");
-        assertThat(node.fixture.engine().stats().unsavedChanges).isZero();
+        assertThat(node.fixture.engine().env().stats().unsavedChanges).isZero();
         Node restarted = new Node(disk);
         assertThat(restarted.load()).isTrue();
         assertThat(restarted.call("GET k")).isEqualTo("$1\\r\\nv");
-        assertThat(restarted.fixture.engine().databases().db(0).expiresCount()).isEqualTo(1);
+        assertThat(restarted.fixture.engine().dataset().databases().db(0).expiresCount())
+                .isEqualTo(1);
         assertThat(restarted.saving.lastLoaded()).isEqualTo(2);
     }
 
@@ -82,7 +92,7 @@ class RdbPersistenceTest {
         assertThat(disk.read("dump.rdb")).isNull();
         node.fixture.advance(5);
         assertThat(node.saving.inProgress()).isFalse();
-        assertThat(node.fixture.engine().stats().unsavedChanges).isEqualTo(1);
+        assertThat(node.fixture.engine().env().stats().unsavedChanges).isEqualTo(1);
         Node restarted = new Node(disk);
         restarted.load();
         assertThat(restarted.call("GET k")).isEqualTo("$6\\r\\nbefore");
@@ -143,11 +153,11 @@ class RdbPersistenceTest {
         EngineFixture.Recorder replicator = node.fixture.record();
         node.call("SET a 1");
         replicator.loading = true;
-        node.fixture.engine().conditionsChanged();
+        node.fixture.engine().conditions().refresh();
         node.fixture.advance(5000);
         assertThat(node.saving.saves()).isZero();
         replicator.loading = false;
-        node.fixture.engine().conditionsChanged();
+        node.fixture.engine().conditions().refresh();
         node.fixture.advance(1500);
         assertThat(node.saving.saves()).isEqualTo(1);
     }
@@ -160,7 +170,7 @@ class RdbPersistenceTest {
         node.call("SET a 1");
         assertThat(node.call("SAVE")).isEqualTo("-ERR");
         assertThat(node.saving.lastFailed()).isFalse();
-        assertThat(node.fixture.engine().stats().unsavedChanges).isEqualTo(1);
+        assertThat(node.fixture.engine().env().stats().unsavedChanges).isEqualTo(1);
         assertThat(node.saving.inProgress()).isFalse();
         assertThat(disk.list()).isEmpty();
     }
@@ -234,17 +244,17 @@ class RdbPersistenceTest {
     @Test
     void shouldAbortSaveAndWriteEmptyRdbOnFlushall() {
         Node node = new Node(disk, "save=1000 1", "rdb-key-save-delay=1000000");
-        node.fixture.engine().libraries().put(Bytes.latin1("#!lua name=kept\n"));
+        node.fixture.engine().dataset().libraries().put(Bytes.latin1("#!lua name=kept\n"));
         node.call("SET a 1");
         node.call("BGSAVE");
         assertThat(node.call("FLUSHALL")).isEqualTo("+OK");
         assertThat(node.saving.inProgress()).isFalse();
-        assertThat(node.fixture.engine().stats().unsavedChanges).isZero();
+        assertThat(node.fixture.engine().env().stats().unsavedChanges).isZero();
         assertThat(disk.list()).containsExactly("dump.rdb");
         Node restarted = new Node(disk);
         restarted.load();
         assertThat(restarted.saving.lastLoaded()).isZero();
-        assertThat(restarted.fixture.engine().libraries().sources()).hasSize(1);
+        assertThat(restarted.fixture.engine().dataset().libraries().sources()).hasSize(1);
     }
 
     @Test

@@ -41,7 +41,7 @@ class OffloadedValuesTest {
             new SetCommands(),
             new SortedSetCommands(),
             new StreamCommands());
-    private final Keyspace keys = fixture.engine().databases();
+    private final Keyspace keys = fixture.engine().dataset().databases();
     private long maxOffloaded;
 
     OffloadedValuesTest() {
@@ -49,7 +49,7 @@ class OffloadedValuesTest {
     }
 
     private void execute(byte[][] args) {
-        fixture.engine().execute(0, Args.of(args));
+        fixture.engine().inProcessCalls().execute(0, Args.of(args));
         fixture.advance(1);
         maxOffloaded = Math.max(maxOffloaded, keys.offHeapCount());
     }

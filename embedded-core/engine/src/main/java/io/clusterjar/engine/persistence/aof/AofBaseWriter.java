@@ -1,7 +1,8 @@
 package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.KeyspaceWriter;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
@@ -18,19 +19,21 @@ import org.jspecify.annotations.Nullable;
  * file is temporary until it is durable, so the existing files stay valid.
  */
 final class AofBaseWriter {
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
     private final SnapshotWriter snapshotWriter;
     private final AofFiles files;
     private final boolean asRdb;
     private final long startMs;
     private Disk.@Nullable Appender file;
 
-    AofBaseWriter(Engine engine, SnapshotWriter snapshotWriter, AofFiles files) {
-        this.engine = engine;
+    AofBaseWriter(NodeEnvironment env, Dataset dataset, SnapshotWriter snapshotWriter, AofFiles files) {
+        this.env = env;
+        this.dataset = dataset;
         this.snapshotWriter = snapshotWriter;
         this.files = files;
-        asRdb = engine.config().flag(ConfigKey.AOF_USE_RDB_PREAMBLE);
-        startMs = engine.clock().nowMs();
+        asRdb = env.config().flag(ConfigKey.AOF_USE_RDB_PREAMBLE);
+        startMs = env.clock().nowMs();
     }
 
     /**
@@ -44,14 +47,14 @@ final class AofBaseWriter {
         try {
             if (asRdb) {
                 RdbSnapshots.write(
-                        engine.databases(),
-                        engine.libraries().sources(),
+                        dataset.databases(),
+                        dataset.libraries().sources(),
                         info(),
-                        engine.config(),
-                        engine.memory(),
+                        env.config(),
+                        env.memory(),
                         created::write);
             } else {
-                RdbSnapshots.write(engine.databases(), commands(created::write));
+                RdbSnapshots.write(dataset.databases(), commands(created::write));
             }
             created.sync();
         } catch (UncheckedIOException e) {
@@ -69,7 +72,7 @@ final class AofBaseWriter {
             Disk.Appender created = files.createBase();
             file = created;
             IncrementalFsyncSink to = new IncrementalFsyncSink(
-                    snapshotWriter, created, engine.config().flag(ConfigKey.AOF_REWRITE_INCREMENTAL_FSYNC));
+                    snapshotWriter, created, env.config().flag(ConfigKey.AOF_REWRITE_INCREMENTAL_FSYNC));
             write(to, failure -> {
                 if (failure == null) {
                     to.syncAsync(whenDone);
@@ -91,16 +94,16 @@ final class AofBaseWriter {
     }
 
     private RdbInfo info() {
-        return new RdbInfo(engine.config().profile().version(), startMs, 0, -1, null, 0, true);
+        return new RdbInfo(env.config().profile().version(), startMs, 0, -1, null, 0, true);
     }
 
     /** Writes the timestamp and function libraries, and returns the writer for the keys. */
     private KeyspaceWriter commands(RdbSink to) {
         AofCommandWriter commands = new AofCommandWriter(to);
-        if (engine.config().flag(ConfigKey.AOF_TIMESTAMP_ENABLED)) {
+        if (env.config().flag(ConfigKey.AOF_TIMESTAMP_ENABLED)) {
             commands.writeTimestamp(startMs / 1000);
         }
-        commands.writeFunctions(engine.libraries().sources());
+        commands.writeFunctions(dataset.libraries().sources());
         return commands;
     }
 
@@ -109,7 +112,7 @@ final class AofBaseWriter {
     }
 
     long elapsedSeconds() {
-        return Math.max(0, engine.clock().nowMs() - startMs) / 1000;
+        return Math.max(0, env.clock().nowMs() - startMs) / 1000;
     }
 
     /** Closes the completed file and returns its length. */

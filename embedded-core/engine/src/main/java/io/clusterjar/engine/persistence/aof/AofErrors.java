@@ -1,34 +1,37 @@
 package io.clusterjar.engine.persistence.aof;
 
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
 import org.jspecify.annotations.Nullable;
 
 /** The current AOF write and fsync errors, as operating system messages. Writes are rejected while either is set. */
 final class AofErrors {
     private static final long WARN_INTERVAL_MS = 30_000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final NodeConditions conditions;
     private long warnedMs = Long.MIN_VALUE / 2;
     private @Nullable String writeError;
     private @Nullable String fsyncError;
 
-    AofErrors(Engine engine) {
-        this.engine = engine;
+    AofErrors(NodeEnvironment env, NodeConditions conditions) {
+        this.env = env;
+        this.conditions = conditions;
     }
 
     /** Sets the write error, or clears it if null. */
     void setWriteError(@Nullable String message) {
         if (message == null && writeError != null) {
-            engine.log().warning("AOF write error looks solved. The AOF can be written again.");
+            env.log().warning("AOF write error looks solved. The AOF can be written again.");
         }
         writeError = message;
-        engine.conditionsChanged();
+        conditions.refresh();
     }
 
     /** Sets the fsync error, or clears it if null. */
     void setFsyncError(@Nullable String message) {
         fsyncError = message;
-        engine.conditionsChanged();
+        conditions.refresh();
     }
 
     /** Returns the current error, or null. */
@@ -48,15 +51,15 @@ final class AofErrors {
     void clear() {
         writeError = null;
         fsyncError = null;
-        engine.conditionsChanged();
+        conditions.refresh();
     }
 
     /** Logs a warning, at most once every 30 seconds. */
     void warn(String message) {
-        long nowMs = engine.clock().monotonicNs() / 1_000_000;
+        long nowMs = env.clock().monotonicNs() / 1_000_000;
         if (nowMs - warnedMs >= WARN_INTERVAL_MS) {
             warnedMs = nowMs;
-            engine.log().warning(message);
+            env.log().warning(message);
         }
     }
 

@@ -1,7 +1,8 @@
 package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.core.CommandReplayer;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.rdb.RdbReader;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class AofFileLoader implements AutoCloseable {
     private final String path;
     private final ByteSource source;
-    private final Engine engine;
+    private final NodeEnvironment env;
     private final LoadingLog log;
     private final long from;
     private @Nullable RdbReader rdb;
@@ -31,19 +32,26 @@ final class AofFileLoader implements AutoCloseable {
     /**
      * Creates a loader that owns {@code source} and starts at offset {@code from}. {@code path} is for error messages.
      */
-    AofFileLoader(String path, ByteSource source, long from, boolean isRdb, Engine engine, LoadingLog log) {
+    AofFileLoader(
+            String path,
+            ByteSource source,
+            long from,
+            boolean isRdb,
+            NodeEnvironment env,
+            Dataset dataset,
+            LoadingLog log) {
         this.path = path;
         this.source = source;
-        this.engine = engine;
+        this.env = env;
         this.log = log;
         this.from = from;
         source.skip(from);
         if (isRdb) {
-            EncodingLimits limits = EncodingLimits.of(engine.config());
-            RdbLoader loader = new RdbLoader(engine.databases(), engine.libraries(), limits, engine.nowMs(), true)
-                    .configure(engine.config());
+            EncodingLimits limits = EncodingLimits.of(env.config());
+            RdbLoader loader = new RdbLoader(dataset.databases(), dataset.libraries(), limits, env.nowMs(), true)
+                    .configure(env.config());
             rdbLoader = loader;
-            rdb = new RdbReader(source, loader, limits, engine.memory());
+            rdb = new RdbReader(source, loader, limits, env.memory());
         }
     }
 
@@ -87,7 +95,7 @@ final class AofFileLoader implements AutoCloseable {
                 log.logRdbLoaded(loader);
             }
             byte[] readAhead = base == null ? Bytes.EMPTY : base.unconsumed();
-            requests = new AofReader(path, source, readAhead, loadedBytes(), engine.memory());
+            requests = new AofReader(path, source, readAhead, loadedBytes(), env.memory());
             reader = requests;
             validBytes = requests.offset();
         }
@@ -126,7 +134,7 @@ final class AofFileLoader implements AutoCloseable {
 
     private void end(AofReader requests) {
         if (transaction != null) {
-            engine.log().warning("Revert incomplete MULTI/EXEC transaction in AOF file " + path);
+            env.log().warning("Revert incomplete MULTI/EXEC transaction in AOF file " + path);
         } else if (!requests.isTruncated()) {
             validBytes = requests.offset(); // annotations may follow the last command
         }

@@ -2,8 +2,10 @@ package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.CommandReplayer;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.DatasetLoader;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.InProcessCalls;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.LoadingLog;
@@ -23,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class AofLoader implements DatasetLoader {
     private static final int MAGIC_BYTES = 5;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final InProcessCalls inProcessCalls;
     private final AofFiles files;
     private final Consumer<String> logger;
     private final LoadingLog log;
@@ -55,11 +59,19 @@ final class AofLoader implements DatasetLoader {
      * @param logger receives progress messages
      * @throws CorruptAofException if a file is missing
      */
-    AofLoader(Engine engine, AofFiles files, @Nullable AofPosition start, Consumer<String> logger) {
-        this.engine = engine;
+    AofLoader(
+            NodeEnvironment env,
+            Dataset dataset,
+            InProcessCalls inProcessCalls,
+            AofFiles files,
+            @Nullable AofPosition start,
+            Consumer<String> logger) {
+        this.env = env;
+        this.dataset = dataset;
+        this.inProcessCalls = inProcessCalls;
         this.files = files;
         this.logger = logger;
-        log = new LoadingLog(logger, engine.clock());
+        log = new LoadingLog(logger, env.clock());
         partLog = log;
         parts = new ArrayList<>(files.manifest().parts());
         foundAny = !parts.isEmpty();
@@ -120,7 +132,7 @@ final class AofLoader implements DatasetLoader {
     @Override
     public boolean load(long bytes) {
         long startBytes = loadedBytes();
-        try (CommandReplayer replay = engine.replay(database)) {
+        try (CommandReplayer replay = inProcessCalls.replay(database)) {
             while (!parts.isEmpty()) {
                 long remainingBytes = bytes - (loadedBytes() - startBytes);
                 if (remainingBytes <= 0 || !loadFirst(remainingBytes, replay)) {
@@ -132,7 +144,7 @@ final class AofLoader implements DatasetLoader {
         if (foundAny) {
             log.logLoadedFrom("append only file");
         }
-        engine.stats().unsavedChanges = 0;
+        env.stats().unsavedChanges = 0;
         return true;
     }
 
@@ -172,11 +184,11 @@ final class AofLoader implements DatasetLoader {
         long offset = startOffset;
         startOffset = 0;
         boolean rdb = offset == 0 && isRdb(first);
-        partLog = new LoadingLog(logger, engine.clock());
+        partLog = new LoadingLog(logger, env.clock());
         if (rdb) {
             partLog.log("Reading RDB base file on AOF loading...");
         }
-        return new AofFileLoader(files.path(first), open(first), offset, rdb, engine, partLog);
+        return new AofFileLoader(files.path(first), open(first), offset, rdb, env, dataset, partLog);
     }
 
     private ByteSource open(AofManifest.Part file) {
@@ -201,7 +213,7 @@ final class AofLoader implements DatasetLoader {
 
     private void truncate(AofManifest.Part file, long validBytes, boolean last) {
         String path = files.path(file);
-        if (!engine.config().flag(ConfigKey.AOF_LOAD_TRUNCATED)) {
+        if (!env.config().flag(ConfigKey.AOF_LOAD_TRUNCATED)) {
             throw new CorruptAofException("Unexpected end of file reading the append only file " + path + " after byte "
                     + validBytes + ". You can: 1) Make a backup of your AOF file, then use ./redis-check-aof --fix "
                     + "<filename.manifest>. 2) Alternatively you can set the 'aof-load-truncated' configuration "
@@ -211,14 +223,14 @@ final class AofLoader implements DatasetLoader {
             throw new CorruptAofException("Fatal error: the truncated file is not the last file: " + path
                     + " ends inside the command or transaction that starts at byte " + validBytes);
         }
-        engine.log().fault("!!! Warning: short read while loading the AOF file " + file.name() + "!!!");
-        engine.log().warning("!!! Truncating the AOF " + file.name() + " at offset " + validBytes + " !!!");
+        env.log().fault("!!! Warning: short read while loading the AOF file " + file.name() + "!!!");
+        env.log().warning("!!! Truncating the AOF " + file.name() + " at offset " + validBytes + " !!!");
         try (Disk.Appender appender = files.disk().append(files.fileOf(file))) {
             totalBytes -= appender.lengthBytes() - validBytes;
             appender.truncate(validBytes);
             appender.sync();
         }
-        engine.log().fault("AOF " + file.name() + " loaded anyway because aof-load-truncated is enabled");
+        env.log().fault("AOF " + file.name() + " loaded anyway because aof-load-truncated is enabled");
     }
 
     @Override

@@ -2,7 +2,11 @@ package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.CallListeners;
+import io.clusterjar.engine.core.Clients;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
@@ -32,7 +36,10 @@ final class AofWriter {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final NodeRole role;
+    private final CallListeners callListeners;
+    private final Clients clients;
     private final ServerConfig config;
     private final boolean inMemory;
     private final BooleanSupplier busy;
@@ -75,11 +82,22 @@ final class AofWriter {
      * @param busy returns true while a background save or rewrite is running
      * @param onFsynced runs when {@link #fsyncedOffset} changes
      */
-    AofWriter(Engine engine, Disk disk, BooleanSupplier busy, Runnable onFsynced) {
-        this.engine = engine;
-        this.config = engine.config();
-        errors = new AofErrors(engine);
-        encoder = new AofBuffer(engine.clock(), config);
+    AofWriter(
+            NodeEnvironment env,
+            NodeRole role,
+            NodeConditions conditions,
+            CallListeners callListeners,
+            Clients clients,
+            Disk disk,
+            BooleanSupplier busy,
+            Runnable onFsynced) {
+        this.env = env;
+        this.role = role;
+        this.callListeners = callListeners;
+        this.clients = clients;
+        this.config = env.config();
+        errors = new AofErrors(env, conditions);
+        encoder = new AofBuffer(env.clock(), config);
         buffer = encoder.buffer();
         this.inMemory = disk.isInMemory();
         this.busy = busy;
@@ -95,7 +113,7 @@ final class AofWriter {
     }
 
     private long nowMs() {
-        return engine.clock().monotonicNs() / NANOS_PER_MILLI;
+        return env.clock().monotonicNs() / NANOS_PER_MILLI;
     }
 
     // ---- file lifecycle
@@ -142,7 +160,7 @@ final class AofWriter {
             onFsyncError(e);
             return false;
         }
-        markFsynced(writtenBytes, buffer.length() == 0 ? engine.replicationOffset() : fsyncedOffset);
+        markFsynced(writtenBytes, buffer.length() == 0 ? role.replicationOffset() : fsyncedOffset);
         return true;
     }
 
@@ -221,7 +239,7 @@ final class AofWriter {
             bytesInBase = 0;
             open.sync();
         } catch (UncheckedIOException e) {
-            engine.log().warning("Fail to fsync the AOF file: " + AofErrors.osMessage(e));
+            env.log().warning("Fail to fsync the AOF file: " + AofErrors.osMessage(e));
             undoPartialWrite(open); // allows a retry when disk space is available
         }
     }
@@ -250,7 +268,7 @@ final class AofWriter {
         generation++;
         if (holdingReplies) {
             holdingReplies = false;
-            engine.timers().after(0, engine::releaseReplies); // not inside the command that closes the AOF
+            env.timers().after(0, clients::releaseReplies); // not inside the command that closes the AOF
         }
     }
 
@@ -349,14 +367,14 @@ final class AofWriter {
         if (to == null || length == 0 || bytesInBase > 0) {
             return;
         }
-        long startNs = engine.clock().monotonicNs();
+        long startNs = env.clock().monotonicNs();
         try {
             to.write(buffer.buffer(), 0, length);
         } catch (UncheckedIOException e) {
             onWriteError(to, e);
             return;
         }
-        engine.recordLatency("aof-write", engine.clock().monotonicNs() - startNs);
+        callListeners.notifyLatencyEvent("aof-write", env.clock().monotonicNs() - startNs);
         writtenBytes += length;
         buffer.truncate(0);
         if (errors.hasWriteError()) {
@@ -367,8 +385,7 @@ final class AofWriter {
     private void onWriteError(Disk.Appender to, UncheckedIOException failure) {
         errors.warn("Error writing to the AOF file: " + AofErrors.osMessage(failure));
         if (always) {
-            engine.log()
-                    .warning("Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
+            env.log().warning("Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
             throw failure;
         }
         undoPartialWrite(to);
@@ -391,20 +408,20 @@ final class AofWriter {
     // ---- fsync
 
     private boolean canHoldReplies() {
-        return !inMemory && engine.mayHoldReplies();
+        return !inMemory && clients.mayHoldReplies();
     }
 
     private void holdReplies() {
         if (!holdingReplies && canHoldReplies()) {
             holdingReplies = true;
-            engine.holdReplies();
+            clients.holdReplies();
         }
     }
 
     private void releaseReplies() {
         if (holdingReplies && !syncing && closing == 0) {
             holdingReplies = false;
-            engine.releaseReplies();
+            clients.releaseReplies();
         }
     }
 
@@ -438,28 +455,28 @@ final class AofWriter {
 
     /** Fsyncs on the node's thread: for an in-memory disk, or when replies cannot be held, as in an in-process call. */
     private void syncNow(Disk.Appender open) {
-        long startNs = engine.clock().monotonicNs();
+        long startNs = env.clock().monotonicNs();
         try {
             open.sync();
         } catch (UncheckedIOException e) {
             throw fatalFsyncError(e);
         }
-        long tookNs = engine.clock().monotonicNs() - startNs;
-        engine.recordLatency("aof-fsync-always", tookNs);
-        if (inMemory && tookNs >= NANOS_PER_MILLI && !holdingReplies && engine.mayHoldReplies()) {
+        long tookNs = env.clock().monotonicNs() - startNs;
+        callListeners.notifyLatencyEvent("aof-fsync-always", tookNs);
+        if (inMemory && tookNs >= NANOS_PER_MILLI && !holdingReplies && clients.mayHoldReplies()) {
             holdingReplies = true;
-            engine.holdReplies();
+            clients.holdReplies();
             // models the fsync latency: the node is stalled until the timer fires
-            engine.timers().after(0, this::releaseReplies);
+            env.timers().after(0, this::releaseReplies);
         }
-        markFsynced(writtenBytes, engine.replicationOffset());
+        markFsynced(writtenBytes, role.replicationOffset());
     }
 
     private void syncLater(Disk.Appender open) {
         int startGeneration = generation;
         long bytes = writtenBytes;
-        long upTo = buffer.length() == 0 ? engine.replicationOffset() : fsyncedOffset;
-        long startNs = engine.clock().monotonicNs();
+        long upTo = buffer.length() == 0 ? role.replicationOffset() : fsyncedOffset;
+        long startNs = env.clock().monotonicNs();
         syncing = true;
         syncedMs = nowMs();
         open.syncAsync(failure -> {
@@ -468,7 +485,7 @@ final class AofWriter {
             }
             syncing = false;
             if (holdingReplies) {
-                engine.recordLatency("aof-fsync-always", engine.clock().monotonicNs() - startNs);
+                callListeners.notifyLatencyEvent("aof-fsync-always", env.clock().monotonicNs() - startNs);
             }
             if (failure == null && file == open) {
                 markFsynced(bytes, upTo);
@@ -494,7 +511,7 @@ final class AofWriter {
     }
 
     private RuntimeException fatalFsyncError(Throwable failure) {
-        engine.log()
+        env.log()
                 .warning("Can't persist AOF for fsync error when the AOF fsync policy is 'always': "
                         + AofErrors.osMessage(failure) + ". Exiting...");
         return failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
@@ -517,7 +534,7 @@ final class AofWriter {
     /** Marks the whole replication offset as durable, including stream bytes such as pings that are not in the AOF. */
     private void markAllFsynced() {
         if (buffer.length() == 0 && (always || everySecond)) {
-            advanceFsyncedOffset(engine.replicationOffset());
+            advanceFsyncedOffset(role.replicationOffset());
         }
     }
 
@@ -531,7 +548,7 @@ final class AofWriter {
     /** Ensures that an iteration runs within {@code delayMs}; its end retries the write or fsync. */
     private void wakeAfter(long delayMs) {
         if (wakeTimer == null) {
-            wakeTimer = engine.timers().after(delayMs, () -> wakeTimer = null);
+            wakeTimer = env.timers().after(delayMs, () -> wakeTimer = null);
         }
     }
 

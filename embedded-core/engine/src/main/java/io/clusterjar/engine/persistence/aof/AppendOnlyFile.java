@@ -4,11 +4,19 @@ import io.clusterjar.engine.admin.InfoText;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InvalidConfigException;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.CallListeners;
 import io.clusterjar.engine.core.Caller;
+import io.clusterjar.engine.core.Clients;
 import io.clusterjar.engine.core.CommandCheck;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.DatasetLoader;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.InProcessCalls;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.PropagationSink;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
@@ -40,7 +48,12 @@ public final class AppendOnlyFile implements PropagationSink {
         ON
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final NodeConditions conditions;
+    private final InProcessCalls inProcessCalls;
     private final SnapshotWriter snapshotWriter;
     private final ServerConfig config;
     private final Disk disk;
@@ -74,18 +87,43 @@ public final class AppendOnlyFile implements PropagationSink {
      * @param onFsynced runs when {@link #fsyncedOffset} changes
      */
     public AppendOnlyFile(
-            Engine engine, SnapshotWriter snapshotWriter, RdbPersistence saving, Disk disk, Runnable onFsynced) {
-        this.engine = engine;
-        this.config = engine.config();
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeRole role,
+            NodeConditions conditions,
+            CommandTable commands,
+            CallListeners callListeners,
+            Clients clients,
+            InProcessCalls inProcessCalls,
+            SnapshotWriter snapshotWriter,
+            RdbPersistence saving,
+            Disk disk,
+            Runnable onFsynced) {
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
+        this.conditions = conditions;
+        this.inProcessCalls = inProcessCalls;
+        this.config = env.config();
         this.snapshotWriter = snapshotWriter;
         this.saving = saving;
         this.disk = disk;
         this.onFsynced = onFsynced;
         files = new AofFiles(disk, config);
-        writer = new AofWriter(engine, disk, () -> isRewriting() || isSnapshotRunning(), onFsynced);
-        engine.addSink(this);
-        engine.addCommands(new AofCommands(this));
-        engine.setCheck(CommandCheck.Stage.AOF, new AofCheck(this));
+        writer = new AofWriter(
+                env,
+                role,
+                conditions,
+                callListeners,
+                clients,
+                disk,
+                () -> isRewriting() || isSnapshotRunning(),
+                onFsynced);
+        dataset.propagation().add(this);
+        commands.add(new AofCommands(this));
+        conditions.setCheck(CommandCheck.Stage.AOF, new AofCheck(this));
         snapshotWriter.onIdle(this::rewriteIfScheduled);
         config.onChange(ConfigKey.APPENDONLY, this::onAppendOnlyChanged);
     }
@@ -191,7 +229,7 @@ public final class AppendOnlyFile implements PropagationSink {
 
         StartupLoad(@Nullable AofPosition from, Consumer<String> logger) {
             files.removeTemporary();
-            loader = new AofLoader(engine, files, from, logger);
+            loader = new AofLoader(env, dataset, inProcessCalls, files, from, logger);
         }
 
         @Override
@@ -232,7 +270,7 @@ public final class AppendOnlyFile implements PropagationSink {
             rewrittenBytes = loader.baseBytes();
             closedBytes = loader.totalBytes();
         } else {
-            AofBaseWriter first = new AofBaseWriter(engine, snapshotWriter, files);
+            AofBaseWriter first = new AofBaseWriter(env, dataset, snapshotWriter, files);
             first.writeBlocking(); // the data set is empty
             closedBytes = first.close();
             rewrittenBytes = closedBytes;
@@ -248,7 +286,7 @@ public final class AppendOnlyFile implements PropagationSink {
 
     private void scheduleCheck() {
         if (check == null) {
-            check = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
+            check = env.timers().after(CHECK_INTERVAL_MS, checkTask);
         }
     }
 
@@ -257,12 +295,12 @@ public final class AppendOnlyFile implements PropagationSink {
      * restart would load the state from before the AOF was enabled.
      */
     public void writeFirstBase() {
-        if (canShutDown() || engine.isLoading()) {
+        if (canShutDown() || role.isLoading()) {
             return;
         }
         cancelRewrite();
         scheduled = false;
-        AofBaseWriter first = new AofBaseWriter(engine, snapshotWriter, files);
+        AofBaseWriter first = new AofBaseWriter(env, dataset, snapshotWriter, files);
         try {
             writer.close();
             writer.open(files.createUnlistedIncrement(), 0);
@@ -279,7 +317,7 @@ public final class AppendOnlyFile implements PropagationSink {
      * does not know that state and leaves the existing record in place.
      */
     public void flushAndSync(RdbInfo replicationInfo) {
-        writer.flushAndSync(engine.isLoading() ? "" : AofReplicationMark.format(replicationInfo));
+        writer.flushAndSync(role.isLoading() ? "" : AofReplicationMark.format(replicationInfo));
     }
 
     /** Returns the replication state found in the AOF at start-up, or null. */
@@ -303,7 +341,7 @@ public final class AppendOnlyFile implements PropagationSink {
             check.cancel();
             check = null;
         }
-        engine.conditionsChanged();
+        conditions.refresh();
         onFsynced.run(); // unblocks WAITAOF clients with an error
     }
 
@@ -337,7 +375,7 @@ public final class AppendOnlyFile implements PropagationSink {
         try {
             files.readManifest();
         } catch (CorruptAofException | UncheckedIOException e) {
-            engine.log().warning("Cannot enable the AOF: " + e.getMessage());
+            env.log().warning("Cannot enable the AOF: " + e.getMessage());
             return false;
         }
         state = State.WAIT_REWRITE;
@@ -355,16 +393,16 @@ public final class AppendOnlyFile implements PropagationSink {
     /** Implements {@code DEBUG LOADAOF}. Returns false if the AOF is missing or corrupt. */
     public boolean reload() {
         writer.flushAndSync();
-        engine.clear();
+        dataset.clear();
         AofFiles found = new AofFiles(disk, config);
         try {
             found.readManifestAndUpgrade();
-            try (AofLoader loader = new AofLoader(engine, found, null, line -> {})) {
+            try (AofLoader loader = new AofLoader(env, dataset, inProcessCalls, found, null, line -> {})) {
                 loader.load(Long.MAX_VALUE);
                 return loader.foundAny();
             }
         } catch (CorruptAofException | UncheckedIOException e) {
-            engine.log().warning("Cannot load the AOF: " + e.getMessage());
+            env.log().warning("Cannot load the AOF: " + e.getMessage());
         }
         return false;
     }
@@ -386,7 +424,7 @@ public final class AppendOnlyFile implements PropagationSink {
         String failure = saving.rejectsWrites()
                 ? "the last background save failed"
                 : writer.errors().current();
-        if (failure != null && engine.isReplica() && !isClientCommand()) {
+        if (failure != null && role.isReplica() && !isClientCommand()) {
             checkReplicaDiskError(failure);
         }
         if (writer.isOpen()) {
@@ -399,9 +437,9 @@ public final class AppendOnlyFile implements PropagationSink {
         if (!config.flag(ConfigKey.REPLICA_IGNORE_DISK_WRITE_ERRORS)) {
             throw Disk.failure("Replica was unable to write command to disk: " + failure);
         }
-        if (engine.monotonicMs() >= nextDiskWarningMs) {
-            nextDiskWarningMs = engine.monotonicMs() + DISK_WARNING_INTERVAL_MS;
-            engine.log().warning("Replica is applying a command even though it is unable to write to disk.");
+        if (env.monotonicMs() >= nextDiskWarningMs) {
+            nextDiskWarningMs = env.monotonicMs() + DISK_WARNING_INTERVAL_MS;
+            env.log().warning("Replica is applying a command even though it is unable to write to disk.");
         }
     }
 
@@ -410,7 +448,7 @@ public final class AppendOnlyFile implements PropagationSink {
      * value.
      */
     private boolean isClientCommand() {
-        Connection caller = engine.running();
+        Connection caller = execution.running();
         return caller != null && caller.kind() != Caller.Kind.MASTER && caller.kind() != Caller.Kind.NODE;
     }
 
@@ -454,11 +492,11 @@ public final class AppendOnlyFile implements PropagationSink {
      * the writes, and the incremental file all of them again.
      */
     boolean canRewrite() {
-        Connection running = engine.running();
+        Connection running = execution.running();
         return !isRewriting()
                 && !isSnapshotRunning()
-                && !engine.isLoading()
-                && !engine.nestedCalls().isSuspended()
+                && !role.isLoading()
+                && !execution.isSuspended()
                 && (running == null || !running.session().inTransaction());
     }
 
@@ -470,12 +508,12 @@ public final class AppendOnlyFile implements PropagationSink {
     void scheduleRewrite() {
         scheduled = true;
         backoff.reset();
-        engine.timers().after(0, this::rewriteIfScheduled);
+        env.timers().after(0, this::rewriteIfScheduled);
         scheduleCheck();
     }
 
     private void rewriteIfScheduled() {
-        if (scheduled && canRewrite() && !backoff.isActive(engine.monotonicMs())) {
+        if (scheduled && canRewrite() && !backoff.isActive(env.monotonicMs())) {
             rewrite();
         }
     }
@@ -501,8 +539,8 @@ public final class AppendOnlyFile implements PropagationSink {
             return false;
         }
         rewriteCount++;
-        engine.log().progress("Background append only file rewriting started");
-        AofBaseWriter newBase = new AofBaseWriter(engine, snapshotWriter, files);
+        env.log().progress("Background append only file rewriting started");
+        AofBaseWriter newBase = new AofBaseWriter(env, dataset, snapshotWriter, files);
         base = newBase;
         newBase.write(failure -> {
             if (base == newBase) {
@@ -532,10 +570,10 @@ public final class AppendOnlyFile implements PropagationSink {
         try {
             files.removeHistory();
         } catch (UncheckedIOException e) {
-            engine.log().warning("Cannot remove the old AOF files after the rewrite: " + e.getMessage());
+            env.log().warning("Cannot remove the old AOF files after the rewrite: " + e.getMessage());
         }
-        engine.log().progress("Background AOF rewrite terminated with success");
-        engine.log().progress("Background AOF rewrite finished successfully");
+        env.log().progress("Background AOF rewrite terminated with success");
+        env.log().progress("Background AOF rewrite finished successfully");
         closedBytes = baseBytes;
         rewrittenBytes = baseBytes + writer.writtenBytes();
         lastFailed = false;
@@ -547,9 +585,9 @@ public final class AppendOnlyFile implements PropagationSink {
     }
 
     private void onRewriteFailed(Throwable failure) {
-        engine.log().warning("Background AOF rewrite terminated with error: " + failure.getMessage());
+        env.log().warning("Background AOF rewrite terminated with error: " + failure.getMessage());
         lastFailed = true;
-        backoff.onFailure(engine.monotonicMs());
+        backoff.onFailure(env.monotonicMs());
         writer.onRewriteEnded(false);
         if (state == State.WAIT_REWRITE) {
             writer.close(); // the incremental file is useless without a base
@@ -583,7 +621,7 @@ public final class AppendOnlyFile implements PropagationSink {
     }
 
     private boolean shouldAutoRewrite() {
-        return state == State.ON && canRewrite() && hasGrown() && !backoff.isActive(engine.monotonicMs());
+        return state == State.ON && canRewrite() && hasGrown() && !backoff.isActive(env.monotonicMs());
     }
 
     private boolean hasGrown() {

@@ -1,8 +1,10 @@
 package io.clusterjar.engine.persistence.offheap;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.DatasetLoader;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.aof.AofPosition;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
@@ -56,7 +58,9 @@ public final class Checkpoints {
     /** Delay after a failed checkpoint. */
     private static final long RETRY_MS = 60_000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
     private final Disk disk;
     private final OffHeapConfig offHeapConfig;
     private final AppendOnlyFile aof;
@@ -90,7 +94,9 @@ public final class Checkpoints {
      * @param isLoading returns true during a load, when no checkpoint may be written
      */
     public Checkpoints(
-            Engine engine,
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
             Disk disk,
             OffHeapConfig offHeapConfig,
             AppendOnlyFile aof,
@@ -98,7 +104,9 @@ public final class Checkpoints {
             BooleanSupplier isLoading) {
         this.aof = aof;
         this.isLoading = isLoading;
-        this.engine = engine;
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
         this.disk = disk;
         this.offHeapConfig = offHeapConfig;
         this.rdbInfo = rdbInfo;
@@ -112,9 +120,9 @@ public final class Checkpoints {
      */
     public @Nullable Restored load(Consumer<String> lines) {
         byte[] cleanShutdown = disk.read(CLEAN_SHUTDOWN_MARKER);
-        rdbFileName = engine.config().text(ConfigKey.DBFILENAME);
+        rdbFileName = env.config().text(ConfigKey.DBFILENAME);
         if (cleanShutdown == null
-                && !engine.config().flag(ConfigKey.APPENDONLY)
+                && !env.config().flag(ConfigKey.APPENDONLY)
                 && disk.read(SAVE_MARKER) != null
                 && disk.list().contains(rdbFileName)) {
             disk.delete(CHECKPOINT_FILE);
@@ -140,29 +148,28 @@ public final class Checkpoints {
 
     /** Discards a checkpoint that proved unusable and continues with an empty store. */
     public void discard(RuntimeException cause) {
-        engine.log()
-                .warning("Ignoring the checkpoint " + disk.path() + "/" + CHECKPOINT_FILE + ": " + cause.getMessage());
+        env.log().warning("Ignoring the checkpoint " + disk.path() + "/" + CHECKPOINT_FILE + ": " + cause.getMessage());
         startEmpty();
     }
 
     private void startEmpty() {
-        engine.libraries().clear();
+        dataset.libraries().clear();
         disk.delete(CHECKPOINT_FILE);
         covered = null;
         attach(offHeapConfig.opener().create());
     }
 
     private BlobValueStore attach(BlobStore blobs) {
-        BlobValueStore opened = new BlobValueStore(blobs, () -> EncodingLimits.of(engine.config()));
+        BlobValueStore opened = new BlobValueStore(blobs, () -> EncodingLimits.of(env.config()));
         offHeap = opened;
-        engine.databases().useOffHeap(opened, offHeapConfig.heapBytes());
+        dataset.databases().useOffHeap(opened, offHeapConfig.heapBytes());
         return opened;
     }
 
     private Restored load(
             ByteSource file, ByteSource secondInput, @Nullable String chunkCount, Consumer<String> lines) {
         boolean cleanShutdown = chunkCount != null;
-        CheckpointReader in = new CheckpointReader(file, secondInput, file.lengthBytes(), engine.memory());
+        CheckpointReader in = new CheckpointReader(file, secondInput, file.lengthBytes(), env.memory());
         if (!Arrays.equals(in.bytes(), MAGIC)) {
             throw new CorruptCheckpointException("the checkpoint has an unsupported format version");
         }
@@ -178,16 +185,16 @@ public final class Checkpoints {
             functions.add(in.bytes());
         }
         BlobValueStore opened = attach(offHeapConfig.opener().open(cleanShutdown));
-        Keyspace keys = engine.databases();
+        Keyspace keys = dataset.databases();
         keys.read(in, opened);
-        functions.forEach(engine.libraries()::put);
+        functions.forEach(dataset.libraries()::put);
         if (chunkCount != null && !chunkCount.equals(Long.toString(opened.chunkCount()))) {
             throw new CorruptBlobStoreException(
                     "expected " + chunkCount + " off-heap value chunks, found " + opened.chunkCount(), null);
         }
         opened.resume(keys.offHeapCount(), keys::forEachHandle, cleanShutdown);
-        if (aofFile.isEmpty() || !engine.config().flag(ConfigKey.APPENDONLY)) {
-            boolean aofEnabled = engine.config().flag(ConfigKey.APPENDONLY);
+        if (aofFile.isEmpty() || !env.config().flag(ConfigKey.APPENDONLY)) {
+            boolean aofEnabled = env.config().flag(ConfigKey.APPENDONLY);
             if (aofEnabled && !cleanShutdown && !aof.newestIncrementName().equals(newestPart)) {
                 throw new CorruptCheckpointException("a new AOF was started after the checkpoint");
             }
@@ -214,21 +221,21 @@ public final class Checkpoints {
 
     /** Starts checking periodically whether a checkpoint is due. */
     public void start() {
-        checkTimer = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
+        checkTimer = env.timers().after(CHECK_INTERVAL_MS, checkTask);
     }
 
     private long nowMs() {
-        return engine.clock().monotonicNs() / 1_000_000;
+        return env.clock().monotonicNs() / 1_000_000;
     }
 
     private void check() {
-        checkTimer = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
+        checkTimer = env.timers().after(CHECK_INTERVAL_MS, checkTask);
         // the AOF may have been rewritten
         long knownBytes = covered != null && aof.hasIncrement(covered.file()) ? coveredBytes : 0;
         long grownBytes = Math.abs(aof.lengthBytes() - knownBytes); // negative if the AOF was disabled
         boolean due =
                 grownBytes > Math.max(offHeapConfig.tailBytes(), knownBytes / TAIL_DIVISOR) && nowMs() >= nextAllowedMs;
-        if (due && !writing && !engine.nestedCalls().isSuspended() && !isLoading.getAsBoolean()) {
+        if (due && !writing && !execution.isSuspended() && !isLoading.getAsBoolean()) {
             startCheckpoint();
         }
     }
@@ -301,7 +308,7 @@ public final class Checkpoints {
         try {
             disk.deleteAsync(SAVE_MARKER);
         } catch (UncheckedIOException e) {
-            engine.log()
+            env.log()
                     .warning(
                             "Cannot delete the save marker; a restart may load the older RDB instead of the checkpoint: "
                                     + e.getMessage());
@@ -309,17 +316,17 @@ public final class Checkpoints {
     }
 
     private void onFailure(Throwable failure) {
-        engine.log().warning("Cannot write a checkpoint; the previous one remains valid: " + failure.getMessage());
+        env.log().warning("Cannot write a checkpoint; the previous one remains valid: " + failure.getMessage());
         try {
             disk.deleteAsync(TEMP_FILE); // the AOF needs the disk space
         } catch (UncheckedIOException e) {
-            engine.log().warning("Cannot delete the incomplete checkpoint: " + e.getMessage());
+            env.log().warning("Cannot delete the incomplete checkpoint: " + e.getMessage());
         }
     }
 
     /** Writes the temporary file and returns it open, or returns null if the off-heap store is full. */
     private Disk.@Nullable Appender write(BlobValueStore values) {
-        if (!engine.databases().prepareCheckpoint()) {
+        if (!dataset.databases().prepareCheckpoint()) {
             return null;
         }
         Disk.Appender file = disk.create(TEMP_FILE);
@@ -336,10 +343,10 @@ public final class Checkpoints {
                 out.bytes(Bytes.latin1(name));
                 out.bytes(Bytes.latin1(value));
             });
-            List<byte[]> sources = List.copyOf(engine.libraries().sources());
+            List<byte[]> sources = List.copyOf(dataset.libraries().sources());
             out.number(sources.size());
             sources.forEach(out::bytes);
-            engine.databases().write(out);
+            dataset.databases().write(out);
             out.end();
             values.beginCheckpoint();
             return file;
@@ -362,7 +369,7 @@ public final class Checkpoints {
             Disk.Appender marker = disk.create(SAVE_MARKER);
             marker.syncAsync(failure -> marker.close());
         } catch (UncheckedIOException e) {
-            engine.log()
+            env.log()
                     .warning(
                             "Cannot create the save marker; a restart will load the last checkpoint instead of the RDB: "
                                     + e.getMessage());
@@ -375,7 +382,7 @@ public final class Checkpoints {
      */
     public void shutdown() {
         BlobValueStore values = offHeap;
-        if (values == null || isLoading.getAsBoolean() || engine.nestedCalls().isSuspended()) {
+        if (values == null || isLoading.getAsBoolean() || execution.isSuspended()) {
             return;
         }
         stop();

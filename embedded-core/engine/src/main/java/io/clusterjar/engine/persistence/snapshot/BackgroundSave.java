@@ -1,8 +1,8 @@
 package io.clusterjar.engine.persistence.snapshot;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.time.Timers;
@@ -18,7 +18,7 @@ final class BackgroundSave {
     private static final long MIN_DURATION_MS = 1;
     private static final long MICROS_PER_MILLI = 1000;
 
-    private final Engine engine;
+    private final NodeEnvironment env;
     private final SnapshotWriter snapshotWriter;
     private final Consumer<@Nullable Throwable> onDone;
     private final long startMs;
@@ -35,29 +35,31 @@ final class BackgroundSave {
 
     /** Starts the save. Unless it is cancelled, {@code onDone} later receives null or the failure. */
     BackgroundSave(
-            Engine engine,
+            NodeEnvironment env,
+            Dataset dataset,
             SnapshotWriter snapshotWriter,
-            ServerConfig config,
             Disk disk,
             RdbInfo info,
             Consumer<@Nullable Throwable> onDone) {
-        this.engine = engine;
+        this.env = env;
         this.snapshotWriter = snapshotWriter;
         this.onDone = onDone;
-        fileName = config.text(ConfigKey.DBFILENAME);
-        startMs = engine.clock().nowMs();
-        dirtyAtStart = engine.stats().unsavedChanges;
-        keys = engine.databases().size();
+        fileName = env.config().text(ConfigKey.DBFILENAME);
+        startMs = env.clock().nowMs();
+        dirtyAtStart = env.stats().unsavedChanges;
+        keys = dataset.databases().size();
         durationMs = Math.max(
-                MIN_DURATION_MS, delayMicros(config.number(ConfigKey.RDB_KEY_SAVE_DELAY), keys) / MICROS_PER_MILLI);
-        timer = engine.timers().after(durationMs, () -> {
+                MIN_DURATION_MS,
+                delayMicros(env.config().number(ConfigKey.RDB_KEY_SAVE_DELAY), keys) / MICROS_PER_MILLI);
+        timer = env.timers().after(durationMs, () -> {
             delayElapsed = true;
             finishIfDone();
         });
         try {
-            TempRdbFile tempFile = new TempRdbFile(config, disk, TempRdbFile.Kind.BACKGROUND);
+            TempRdbFile tempFile = new TempRdbFile(env.config(), disk, TempRdbFile.Kind.BACKGROUND);
             file = tempFile;
-            IncrementalFsyncSink to = tempFile.sink(snapshotWriter, config.flag(ConfigKey.RDB_SAVE_INCREMENTAL_FSYNC));
+            IncrementalFsyncSink to =
+                    tempFile.sink(snapshotWriter, env.config().flag(ConfigKey.RDB_SAVE_INCREMENTAL_FSYNC));
             snapshotWriter.start(SnapshotWriter.Task.SAVE, info, to, thrown -> {
                 if (thrown == null) {
                     to.syncAsync(this::onWritten);
@@ -124,7 +126,7 @@ final class BackgroundSave {
     }
 
     long seconds() {
-        return Math.max(0, engine.clock().nowMs() - startMs) / 1000;
+        return Math.max(0, env.clock().nowMs() - startMs) / 1000;
     }
 
     String fileName() {
@@ -142,6 +144,6 @@ final class BackgroundSave {
     /** Returns the number of keys written, limited to the progress that the configured delay allows. */
     long keysProcessed() {
         long written = snapshotWriter.task() == SnapshotWriter.Task.SAVE ? snapshotWriter.keysWritten() : keys;
-        return Math.min(written, keys * Math.max(0, engine.clock().nowMs() - startMs) / durationMs);
+        return Math.min(written, keys * Math.max(0, env.clock().nowMs() - startMs) / durationMs);
     }
 }

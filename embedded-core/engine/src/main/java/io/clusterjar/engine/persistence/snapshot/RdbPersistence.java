@@ -5,7 +5,11 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CommandCheck;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.Persistence;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
@@ -35,7 +39,11 @@ public final class RdbPersistence implements Persistence {
 
     private static final String WRITE_ERROR = "Write error while saving DB to the disk: ";
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final NodeConditions conditions;
     private final SnapshotWriter snapshotWriter;
     private final SnapshotLoader snapshotLoader;
     private final ServerConfig config;
@@ -71,20 +79,27 @@ public final class RdbPersistence implements Persistence {
      * @param rdbInfo supplies the current replication ID and offset
      */
     public RdbPersistence(
-            Engine engine,
+            NodeEnvironment env,
+            Dataset dataset,
+            ExecutionState execution,
+            NodeRole role,
+            NodeConditions conditions,
             SnapshotWriter snapshotWriter,
             SnapshotLoader snapshotLoader,
-            ServerConfig config,
             Disk disk,
             Supplier<RdbInfo> rdbInfo) {
         this.snapshotWriter = snapshotWriter;
         this.snapshotLoader = snapshotLoader;
         this.rdbInfo = rdbInfo;
-        this.engine = engine;
-        this.config = config;
+        this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.role = role;
+        this.conditions = conditions;
+        this.config = env.config();
         this.disk = disk;
         recordSaveTime();
-        engine.setCheck(CommandCheck.Stage.DISK, new SaveCheck(this));
+        conditions.setCheck(CommandCheck.Stage.DISK, new SaveCheck(this));
         snapshotWriter.onIdle(this::startIfScheduled);
         config.onChange(ConfigKey.SAVE, this::updateWriteRejection);
         config.onChange(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR, this::updateWriteRejection);
@@ -97,7 +112,7 @@ public final class RdbPersistence implements Persistence {
 
     /** Starts checking the save points. */
     public void start() {
-        checkTimer = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
+        checkTimer = env.timers().after(CHECK_INTERVAL_MS, checkTask);
     }
 
     /** Stops checking the save points and aborts a running background save. */
@@ -126,9 +141,9 @@ public final class RdbPersistence implements Persistence {
                         disk.path() + "/" + file(),
                         saved,
                         loader(false, keepExpired),
-                        engine.memory(),
+                        env.memory(),
                         this::recordLoad,
-                        new LoadingLog(lines, engine.clock()));
+                        new LoadingLog(lines, env.clock()));
     }
 
     private void recordLoad(RdbLoader loader) {
@@ -138,17 +153,17 @@ public final class RdbPersistence implements Persistence {
 
     private RdbLoader loader(boolean merging, boolean keepExpired) {
         return new RdbLoader(
-                        engine.databases(),
-                        engine.libraries(),
+                        dataset.databases(),
+                        dataset.libraries(),
                         EncodingLimits.of(config),
-                        engine.clock().nowMs(),
+                        env.clock().nowMs(),
                         keepExpired)
                 .configure(config)
                 .replaceExisting(merging);
     }
 
     private boolean load(RdbLoader loader) {
-        boolean found = RdbSnapshots.load(disk, file(), loader, engine.memory());
+        boolean found = RdbSnapshots.load(disk, file(), loader, env.memory());
         if (found) {
             recordLoad(loader);
         }
@@ -169,15 +184,15 @@ public final class RdbPersistence implements Persistence {
             throw new CommandError("ERR");
         }
         if (flush) {
-            engine.clear();
+            dataset.clear();
         }
-        RdbLoader loader = loader(merge, engine.isReplica());
+        RdbLoader loader = loader(merge, role.isReplica());
         try {
             if (load(loader)) {
                 return true;
             }
         } catch (CorruptRdbException | UncheckedIOException e) {
-            engine.log().warning("Cannot reload the RDB file: " + e.getMessage());
+            env.log().warning("Cannot reload the RDB file: " + e.getMessage());
             if (loader.hasDuplicateKey()) {
                 return false;
             }
@@ -194,17 +209,17 @@ public final class RdbPersistence implements Persistence {
     private boolean trySave() {
         TempRdbFile saved = null;
         try {
-            saved = TempRdbFile.writeBlocking(engine, config, disk, rdbInfo.get());
+            saved = TempRdbFile.writeBlocking(env, dataset, disk, rdbInfo.get());
             saved.sync();
             saved.commit();
         } catch (UncheckedIOException e) {
-            engine.log().warning(WRITE_ERROR + e.getMessage());
+            env.log().warning(WRITE_ERROR + e.getMessage());
             if (saved != null) {
                 saved.discard();
             }
             return false;
         }
-        engine.stats().unsavedChanges = 0;
+        env.stats().unsavedChanges = 0;
         implicitSavePending = false;
         onSaveSucceeded(file());
         return true;
@@ -221,9 +236,8 @@ public final class RdbPersistence implements Persistence {
         scheduled = false;
         saves++;
         lastTrySeconds = monotonicSeconds();
-        engine.log().progress("Background saving started");
-        background =
-                new BackgroundSave(engine, snapshotWriter, config, disk, rdbInfo.get(), this::onBackgroundSaveDone);
+        env.log().progress("Background saving started");
+        background = new BackgroundSave(env, dataset, snapshotWriter, disk, rdbInfo.get(), this::onBackgroundSaveDone);
     }
 
     private void onBackgroundSaveDone(@Nullable Throwable failure) {
@@ -236,22 +250,22 @@ public final class RdbPersistence implements Persistence {
         }
         lastDurationSeconds = finished.seconds();
         if (failure == null) {
-            engine.stats().unsavedChanges = Math.max(0, engine.stats().unsavedChanges - finished.dirtyAtStart());
+            env.stats().unsavedChanges = Math.max(0, env.stats().unsavedChanges - finished.dirtyAtStart());
             onSaveSucceeded(finished.fileName());
-            engine.log().progress("Background saving terminated with success");
+            env.log().progress("Background saving terminated with success");
         } else {
-            engine.log().warning(WRITE_ERROR + failure.getMessage());
-            engine.log().fault("Background saving error");
+            env.log().warning(WRITE_ERROR + failure.getMessage());
+            env.log().fault("Background saving error");
             lastFailed |= explicit;
             updateWriteRejection();
             if (!explicit) {
-                engine.timers().after(RETRY_AFTER_SECONDS * 1000, this::retryImplicitSave);
+                env.timers().after(RETRY_AFTER_SECONDS * 1000, this::retryImplicitSave);
             }
         }
     }
 
     private void onSaveSucceeded(String file) {
-        engine.log().progress("DB saved on disk");
+        env.log().progress("DB saved on disk");
         recordSaveTime();
         lastFailed = false;
         updateWriteRejection();
@@ -261,7 +275,7 @@ public final class RdbPersistence implements Persistence {
     /** Starts a background save as soon as possible. */
     public void schedule() {
         scheduled = true;
-        engine.timers().after(0, this::startIfScheduled);
+        env.timers().after(0, this::startIfScheduled);
     }
 
     /** Aborts a running background save. */
@@ -283,7 +297,7 @@ public final class RdbPersistence implements Persistence {
         scheduled = false;
         implicitSavePending = false;
         removeFile();
-        engine.stats().unsavedChanges = 0;
+        env.stats().unsavedChanges = 0;
         recordSaveTime();
         lastDurationSeconds = -1;
         lastFailed = false;
@@ -302,7 +316,7 @@ public final class RdbPersistence implements Persistence {
                 lastFailed && config.flag(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR) && config.savePoints().length > 0;
         if (rejects != rejectsWrites) {
             rejectsWrites = rejects;
-            engine.conditionsChanged();
+            conditions.refresh();
         }
     }
 
@@ -325,12 +339,12 @@ public final class RdbPersistence implements Persistence {
         boolean usesRdb = config.savePoints().length > 0 || disk.list().contains(file());
         if (usesRdb && !config.flag(ConfigKey.APPENDONLY)) {
             implicitSavePending = true;
-            engine.timers().after(0, this::startIfScheduled);
+            env.timers().after(0, this::startIfScheduled);
         }
     }
 
     private void retryImplicitSave() {
-        if (engine.isReplica()) {
+        if (role.isReplica()) {
             onFullSync();
         }
     }
@@ -348,7 +362,7 @@ public final class RdbPersistence implements Persistence {
      */
     public boolean saveIfConfigured() {
         cancel();
-        return config.savePoints().length > 0 && !engine.isLoading() && trySave();
+        return config.savePoints().length > 0 && !role.isLoading() && trySave();
     }
 
     /** Writes the RDB fields of {@code INFO persistence}. */
@@ -363,7 +377,7 @@ public final class RdbPersistence implements Persistence {
                 .add("current_fork_perc", keys == 0 ? 0.0 : 100.0 * processed / keys)
                 .add("current_save_keys_processed", processed)
                 .add("current_save_keys_total", keys)
-                .add("rdb_changes_since_last_save", engine.stats().unsavedChanges)
+                .add("rdb_changes_since_last_save", env.stats().unsavedChanges)
                 .add("rdb_bgsave_in_progress", isWritingRdb() ? 1 : 0)
                 .add("rdb_last_save_time", lastSaveSeconds)
                 .add("rdb_last_bgsave_status", lastFailed ? "err" : "ok")
@@ -421,22 +435,22 @@ public final class RdbPersistence implements Persistence {
     }
 
     private void checkSavePoints() {
-        checkTimer = engine.timers().after(CHECK_INTERVAL_MS, checkTask);
+        checkTimer = env.timers().after(CHECK_INTERVAL_MS, checkTask);
         try {
             if (canStart() && (scheduled || implicitSavePending || isDue())) {
                 startPendingSave();
             }
         } catch (OutOfMemoryError e) {
-            engine.memory().await();
-            SafeLog.log(engine.log(), "Out of memory checking the save points; retrying", e);
+            env.memory().await();
+            SafeLog.log(env.log(), "Out of memory checking the save points; retrying", e);
         }
     }
 
     private boolean canStart() {
         return !inProgress()
                 && snapshotWriter.task() == null
-                && !engine.isLoading() // or a partial data set would replace the saved file
-                && !engine.nestedCalls().isSuspended();
+                && !role.isLoading() // or a partial data set would replace the saved file
+                && !execution.isSuspended();
     }
 
     private boolean isDue() {
@@ -446,7 +460,7 @@ public final class RdbPersistence implements Persistence {
         }
         long[] points = config.savePoints();
         for (int i = 0; i + 1 < points.length; i += 2) {
-            if (engine.stats().unsavedChanges >= points[i + 1] && now - lastSaveMonotonicSeconds > points[i]) {
+            if (env.stats().unsavedChanges >= points[i + 1] && now - lastSaveMonotonicSeconds > points[i]) {
                 return true;
             }
         }
@@ -458,11 +472,11 @@ public final class RdbPersistence implements Persistence {
     }
 
     private void recordSaveTime() {
-        lastSaveSeconds = engine.clock().nowMs() / 1000;
+        lastSaveSeconds = env.clock().nowMs() / 1000;
         lastSaveMonotonicSeconds = monotonicSeconds();
     }
 
     private long monotonicSeconds() {
-        return engine.monotonicMs() / 1000;
+        return env.monotonicMs() / 1000;
     }
 }

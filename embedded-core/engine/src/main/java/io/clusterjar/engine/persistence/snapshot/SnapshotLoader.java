@@ -2,9 +2,13 @@ package io.clusterjar.engine.persistence.snapshot;
 
 import io.clusterjar.engine.admin.InfoText;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.BlockedClients;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.DatasetLoader;
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.LoadDelay;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.rdb.RdbReader;
@@ -47,7 +51,11 @@ public final class SnapshotLoader {
         void onLoaded(RdbLoader loader, @Nullable String failure);
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final NodeConditions conditions;
+    private final BlockedClients blockedClients;
+    private final NestedCalls nestedCalls;
     private final ServerConfig config;
     /** The start-up load, while it is in progress. */
     private @Nullable DatasetLoader startupLoad;
@@ -67,11 +75,20 @@ public final class SnapshotLoader {
     /** True if the old data was flushed and no new data has replaced it. */
     private boolean dataLost;
 
-    public SnapshotLoader(Engine engine, ServerConfig config) {
-        this.engine = engine;
-        this.config = config;
-        this.keyspace = engine.databases();
-        this.libraries = engine.libraries();
+    public SnapshotLoader(
+            NodeEnvironment env,
+            Dataset dataset,
+            NodeConditions conditions,
+            BlockedClients blockedClients,
+            NestedCalls nestedCalls) {
+        this.env = env;
+        this.dataset = dataset;
+        this.conditions = conditions;
+        this.blockedClients = blockedClients;
+        this.nestedCalls = nestedCalls;
+        this.config = env.config();
+        this.keyspace = dataset.databases();
+        this.libraries = dataset.libraries();
     }
 
     /** Sets the start-up load, or null when it has finished. Clients get {@code LOADING} while one is set. */
@@ -79,13 +96,13 @@ public final class SnapshotLoader {
         startupLoad = load;
         delay = null;
         dataLost = false;
-        startMs = engine.clock().nowMs();
-        engine.conditionsChanged();
+        startMs = env.clock().nowMs();
+        conditions.refresh();
     }
 
     /** Starts the delay of the current load, whose data is read completely. */
     public LoadDelay startDelay(long entries) {
-        LoadDelay started = new LoadDelay(engine, entries);
+        LoadDelay started = new LoadDelay(env, entries);
         delay = started;
         return started;
     }
@@ -119,7 +136,7 @@ public final class SnapshotLoader {
             throw new IllegalStateException("an RDB is already being loaded");
         }
         rdb = newRdb;
-        engine.nestedCalls().runWhenIdle(() -> {
+        nestedCalls.runWhenIdle(() -> {
             if (rdb == newRdb) { // otherwise it was cancelled meanwhile
                 startNow(newRdb, newMode, keepExpired, onLoaded);
             }
@@ -131,21 +148,21 @@ public final class SnapshotLoader {
         if (newMode == Mode.FLUSH_FIRST) {
             clear();
             dataLost = true;
-            keyspace = engine.databases();
-            libraries = engine.libraries();
+            keyspace = dataset.databases();
+            libraries = dataset.libraries();
         } else {
-            keyspace = engine.databases().emptyCopy();
-            libraries = engine.libraries().emptyCopy();
+            keyspace = dataset.databases().emptyCopy();
+            libraries = dataset.libraries().emptyCopy();
         }
-        startMs = engine.clock().nowMs();
+        startMs = env.clock().nowMs();
         EncodingLimits limits = EncodingLimits.of(config);
         RdbLoader target = new RdbLoader(keyspace, libraries, limits, startMs, keepExpired).configure(config);
-        reader = new RdbReader(newRdb, target, limits, engine.memory());
+        reader = new RdbReader(newRdb, target, limits, env.memory());
         loader = target;
         callback = onLoaded;
         load(STEP_BYTES);
         if (loader != null) {
-            engine.conditionsChanged();
+            conditions.refresh();
         }
     }
 
@@ -165,12 +182,12 @@ public final class SnapshotLoader {
         String failure;
         try {
             if (!current.read(bytes)) {
-                nextStep = engine.timers().after(0, () -> load(STEP_BYTES));
+                nextStep = env.timers().after(0, () -> load(STEP_BYTES));
                 return;
             }
             long waitMs = bytes == Long.MAX_VALUE ? 0 : delayMs();
             if (waitMs > 0) {
-                nextStep = engine.timers().after(waitMs, () -> load(STEP_BYTES));
+                nextStep = env.timers().after(waitMs, () -> load(STEP_BYTES));
                 return;
             }
             failure = null;
@@ -182,7 +199,7 @@ public final class SnapshotLoader {
         reader = null;
         RdbLoader ended = loader;
         String reason = failure;
-        engine.nestedCalls().runWhenIdle(() -> end(ended, reason)); // a client may be running a script
+        nestedCalls.runWhenIdle(() -> end(ended, reason)); // a client may be running a script
     }
 
     private long delayMs() {
@@ -199,7 +216,8 @@ public final class SnapshotLoader {
             return;
         }
         if (failure == null && mode != Mode.FLUSH_FIRST) {
-            engine.replaceData(keyspace, libraries);
+            dataset.replace(keyspace, libraries);
+            dataset.databases().all().forEach(blockedClients::signalAll);
         }
         dataLost &= failure != null;
         release(failure != null);
@@ -231,23 +249,23 @@ public final class SnapshotLoader {
         if (failed && mode != Mode.FLUSH_FIRST) {
             keyspace.clear();
         }
-        keyspace = engine.databases();
-        libraries = engine.libraries();
+        keyspace = dataset.databases();
+        libraries = dataset.libraries();
         if (failed && mode == Mode.FLUSH_FIRST) {
             clear();
         }
         if (read != null) {
             read.close();
         }
-        engine.conditionsChanged();
+        conditions.refresh();
     }
 
     private void clear() {
         try {
-            engine.clear();
+            dataset.clear();
         } catch (OutOfMemoryError e) {
-            engine.memory().await();
-            engine.clear();
+            env.memory().await();
+            dataset.clear();
         }
     }
 
@@ -270,7 +288,7 @@ public final class SnapshotLoader {
 
     private void writeProgress(InfoText out, long total, long read) {
         long loaded = delay == null ? read : delay.loadedBytes(read);
-        long elapsedMs = Math.max(1, engine.clock().nowMs() - startMs);
+        long elapsedMs = Math.max(1, env.clock().nowMs() - startMs);
         out.add("loading_start_time", startMs / MILLIS_PER_SECOND)
                 .add("loading_total_bytes", total)
                 .add("loading_rdb_used_mem", 0)

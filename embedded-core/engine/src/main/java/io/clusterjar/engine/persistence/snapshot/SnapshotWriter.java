@@ -1,7 +1,8 @@
 package io.clusterjar.engine.persistence.snapshot;
 
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.IncrementalSnapshot;
 import io.clusterjar.engine.persistence.rdb.KeyspaceWriter;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
@@ -44,7 +45,8 @@ public final class SnapshotWriter {
         void onWritten(@Nullable UncheckedIOException failure);
     }
 
-    private final Engine engine;
+    private final NodeEnvironment env;
+    private final Dataset dataset;
     private final ServerConfig config;
     private final List<Runnable> idleCallbacks = new ArrayList<>();
     private @Nullable Task task;
@@ -56,9 +58,10 @@ public final class SnapshotWriter {
 
     private boolean paused;
 
-    public SnapshotWriter(Engine engine, ServerConfig config) {
-        this.engine = engine;
-        this.config = config;
+    public SnapshotWriter(NodeEnvironment env, Dataset dataset) {
+        this.env = env;
+        this.dataset = dataset;
+        this.config = env.config();
     }
 
     /** Returns the current task, or null if the writer is idle. */
@@ -87,20 +90,20 @@ public final class SnapshotWriter {
         start(
                 newTask,
                 () -> new IncrementalSnapshot(
-                        engine.databases(), engine.libraries().sources(), info, config, engine.memory(), sink, dialect),
+                        dataset.databases(), dataset.libraries().sources(), info, config, env.memory(), sink, dialect),
                 onWritten);
     }
 
     /** Starts a snapshot of the current keys for a writer that has already written its header. */
     public void start(Task newTask, KeyspaceWriter writer, Callback onWritten) {
-        start(newTask, () -> new IncrementalSnapshot(engine.databases(), writer), onWritten);
+        start(newTask, () -> new IncrementalSnapshot(dataset.databases(), writer), onWritten);
     }
 
     private void start(Task newTask, Supplier<IncrementalSnapshot> factory, Callback onWritten) {
         if (task != null) {
             throw new IllegalStateException("a snapshot is already being written for " + task);
         }
-        long startNs = engine.clock().monotonicNs();
+        long startNs = env.clock().monotonicNs();
         task = newTask;
         callback = onWritten;
         try {
@@ -110,7 +113,7 @@ public final class SnapshotWriter {
             return;
         }
         write();
-        engine.stats().recordFork(engine.clock().monotonicNs() - startNs);
+        env.stats().recordFork(env.clock().monotonicNs() - startNs);
     }
 
     private void write() {
@@ -122,10 +125,10 @@ public final class SnapshotWriter {
             paused = true;
             return;
         }
-        long startNs = engine.clock().monotonicNs();
+        long startNs = env.clock().monotonicNs();
         try {
-            if (!current.write(STEP_BYTES, () -> engine.clock().monotonicNs() - startNs >= STEP_NS)) {
-                nextStep = engine.timers().after(0, this::write);
+            if (!current.write(STEP_BYTES, () -> env.clock().monotonicNs() - startNs >= STEP_NS)) {
+                nextStep = env.timers().after(0, this::write);
                 return;
             }
         } catch (UncheckedIOException e) {
@@ -150,7 +153,7 @@ public final class SnapshotWriter {
         nextStep = null;
         pauseRequested = false;
         paused = false;
-        engine.timers().after(0, this::notifyIdle);
+        env.timers().after(0, this::notifyIdle);
     }
 
     private void notifyIdle() {
@@ -176,7 +179,7 @@ public final class SnapshotWriter {
             pauseRequested = false;
             if (paused) {
                 paused = false;
-                nextStep = engine.timers().after(0, this::write);
+                nextStep = env.timers().after(0, this::write);
             }
         };
     }

@@ -2,7 +2,8 @@ package io.clusterjar.engine.persistence.snapshot;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.port.disk.Disk;
@@ -43,15 +44,15 @@ final class TempRdbFile {
      *
      * @throws UncheckedIOException if writing fails; the temporary file is then deleted
      */
-    static TempRdbFile writeBlocking(Engine engine, ServerConfig config, Disk disk, RdbInfo info) {
-        TempRdbFile tempFile = new TempRdbFile(config, disk, Kind.FOREGROUND);
+    static TempRdbFile writeBlocking(NodeEnvironment env, Dataset dataset, Disk disk, RdbInfo info) {
+        TempRdbFile tempFile = new TempRdbFile(env.config(), disk, Kind.FOREGROUND);
         try {
             RdbSnapshots.write(
-                    engine.databases(),
-                    engine.libraries().sources(),
+                    dataset.databases(),
+                    dataset.libraries().sources(),
                     info,
-                    config,
-                    engine.memory(),
+                    env.config(),
+                    env.memory(),
                     tempFile.file::write);
             return tempFile;
         } catch (UncheckedIOException e) {

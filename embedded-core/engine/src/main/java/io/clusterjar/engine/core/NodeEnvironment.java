@@ -1,0 +1,93 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.port.time.Clock;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.util.NodeLog;
+
+/**
+ * The configuration, ports, log and statistics of one node. It refers to no other component, so every component can
+ * depend on it. Confined to the node's thread.
+ */
+public final class NodeEnvironment {
+    private final Clock clock;
+    private final Timers timers;
+    private final RandomSource random;
+    private final Memory memory;
+    private final NodeLog log;
+    private final ServerConfig config;
+    private final Settings settings;
+    private final ServerMode mode;
+    private final NodeTime time;
+    private final Stats stats = new Stats();
+
+    NodeEnvironment(Ports ports, ServerConfig config, Settings settings, ServerMode mode) {
+        clock = ports.clock();
+        timers = ports.timers();
+        random = ports.random();
+        memory = ports.memory();
+        log = ports.log();
+        this.config = config;
+        this.settings = settings;
+        this.mode = mode;
+        time = new NodeTime(clock);
+    }
+
+    /** The engine's interfaces to its host. */
+    public record Ports(Clock clock, Timers timers, RandomSource random, Memory memory, NodeLog log) {}
+
+    public Clock clock() {
+        return clock;
+    }
+
+    public Timers timers() {
+        return timers;
+    }
+
+    public RandomSource random() {
+        return random;
+    }
+
+    public Memory memory() {
+        return memory;
+    }
+
+    public NodeLog log() {
+        return log;
+    }
+
+    public ServerConfig config() {
+        return config;
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    public ServerMode mode() {
+        return mode;
+    }
+
+    NodeTime time() {
+        return time;
+    }
+
+    public Stats stats() {
+        return stats;
+    }
+
+    public boolean clusterEnabled() {
+        return settings.clusterEnabled;
+    }
+
+    /** Returns the cached wall time, which is refreshed for each batch of requests and each cron run. */
+    public long nowMs() {
+        return time.nowMs();
+    }
+
+    public long monotonicMs() {
+        return time.monotonicMs();
+    }
+}
