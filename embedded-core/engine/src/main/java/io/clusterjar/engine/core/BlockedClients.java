@@ -264,7 +264,7 @@ public final class BlockedClients implements KeyListener {
     }
 
     /** Marks all existing keys of the database that have blocked clients as ready. */
-    public void signalAll(Database db) {
+    void signalAll(Database db) {
         for (BlockingState state : blocked.values()) {
             for (KeyName name : state.keys) {
                 if (name.database() == db.index() && db.find(name.key()) != null) {

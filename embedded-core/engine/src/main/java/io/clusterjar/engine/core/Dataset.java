@@ -121,11 +121,15 @@ public final class Dataset {
         libraries.clear();
     }
 
-    /** Replaces all keys and functions with previously loaded ones. Key listeners are notified. */
-    public void replace(Keyspace keys, FunctionLibraries functions) {
+    /**
+     * Replaces all keys and functions with previously loaded ones. Key listeners are notified, and the keys that
+     * {@code waiting} clients are blocked on become ready if they now exist.
+     */
+    public void replace(Keyspace keys, FunctionLibraries functions, BlockedClients waiting) {
         keyEvents.notifyFlush(databases.all());
         databases.replaceWith(keys);
         libraries.replaceWith(functions);
+        databases.all().forEach(waiting::signalAll);
     }
 
     /**

@@ -27,8 +27,15 @@ import io.clusterjar.engine.command.string.StringCommands;
 import io.clusterjar.engine.command.zset.SortedSetCommands;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.BlockedClients;
+import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
@@ -109,43 +116,43 @@ public final class RedisNode implements RedisInstance {
         engine = new Engine(
                 new NodeEnvironment.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory(), trace),
                 config);
-        DATA_COMMANDS.forEach(engine.commands()::add);
-        snapshotWriter = new SnapshotWriter(engine.env(), engine.dataset());
-        loading = new SnapshotLoader(
-                engine.env(), engine.dataset(), engine.conditions(), engine.blockedClients(), engine.nestedCalls());
+        NodeEnvironment env = engine.env();
+        Dataset dataset = engine.dataset();
+        ExecutionState execution = engine.execution();
+        NodeRole role = engine.role();
+        NodeConditions conditions = engine.conditions();
+        CommandTable table = engine.commands();
+        BlockedClients blocked = engine.blockedClients();
+        NestedCalls nestedCalls = engine.nestedCalls();
+
+        DATA_COMMANDS.forEach(table::add);
+        snapshotWriter = new SnapshotWriter(env, dataset);
+        loading = new SnapshotLoader(env, dataset, conditions, blocked, nestedCalls);
         replication = new Replication(
-                engine.env(),
-                engine.dataset(),
-                engine.execution(),
-                engine.conditions(),
+                env,
+                dataset,
+                execution,
+                conditions,
                 engine.clients(),
-                engine.blockedClients(),
+                blocked,
                 snapshotWriter,
                 loading,
                 ports.net(),
                 ports.disk());
-        engine.role().attachReplicator(replication);
-        engine.dataset().propagation().add(replication);
-        engine.commands().add(new ReplicationCommands(engine.env(), replication));
+        role.attachReplicator(replication);
+        dataset.propagation().add(replication);
+        table.add(new ReplicationCommands(env, replication));
         saving = new RdbPersistence(
-                engine.env(),
-                engine.dataset(),
-                engine.execution(),
-                engine.role(),
-                engine.conditions(),
-                snapshotWriter,
-                loading,
-                ports.disk(),
-                replication::rdbInfo);
-        engine.dataset().attachPersistence(saving);
-        engine.commands().add(new SaveCommands(saving));
+                env, dataset, execution, role, conditions, snapshotWriter, loading, ports.disk(), replication::rdbInfo);
+        dataset.attachPersistence(saving);
+        table.add(new SaveCommands(saving));
         aof = new AppendOnlyFile(
-                engine.env(),
-                engine.dataset(),
-                engine.execution(),
-                engine.role(),
-                engine.conditions(),
-                engine.commands(),
+                env,
+                dataset,
+                execution,
+                role,
+                conditions,
+                table,
                 engine.callListeners(),
                 engine.clients(),
                 engine.inProcessCalls(),
@@ -158,9 +165,9 @@ public final class RedisNode implements RedisInstance {
         checkpoints = annex == null
                 ? null
                 : new Checkpoints(
-                        engine.env(),
-                        engine.dataset(),
-                        engine.execution(),
+                        env,
+                        dataset,
+                        execution,
                         ports.disk(),
                         annex,
                         aof,
@@ -169,47 +176,27 @@ public final class RedisNode implements RedisInstance {
         if (checkpoints != null) {
             saving.onSaved(checkpoints::onRdbSaved);
         }
-        shutdown = new Shutdown(
-                engine.env(),
-                engine.execution(),
-                engine.role(),
-                engine.blockedClients(),
-                replication,
-                saving,
-                aof,
-                process);
-        engine.commands().add(shutdown);
+        shutdown = new Shutdown(env, execution, role, blocked, replication, saving, aof, process);
+        table.add(shutdown);
         commands = new EngineCommands(engine);
-        scripts = new ScriptingService(
-                engine.env(),
-                engine.dataset(),
-                engine.execution(),
-                engine.conditions(),
-                engine.commands(),
-                engine.blockedClients(),
-                engine.nestedCalls());
+        scripts = new ScriptingService(env, dataset, execution, conditions, table, blocked, nestedCalls);
         commands.info().set(InfoSections.Name.REPLICATION, replication::writeInfo);
         commands.info().set(InfoSections.Name.PERSISTENCE, aof::writeInfo);
         TlsConfigurer.install(ports.net(), config, trace);
         listeners = new ClientListeners(ports.net(), config, address, engine.acceptor());
-        KeyMigrator migrations = new KeyMigrator(
-                engine.env(),
-                engine.dataset(),
-                engine.execution(),
-                engine.blockedClients(),
-                engine.inProcessCalls(),
-                ports.net());
+        KeyMigrator migrations =
+                new KeyMigrator(env, dataset, execution, blocked, engine.inProcessCalls(), ports.net());
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
             cluster = new ClusterAgent(
                     ports.net(),
                     ports.disk(),
-                    engine.env(),
-                    engine.dataset(),
-                    engine.execution(),
-                    engine.role(),
-                    engine.commands(),
-                    engine.blockedClients(),
-                    engine.nestedCalls(),
+                    env,
+                    dataset,
+                    execution,
+                    role,
+                    table,
+                    blocked,
+                    nestedCalls,
                     replication,
                     migrations,
                     commands.pubSub(),
@@ -218,9 +205,9 @@ public final class RedisNode implements RedisInstance {
                     trace);
         } else {
             cluster = null;
-            ClusterAgent.commandsWithoutCluster(migrations, engine.env()).forEach(engine.commands()::add);
+            ClusterAgent.commandsWithoutCluster(migrations, env).forEach(table::add);
         }
-        engine.commands().rename(config.commandRenames());
+        table.rename(config.commandRenames());
         commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
         commands.users().load();
         loading.setStartupLoad(

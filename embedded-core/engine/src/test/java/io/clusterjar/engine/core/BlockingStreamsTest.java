@@ -145,7 +145,10 @@ class BlockingStreamsTest {
         assertThat(first.replies()).isEmpty();
         fixture.engine()
                 .dataset()
-                .replace(loaded, fixture.engine().dataset().libraries().emptyCopy());
+                .replace(
+                        loaded,
+                        fixture.engine().dataset().libraries().emptyCopy(),
+                        fixture.engine().blockedClients());
         fixture.engine().endIteration();
         assertThat(first.replies()).contains("1-1");
     }

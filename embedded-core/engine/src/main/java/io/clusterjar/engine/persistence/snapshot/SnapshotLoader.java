@@ -216,8 +216,7 @@ public final class SnapshotLoader {
             return;
         }
         if (failure == null && mode != Mode.FLUSH_FIRST) {
-            dataset.replace(keyspace, libraries);
-            dataset.databases().all().forEach(blockedClients::signalAll);
+            dataset.replace(keyspace, libraries, blockedClients);
         }
         dataLost &= failure != null;
         release(failure != null);
