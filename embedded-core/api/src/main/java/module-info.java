@@ -15,6 +15,9 @@ module io.clusterjar.core {
     exports io.clusterjar.simulation;
     exports io.clusterjar.simulation.client;
     exports io.clusterjar.simulation.plan;
+    exports io.clusterjar.internal to
+            io.clusterjar.junit5,
+            io.clusterjar.spring;
     exports io.clusterjar.internal.integration to
             io.clusterjar.junit5,
             io.clusterjar.spring;

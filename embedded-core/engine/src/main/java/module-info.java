@@ -35,8 +35,6 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.node to
             io.clusterjar.core,
             io.clusterjar.server;
-    exports io.clusterjar.engine.persistence.rdb to
-            io.clusterjar.runtime;
     exports io.clusterjar.engine.port.disk to
             io.clusterjar.chronicle,
             io.clusterjar.core,
@@ -52,6 +50,8 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.port.time to
             io.clusterjar.core,
             io.clusterjar.runtime;
+    exports io.clusterjar.engine.profile to
+            io.clusterjar.server;
     exports io.clusterjar.engine.protocol to
             io.clusterjar.core,
             io.clusterjar.server;
