@@ -8,22 +8,27 @@ import java.util.BitSet;
 
 /** Handler IDs of the connection commands. */
 enum ConnectionCommand implements CommandDefinition {
-    PING,
+    PING(CommandTrait.PING),
     ECHO,
     SELECT,
-    QUIT,
-    RESET,
+    QUIT(CommandTrait.QUIT),
+    RESET(CommandTrait.RESET),
     HELLO,
     AUTH;
 
+    private final CommandTrait trait;
+
+    ConnectionCommand() {
+        this(CommandTrait.NONE);
+    }
+
+    ConnectionCommand(CommandTrait trait) {
+        this.trait = trait;
+    }
+
     @Override
     public CommandTrait trait() {
-        return switch (this) {
-            case PING -> CommandTrait.PING;
-            case QUIT -> CommandTrait.QUIT;
-            case RESET -> CommandTrait.RESET;
-            default -> CommandTrait.NONE;
-        };
+        return trait;
     }
 
     @Override

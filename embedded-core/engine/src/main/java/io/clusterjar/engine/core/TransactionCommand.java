@@ -5,20 +5,24 @@ import io.clusterjar.engine.command.CommandTrait;
 
 /** Handler IDs of the transaction commands. */
 enum TransactionCommand implements CommandDefinition {
-    MULTI,
-    EXEC,
-    DISCARD,
-    WATCH,
+    MULTI(CommandTrait.MULTI),
+    EXEC(CommandTrait.EXEC),
+    DISCARD(CommandTrait.DISCARD),
+    WATCH(CommandTrait.WATCH),
     UNWATCH;
+
+    private final CommandTrait trait;
+
+    TransactionCommand() {
+        this(CommandTrait.NONE);
+    }
+
+    TransactionCommand(CommandTrait trait) {
+        this.trait = trait;
+    }
 
     @Override
     public CommandTrait trait() {
-        return switch (this) {
-            case MULTI -> CommandTrait.MULTI;
-            case EXEC -> CommandTrait.EXEC;
-            case DISCARD -> CommandTrait.DISCARD;
-            case WATCH -> CommandTrait.WATCH;
-            case UNWATCH -> CommandTrait.NONE;
-        };
+        return trait;
     }
 }

@@ -5,13 +5,13 @@ import io.clusterjar.engine.command.CommandTrait;
 
 /** Handler IDs of the pub/sub commands. */
 enum PubSubCommand implements CommandDefinition {
-    SUBSCRIBE,
-    UNSUBSCRIBE,
-    PSUBSCRIBE,
-    PUNSUBSCRIBE,
+    SUBSCRIBE(CommandTrait.SUBSCRIBING),
+    UNSUBSCRIBE(CommandTrait.SUBSCRIBING),
+    PSUBSCRIBE(CommandTrait.SUBSCRIBING),
+    PUNSUBSCRIBE(CommandTrait.SUBSCRIBING),
     PUBLISH,
-    SSUBSCRIBE,
-    SUNSUBSCRIBE,
+    SSUBSCRIBE(CommandTrait.SUBSCRIBING),
+    SUNSUBSCRIBE(CommandTrait.SUBSCRIBING),
     SPUBLISH,
     PUBSUB,
     PUBSUB_CHANNELS,
@@ -21,11 +21,18 @@ enum PubSubCommand implements CommandDefinition {
     PUBSUB_SHARDCHANNELS,
     PUBSUB_SHARDNUMSUB;
 
+    private final CommandTrait trait;
+
+    PubSubCommand() {
+        this(CommandTrait.NONE);
+    }
+
+    PubSubCommand(CommandTrait trait) {
+        this.trait = trait;
+    }
+
     @Override
     public CommandTrait trait() {
-        return switch (this) {
-            case SUBSCRIBE, UNSUBSCRIBE, PSUBSCRIBE, PUNSUBSCRIBE, SSUBSCRIBE, SUNSUBSCRIBE -> CommandTrait.SUBSCRIBING;
-            default -> CommandTrait.NONE;
-        };
+        return trait;
     }
 }

@@ -5,10 +5,10 @@ import io.clusterjar.engine.command.CommandTrait;
 
 /** Handler IDs of the {@code EVAL} family and {@code SCRIPT}. */
 enum ScriptCommand implements CommandDefinition {
-    EVAL,
-    EVAL_RO,
-    EVALSHA,
-    EVALSHA_RO,
+    EVAL(CommandTrait.SCRIPT),
+    EVAL_RO(CommandTrait.SCRIPT),
+    EVALSHA(CommandTrait.SCRIPT),
+    EVALSHA_RO(CommandTrait.SCRIPT),
     SCRIPT,
     SCRIPT_DEBUG,
     SCRIPT_EXISTS,
@@ -17,11 +17,18 @@ enum ScriptCommand implements CommandDefinition {
     SCRIPT_KILL,
     SCRIPT_LOAD;
 
+    private final CommandTrait trait;
+
+    ScriptCommand() {
+        this(CommandTrait.NONE);
+    }
+
+    ScriptCommand(CommandTrait trait) {
+        this.trait = trait;
+    }
+
     @Override
     public CommandTrait trait() {
-        return switch (this) {
-            case EVAL, EVAL_RO, EVALSHA, EVALSHA_RO -> CommandTrait.SCRIPT;
-            default -> CommandTrait.NONE;
-        };
+        return trait;
     }
 }
