@@ -164,7 +164,7 @@ public final class LocalClient implements AutoCloseable {
         if (cached == null) {
             ServerNode source = fixedNode != null && !(fixedNode instanceof ProxyNode) ? fixedNode : anyMaster();
             cached = new RequestClassifier(
-                    deployment.query(() -> source.managedNode().commands()).get());
+                    deployment.query(() -> source.managedNode().commands()));
             classifier = cached;
         }
         return cached;

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 
 /** Validates the command names of a request pattern, so that a typo fails instead of never matching. */
 public final class CommandNames {
@@ -89,7 +88,7 @@ public final class CommandNames {
 
     /** Returns the commands of the running servers, or an empty set if none is running. */
     private static Set<String> knownCommands(RedisDeployment deployment) {
-        List<Supplier<List<CommandSpec>>> tables = new ArrayList<>();
+        List<List<CommandSpec>> tables = new ArrayList<>();
         Internals.launcher(deployment).query(() -> {
             Set<Class<?>> seenTypes = new HashSet<>();
             for (ServerNode server : deployment.servers()) {
@@ -100,7 +99,7 @@ public final class CommandNames {
             return tables;
         });
         Set<String> known = new TreeSet<>();
-        tables.forEach(table -> table.get().stream().map(CommandSpec::name).forEach(known::add));
+        tables.forEach(table -> table.stream().map(CommandSpec::name).forEach(known::add));
         if (!known.isEmpty()) {
             known.addAll(NEWER_COMMANDS);
         }

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -274,10 +273,9 @@ public final class ManagedNode {
     }
 
     /** Returns the instance's command table. See {@link RedisInstance#commands}. */
-    public Supplier<List<CommandSpec>> commands() {
+    public List<CommandSpec> commands() {
         if (kind() == NodeDefinition.Kind.SENTINEL) {
-            List<CommandSpec> specs = sentinel().commands();
-            return () -> specs;
+            return sentinel().commands();
         }
         return requireUp(redisInstance).commands();
     }

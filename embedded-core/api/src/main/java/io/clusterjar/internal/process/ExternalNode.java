@@ -1,6 +1,7 @@
 package io.clusterjar.internal.process;
 
 import io.clusterjar.engine.client.InProcessStream;
+import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.NodePorts;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,7 +159,7 @@ final class ExternalNode extends RemoteNode {
     }
 
     @Override
-    public Supplier<List<CommandSpec>> commands() {
-        return servers::commands;
+    public List<CommandSpec> commands() {
+        return CommandCatalogue.REDIS_7_2.dataNodeSpecs();
     }
 }

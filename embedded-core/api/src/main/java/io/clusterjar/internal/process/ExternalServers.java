@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** External servers that outlive the deployment. Their topology is discovered from one of them. */
-public final class ExternalServers extends RemoteServers {
+public final class ExternalServers {
     /** Parameters that are never compared or changed: they belong to the servers or are needed to connect. */
     private static final Set<String> EXCLUDED_PARAMETERS = Set.of(
             ConfigKey.CLUSTER_ENABLED.configName(),

@@ -1,6 +1,7 @@
 package io.clusterjar.internal.process;
 
 import io.clusterjar.engine.client.InProcessStream;
+import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
@@ -14,11 +15,11 @@ import io.clusterjar.engine.port.net.StreamHandler;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.net.Transport;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ final class ProcessNode extends RemoteNode {
     private final ProcessControl control;
     private final ManagedProcess server;
     private final String source;
+    private final ServerProfile profile;
     private final String nodesFileName;
     private final String aclFileName;
     private final Address address;
@@ -74,6 +76,7 @@ final class ProcessNode extends RemoteNode {
         this.control = control;
         server = new ManagedProcess(processes, config, ports.disk());
         source = SourceAddresses.of(number);
+        profile = config.profile();
         nodesFileName = config.text(ConfigKey.CLUSTER_CONFIG_FILE);
         aclFileName = config.text(ConfigKey.ACLFILE);
         Net net = ports.net();
@@ -309,7 +312,7 @@ final class ProcessNode extends RemoteNode {
     }
 
     @Override
-    public Supplier<List<CommandSpec>> commands() {
-        return processes::commands;
+    public List<CommandSpec> commands() {
+        return CommandCatalogue.of(profile).dataNodeSpecs();
     }
 }

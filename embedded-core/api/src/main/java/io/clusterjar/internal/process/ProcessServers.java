@@ -4,7 +4,7 @@ import io.clusterjar.internal.launch.NodeDefinition;
 import java.nio.file.Path;
 
 /** The {@code redis-server} processes that one deployment starts. */
-public final class ProcessServers extends RemoteServers {
+public final class ProcessServers {
     private final Path binary;
     private final ControlUser controlUser = new ControlUser();
     private int nodes;

@@ -44,6 +44,13 @@ public final class CommandCatalogue {
         return List.copyOf(byHandlerId.values());
     }
 
+    /** Returns the commands of a data node: all except {@code SENTINEL} and its subcommands. */
+    public List<CommandSpec> dataNodeSpecs() {
+        return byHandlerId.values().stream()
+                .filter(spec -> !spec.name().startsWith("sentinel"))
+                .toList();
+    }
+
     private static byte[] read(String name) {
         try (InputStream in = open(name)) {
             if (in == null) {

@@ -6,7 +6,6 @@ import io.clusterjar.engine.protocol.Args;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A Redis node as its deployment sees it: an embedded node or a {@code redis-server} process. */
@@ -71,9 +70,6 @@ public interface RedisInstance extends ServerInstance {
         return null;
     }
 
-    /**
-     * Returns a supplier of the node's commands, with subcommands after their containers. The lookup can be slow, so
-     * the supplier may be called on any thread, outside a safepoint.
-     */
-    Supplier<List<CommandSpec>> commands();
+    /** Returns the node's commands, with subcommands after their containers. */
+    List<CommandSpec> commands();
 }

@@ -57,7 +57,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -437,9 +436,8 @@ public final class RedisNode implements RedisInstance {
     }
 
     @Override
-    public Supplier<List<CommandSpec>> commands() {
-        List<CommandSpec> specs = engine.commands().specs();
-        return () -> specs;
+    public List<CommandSpec> commands() {
+        return engine.commands().specs();
     }
 
     /** Enables request faults and the journal for client connections. */

@@ -46,10 +46,7 @@ public final class ReferenceCommands {
     }
 
     public static List<Row> all() {
-        return CommandCatalogue.REDIS_7_2.specs().stream()
-                .map(Row::new)
-                .filter(row -> !row.group().equals("sentinel"))
-                .toList();
+        return CommandCatalogue.REDIS_7_2.dataNodeSpecs().stream().map(Row::new).toList();
     }
 
     public static List<Row> dataCommands() {

@@ -137,7 +137,7 @@ public final class ClientSession {
                     .filter(node ->
                             node.kind() != NodeDefinition.Kind.SENTINEL && node.state() != ManagedNode.State.DOWN)
                     .findFirst()
-                    .map(node -> new RequestClassifier(node.commands().get()))
+                    .map(node -> new RequestClassifier(node.commands()))
                     .orElse(null);
         }
         if (classifier != null) {
