@@ -233,6 +233,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
             CleanupSteps steps = new CleanupSteps();
             steps.run(threads::stopAll);
             steps.run(this::killAll);
+            steps.run(network()::shutdown);
             closed = true;
             loops.get(0).drain(task -> {});
             steps.rethrow();

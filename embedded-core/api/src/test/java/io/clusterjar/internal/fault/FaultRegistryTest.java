@@ -99,6 +99,15 @@ class FaultRegistryTest {
     }
 
     @Test
+    void shouldDeactivateEveryFaultWhenDeploymentIsClosed() {
+        List<Fault> faults = injectOneOfEach();
+
+        cluster.close();
+
+        assertThat(faults).noneMatch(Fault::isActive);
+    }
+
+    @Test
     void shouldListNothingWhenDeploymentIsClosed() {
         injectOneOfEach();
 
