@@ -51,6 +51,7 @@ module io.clusterjar.engine {
             io.clusterjar.core,
             io.clusterjar.runtime;
     exports io.clusterjar.engine.profile to
+            io.clusterjar.core,
             io.clusterjar.server;
     exports io.clusterjar.engine.protocol to
             io.clusterjar.core,
