@@ -77,7 +77,7 @@ final class DeploymentStore {
         DeploymentHolder holder = getOrStart(declared.context(), declared);
         return getOrCompute(
                         test,
-                        key("turn with " + key(declared, declared.context()), test),
+                        key("lock of " + key(declared, declared.context()), test),
                         DeploymentHolder.Reservation.class,
                         () -> holder.reserve(test.getDisplayName(), declared.request()))
                 .holder();

@@ -38,9 +38,9 @@ public record OffHeapDiskFactory(Path path, long entries, int averageBytes, long
         long bytes = heapBytes == AUTO_HEAP_BYTES
                 ? Math.min(MAX_AUTO_BYTES, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR)
                 : heapBytes;
-        OffHeapConfig annex = new OffHeapConfig(
+        OffHeapConfig offHeap = new OffHeapConfig(
                 provider.opener(directory.resolve(VALUES).toString(), entries, averageBytes), bytes, tailBytes);
-        return new FileDisk(directory, annex);
+        return new FileDisk(directory, offHeap);
     }
 
     @Override

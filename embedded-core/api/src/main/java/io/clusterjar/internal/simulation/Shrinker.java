@@ -164,7 +164,7 @@ public final class Shrinker {
         }
     }
 
-    /** Halves the gap before each fault by moving it and all later faults forward. */
+    /** Halves the gap before each fault by starting it and all later faults earlier. */
     private void closeGaps() {
         for (int i = 0; i < best.plan.steps().size(); i++) {
             boolean found = true;

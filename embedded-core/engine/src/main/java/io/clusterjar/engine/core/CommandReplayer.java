@@ -60,7 +60,7 @@ public final class CommandReplayer implements AutoCloseable {
     public void run(Args args, boolean inTransaction) {
         Command command = commands.findPropagated(args);
         if (command == null) {
-            throw new IllegalArgumentException("no command: " + args.text(0));
+            throw new IllegalArgumentException("Unknown command " + args.text(0));
         }
         String error = execute(command, args);
         if (error != null) {

@@ -163,7 +163,7 @@ public final class Engine {
         clientEviction.evictIfNeeded();
         execution.endIteration();
         dataset.inlineValues();
-        dataset.propagation().endIteration(); // write the AOF and feed the replicas
+        dataset.propagation().endIteration(); // feed the replicas and write the AOF
         dataset.keyEvents().endIteration(); // send tracking invalidations
         clients.flush(); // replies go last
         assert checks.isUpToDate();

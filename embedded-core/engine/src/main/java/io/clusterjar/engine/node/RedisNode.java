@@ -160,15 +160,15 @@ public final class RedisNode implements RedisInstance {
                 ports.disk(),
                 replication::onAofFsynced);
         replication.setFsyncedOffsetSource(aof::fsyncedOffset);
-        OffHeapConfig annex = ports.disk().offHeapConfig();
-        checkpoints = annex == null
+        OffHeapConfig offHeap = ports.disk().offHeapConfig();
+        checkpoints = offHeap == null
                 ? null
                 : new Checkpoints(
                         env,
                         dataset,
                         execution,
                         ports.disk(),
-                        annex,
+                        offHeap,
                         aof,
                         replication::rdbInfo,
                         () -> replication.isLoading() || replication.isAsyncLoading());

@@ -29,7 +29,7 @@ final class Replicas {
     private final ExecutionState execution;
     private final Clients clients;
     private final Replication replication;
-    private final FullResyncs transfers;
+    private final FullResyncs fullResyncs;
     private final RdbVersionFallback versionFallback = new RdbVersionFallback();
     private final List<ReplicaLink> links = new ArrayList<>();
 
@@ -46,7 +46,7 @@ final class Replicas {
         this.execution = execution;
         this.clients = clients;
         this.replication = replication;
-        this.transfers = new FullResyncs(env, dataset, replication, snapshotWriter, timers, random);
+        this.fullResyncs = new FullResyncs(env, dataset, replication, snapshotWriter, timers, random);
         snapshotWriter.onIdle(() -> startDueTransfers(replication.nowMs()));
     }
 
@@ -64,7 +64,7 @@ final class Replicas {
                 log().progress("Connection with replica " + link.address() + " lost.");
             }
             link.endTransfer();
-            transfers.onDisconnected(link);
+            fullResyncs.onDisconnected(link);
             if (link.transferStarted() && link.usesPsync() && !link.rdbOnly()) {
                 versionFallback.onDisconnected(link.address(), link.ackedAfterTransfer());
             }
@@ -239,7 +239,7 @@ final class Replicas {
         }
         boolean delayed = isDiskless(link) && replication.config().number(ConfigKey.REPL_DISKLESS_SYNC_DELAY) > 0;
         if (!delayed) {
-            transfers.start(List.of(link));
+            fullResyncs.start(List.of(link));
         } else {
             startDueTransfers(replication.nowMs());
         }
@@ -263,7 +263,7 @@ final class Replicas {
         }
         boolean inScript = execution.isSuspended();
         if (!waiting.isEmpty() && !inScript && (due || (maxReplicas > 0 && waiting.size() >= maxReplicas))) {
-            transfers.start(waiting);
+            fullResyncs.start(waiting);
         }
     }
 

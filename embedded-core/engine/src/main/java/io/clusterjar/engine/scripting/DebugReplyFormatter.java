@@ -33,7 +33,7 @@ final class DebugReplyFormatter {
             case '*' -> array(Integer.parseInt(line));
             case '~' -> list("~(", Integer.parseInt(line), 1, ")");
             case '%' -> list("{", Integer.parseInt(line), 2, "}");
-            default -> throw new IllegalArgumentException("a reply of type " + (char) type);
+            default -> throw new IllegalArgumentException("Unknown reply type " + (char) type);
         }
     }
 

@@ -55,7 +55,7 @@ final class RespToLua {
             case '(' -> single(BIG_NUMBER, line());
             case '=' -> verbatim((int) integer());
             case '|' -> valueAfterAttribute((int) integer(), call);
-            default -> throw new LuaError("a reply of type " + (char) type);
+            default -> throw new LuaError("Unknown reply type " + (char) type);
         };
     }
 

@@ -87,7 +87,7 @@ class KeyTable extends ExpiringKeyTable {
 
     /** Loads the value of an entry that {@link #isOffHeap}. */
     Value loadOffHeap(KeyEntry entry) {
-        throw new IllegalStateException("a key without a value");
+        throw new IllegalStateException("The entry has no value");
     }
 
     ValueType type(int position) {

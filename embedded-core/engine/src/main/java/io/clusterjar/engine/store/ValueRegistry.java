@@ -48,7 +48,7 @@ final class ValueRegistry {
     Value get(int id) {
         Value value = find(id);
         if (value == null) {
-            throw new IllegalArgumentException("no value has the number " + id);
+            throw new IllegalArgumentException("Unknown value id=" + id);
         }
         return value;
     }

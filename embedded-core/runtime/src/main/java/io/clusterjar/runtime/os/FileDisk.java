@@ -46,7 +46,7 @@ public final class FileDisk implements Disk {
 
     private final FilePlatform platform;
     private final Closeable lock;
-    private final @Nullable OffHeapConfig annex;
+    private final @Nullable OffHeapConfig offHeap;
 
     /**
      * Locks a directory, creating it if necessary.
@@ -58,8 +58,8 @@ public final class FileDisk implements Disk {
     }
 
     /** Locks a directory that also holds an off-heap store, which is closed with this disk. */
-    public FileDisk(Path directory, OffHeapConfig annex) {
-        this(directory, "", annex, FilePlatform.SYSTEM);
+    public FileDisk(Path directory, OffHeapConfig offHeap) {
+        this(directory, "", offHeap, FilePlatform.SYSTEM);
     }
 
     /**
@@ -73,9 +73,9 @@ public final class FileDisk implements Disk {
         this(directory, shareName, null, FilePlatform.SYSTEM);
     }
 
-    FileDisk(Path directory, String shareName, @Nullable OffHeapConfig annex, FilePlatform platform) {
+    FileDisk(Path directory, String shareName, @Nullable OffHeapConfig offHeap, FilePlatform platform) {
         this.platform = platform;
-        this.annex = annex;
+        this.offHeap = offHeap;
         this.directory = directory.toAbsolutePath().normalize();
         Path namedFile = this.directory.resolve(shareName).normalize();
         this.shareName = shareName.replaceAll("[/\\\\:]", "_");
@@ -293,14 +293,14 @@ public final class FileDisk implements Disk {
 
     @Override
     public @Nullable OffHeapConfig offHeapConfig() {
-        return annex;
+        return offHeap;
     }
 
     /** Releases the directory. Idempotent. */
     @Override
     public void close() {
-        if (annex != null) {
-            annex.opener().close();
+        if (offHeap != null) {
+            offHeap.opener().close();
         }
         try {
             lock.close();

@@ -88,7 +88,7 @@ final class ListPops {
     private static void popOne(ListValue list, boolean atHead, Reply reply) {
         byte[] element = list.pop(atHead);
         if (element == null) {
-            throw new AssertionError("a list in the key space is empty");
+            throw new AssertionError("The keyspace contains an empty list");
         }
         reply.bulk(element);
     }
