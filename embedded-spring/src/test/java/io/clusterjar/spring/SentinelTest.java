@@ -9,6 +9,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.SentinelNode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -31,6 +32,12 @@ class SentinelTest {
 
     @Autowired
     private EmbeddedSentinel deployment;
+
+    @BeforeEach
+    void healTheSharedDeployment() {
+        deployment.healAll();
+        deployment.await().fastForward().converged();
+    }
 
     @Test
     void shouldPublishSentinelProperties(
@@ -59,8 +66,6 @@ class SentinelTest {
 
     @Test
     void shouldRecoverFromSentinelFaults() {
-        deployment.healAll();
-        deployment.await().fastForward().converged();
         ClusterNode master = deployment.masterNamed("orders");
         for (int i = 0; i < 3; i++) {
             deployment.network().isolate(master, Cut.RESET).close(); // the link flaps

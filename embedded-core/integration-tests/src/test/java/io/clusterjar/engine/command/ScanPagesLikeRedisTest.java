@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.testing.BesideRedis;
+import io.clusterjar.testing.EmbeddedRedisParameter;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the number of pages of a full scan with a real server. */
+@ExtendWith(EmbeddedRedisParameter.class)
 @BesideRedis
 class ScanPagesLikeRedisTest {
     private static final String SCRIPT = """

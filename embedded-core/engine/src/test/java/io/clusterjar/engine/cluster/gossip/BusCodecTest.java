@@ -58,10 +58,10 @@ class BusCodecTest {
     }
 
     private static String[] ignored(BusType type) {
-        List<String> fields = new ArrayList<>(List.of("about", "aboutEpoch", "aboutSlots", "channel", "message"));
+        List<String> fields = new ArrayList<>(List.of("subject", "subjectEpoch", "subjectSlots", "channel", "message"));
         switch (type) {
-            case FAIL -> fields.remove("about");
-            case UPDATE -> fields.removeAll(List.of("about", "aboutEpoch", "aboutSlots"));
+            case FAIL -> fields.remove("subject");
+            case UPDATE -> fields.removeAll(List.of("subject", "subjectEpoch", "subjectSlots"));
             case PUBLISH, PUBLISHSHARD -> fields.removeAll(List.of("channel", "message"));
             case MODULE -> fields.remove("message");
             default -> {}
