@@ -2,6 +2,7 @@ package io.clusterjar.engine.command;
 
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.profile.Feature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
@@ -38,6 +39,10 @@ public interface Call {
     /** Returns the server version that this node emulates. */
     default ServerProfile profile() {
         return config().profile();
+    }
+
+    default boolean has(Feature feature) {
+        return profile().has(feature);
     }
 
     boolean clusterEnabled();

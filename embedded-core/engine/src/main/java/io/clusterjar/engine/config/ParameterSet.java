@@ -16,14 +16,12 @@ final class ParameterSet {
 
     ParameterSet(ServerProfile profile) {
         this.profile = profile;
-        requireKnown(profile.absentParameters());
-        requireKnown(profile.parameterDefaults().keySet());
         ConfigKey[] all = ConfigKey.values();
         List<ConfigKey> present = new ArrayList<>(all.length);
         numbers = new long[all.length];
         texts = new String[all.length];
         for (ConfigKey key : all) {
-            String value = profile.parameterDefaults().getOrDefault(key.configName(), key.defaultValue());
+            String value = key.defaultValue();
             if (key.kind().numeric()) {
                 numbers[key.ordinal()] = ConfigValueCodec.parseNumber(key, value);
             } else {
@@ -34,15 +32,6 @@ final class ParameterSet {
             }
         }
         keys = List.copyOf(present);
-    }
-
-    private static void requireKnown(Iterable<String> names) {
-        for (String name : names) {
-            ConfigKey key = ConfigNames.find(name);
-            if (key == null || !key.configName().equals(name)) {
-                throw new IllegalArgumentException("parameter=" + name + " is not the primary name of a ConfigKey");
-            }
-        }
     }
 
     ServerProfile profile() {
@@ -61,7 +50,7 @@ final class ParameterSet {
     }
 
     private boolean contains(ConfigKey key) {
-        return !profile.absentParameters().contains(key.configName());
+        return true;
     }
 
     long defaultNumber(ConfigKey key) {

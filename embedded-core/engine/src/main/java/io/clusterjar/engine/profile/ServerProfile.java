@@ -1,48 +1,67 @@
 package io.clusterjar.engine.profile;
 
-import java.util.Map;
-import java.util.Set;
-
 /**
- * The server version that a node emulates. Immutable. Each node receives its profile with its configuration and keeps
- * it until it stops, so nodes of different versions can share a JVM.
+ * The server version that a node emulates. Each node receives its profile with its configuration and keeps it until it
+ * stops, so nodes of different versions can share a JVM.
  *
- * @param serverName the {@code server} field of {@code HELLO}
- * @param version {@code major.minor.patch}, as reported to clients and scripts and in RDB files
- * @param commandCatalogue the name of the resource that lists this version's commands
- * @param rdbDialect the format of RDB files and {@code DUMP} payloads
- * @param fallbackRdbDialect the format for older peers: {@code MIGRATE} targets, and replicas that reject an RDB
- * @param absentParameters the names of the parameters that this version does not have
- * @param parameterDefaults the defaults that differ from those of Redis 7.2, by parameter name
- * @param errorTexts the error texts that differ from those of Redis 7.2
+ * <p>A profile selects the command catalogue, the parameters and the RDB dialect. Every other difference is a
+ * {@link Feature}.
  */
-public record ServerProfile(
-        String serverName,
-        String version,
-        String commandCatalogue,
-        RdbDialect rdbDialect,
-        RdbDialect fallbackRdbDialect,
-        Set<String> absentParameters,
-        Map<String, String> parameterDefaults,
-        Map<VersionedError, String> errorTexts) {
-    public static final ServerProfile REDIS_7_2 = new ServerProfile(
-            "redis",
-            "7.2.8",
-            "redis-7.2.commands",
-            RdbDialect.REDIS_7_2,
-            RdbDialect.REDIS_7_0,
-            Set.of(),
-            Map.of(),
-            Map.of());
+public enum ServerProfile {
+    REDIS_7_2("redis", "7.2.8"),
+    REDIS_7_4("redis", "7.4.7"),
+    REDIS_8_8("redis", "8.8.0"),
+    VALKEY_8_1("valkey", "8.1.1"),
+    VALKEY_9_1("valkey", "9.1.0");
 
-    public ServerProfile {
-        absentParameters = Set.copyOf(absentParameters);
-        parameterDefaults = Map.copyOf(parameterDefaults);
-        errorTexts = Map.copyOf(errorTexts);
+    private final String serverName;
+    private final String version;
+
+    ServerProfile(String serverName, String version) {
+        this.serverName = serverName;
+        this.version = version;
+    }
+
+    /** Returns the {@code server} field of {@code HELLO}. */
+    public String serverName() {
+        return serverName;
+    }
+
+    /** Returns the {@code major.minor.patch} version of the server whose behaviour was observed. */
+    public String version() {
+        return version;
+    }
+
+    /** Returns the name in settings and resources, such as {@code valkey-9.1}. */
+    public String id() {
+        return serverName + "-" + version.substring(0, version.lastIndexOf('.'));
+    }
+
+    public boolean isValkey() {
+        return serverName.equals("valkey");
+    }
+
+    public boolean has(Feature feature) {
+        return (feature.profiles() & 1 << ordinal()) != 0;
+    }
+
+    /** Returns the name of the resource that lists this version's commands. */
+    public String commandCatalogue() {
+        return "redis-7.2.commands";
+    }
+
+    /** Returns the format of RDB files and {@code DUMP} payloads. */
+    public RdbDialect rdbDialect() {
+        return RdbDialect.REDIS_7_2;
+    }
+
+    /** Returns the format for older peers: {@code MIGRATE} targets, and replicas that reject an RDB. */
+    public RdbDialect fallbackRdbDialect() {
+        return RdbDialect.REDIS_7_0;
     }
 
     /** Returns this version's text of an error. */
     public String text(VersionedError error) {
-        return errorTexts.getOrDefault(error, error.defaultText());
+        return error.defaultText();
     }
 }

@@ -1,7 +1,4 @@
-/**
- * What differs between server versions. {@link ServerProfile} describes one version as plain data. Depends on no other
- * package.
- */
+/** What differs between server versions: {@link ServerProfile} and its {@link Feature}s. Depends on no other package. */
 @NullMarked
 package io.clusterjar.engine.profile;
 

@@ -3,6 +3,7 @@ package io.clusterjar.engine.command;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.store.Database;
@@ -29,12 +30,12 @@ public final class CallFixture implements Call {
     private static final int DATABASES = 16;
     private static final long HASH_SEED = 42;
 
-    private final Map<String, CommandDefinition> rows = new LinkedHashMap<>();
+    private final Map<String, CommandDefinition> definitions = new LinkedHashMap<>();
     private final Map<CommandDefinition, CommandGroup> groups = new LinkedHashMap<>();
     private Keyspace keyspace = new Keyspace(DATABASES, HASH_SEED, false);
     private final Reply reply = new Reply(new RespWriter());
     private final RandomSource random = new SeededRandom(new SplittableRandom(1));
-    private final ServerConfig config = new ServerConfig();
+    private final ServerConfig config;
     private final List<String> events = new ArrayList<>();
     private final List<String> propagated = new ArrayList<>();
     private final List<String> alsoPropagated = new ArrayList<>();
@@ -49,10 +50,19 @@ public final class CallFixture implements Call {
     private byte @Nullable [][] rewritten;
 
     public CallFixture(CommandGroup... groups) {
+        this(ServerProfile.REDIS_7_2, groups);
+    }
+
+    public CallFixture(ServerProfile profile, CommandGroup... groups) {
+        config = new ServerConfig(profile);
+        CommandCatalogue catalogue = CommandCatalogue.of(profile);
         for (CommandGroup group : groups) {
-            for (CommandDefinition row : group.definitions()) {
-                rows.put(row.spec(CommandCatalogue.REDIS_7_2).name(), row);
-                this.groups.put(row, group);
+            for (CommandDefinition definition : group.definitions()) {
+                CommandSpec spec = catalogue.find(definition.name());
+                if (spec != null) {
+                    definitions.put(spec.name(), definition);
+                    this.groups.put(definition, group);
+                }
             }
         }
         flushAll();
@@ -75,12 +85,12 @@ public final class CallFixture implements Call {
         RespWriter out = reply.out();
         out.truncate(0);
         try {
-            CommandDefinition row = definitionOf(args);
-            CommandGroup group = groups.get(row);
+            CommandDefinition definition = definitionOf(args);
+            CommandGroup group = groups.get(definition);
             if (group == null) {
-                throw new AssertionError("no group for " + row);
+                throw new AssertionError("no group for " + definition);
             }
-            group.run(row, this);
+            group.run(definition, this);
         } catch (CommandError e) {
             out.truncate(0);
             out.error(e.text());
@@ -99,44 +109,44 @@ public final class CallFixture implements Call {
             return selectDefinition();
         }
         String name = new String(args[0], StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
-        CommandDefinition row = rows.get(name);
-        if (row == null) {
+        CommandDefinition definition = definitions.get(name);
+        if (definition == null) {
             throw new AssertionError("the fixture was not given this command: " + name);
         }
-        if (args.length > 1 && rows.keySet().stream().anyMatch(other -> other.startsWith(name + "|"))) {
+        if (args.length > 1 && definitions.keySet().stream().anyMatch(other -> other.startsWith(name + "|"))) {
             String sub = new String(args[1], StandardCharsets.ISO_8859_1);
-            CommandDefinition subRow = rows.get(name + "|" + sub.toLowerCase(Locale.ROOT));
+            CommandDefinition subRow = definitions.get(name + "|" + sub.toLowerCase(Locale.ROOT));
             if (subRow == null) {
                 throw new CommandError(
                         "ERR unknown subcommand '" + sub + "'. Try " + name.toUpperCase(Locale.ROOT) + " HELP.");
             }
-            row = subRow;
+            definition = subRow;
         }
-        int arity = row.spec(CommandCatalogue.REDIS_7_2).arity();
+        int arity = definition.spec(CommandCatalogue.of(config.profile())).arity();
         if (arity > 0 ? args.length != arity : args.length < -arity) {
             throw new CommandError("ERR wrong number of arguments for '"
-                    + row.spec(CommandCatalogue.REDIS_7_2).name() + "' command");
+                    + definition.spec(CommandCatalogue.of(config.profile())).name() + "' command");
         }
-        return row;
+        return definition;
     }
 
     private CommandDefinition selectDefinition() {
-        CommandDefinition row = () -> "SELECT";
-        groups.put(row, new CommandGroup() {
+        CommandDefinition definition = () -> "SELECT";
+        groups.put(definition, new CommandGroup() {
             @Override
             public CommandDefinition[] definitions() {
-                return new CommandDefinition[] {row};
+                return new CommandDefinition[] {definition};
             }
 
             @Override
             public CallOutcome run(CommandDefinition called, Call call) {
-                groups.remove(row);
+                groups.remove(definition);
                 long index = NumericArgs.parseLong(call.args(), 1);
                 selected = db((int) Math.max(-1, Math.min(index, DATABASES))).index();
                 return call.reply().ok();
             }
         });
-        return row;
+        return definition;
     }
 
     /** Removes all keys and recorded effects. */

@@ -2,6 +2,7 @@ package io.clusterjar.engine.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
@@ -49,7 +50,8 @@ public final class EffectComparison implements AutoCloseable {
 
     /** Runs a table against a fixture with {@code groups} and against {@code redis}. */
     public static void table(RealRedis redis, String table, CommandGroup... groups) {
-        try (EffectComparison same = new EffectComparison(redis, new CallFixture(groups))) {
+        try (EffectComparison same = new EffectComparison(
+                redis, new CallFixture(ServerProfile.valueOf(redis.server().profileName()), groups))) {
             table.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(same::line);
         }
     }

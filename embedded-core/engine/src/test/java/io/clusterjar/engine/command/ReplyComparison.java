@@ -2,6 +2,7 @@ package io.clusterjar.engine.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
@@ -48,7 +49,10 @@ public final class ReplyComparison implements AutoCloseable {
 
     /** Runs a table against a fixture with {@code groups} and against {@code redis}, in both protocols. */
     public static void table(RealRedis redis, String table, CommandGroup... groups) {
-        table(redis, table, () -> new CallFixture(groups));
+        table(
+                redis,
+                table,
+                () -> new CallFixture(ServerProfile.valueOf(redis.server().profileName()), groups));
     }
 
     public static void table(RealRedis redis, String table, java.util.function.Supplier<CallFixture> fixture) {

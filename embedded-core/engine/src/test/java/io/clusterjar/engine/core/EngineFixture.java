@@ -12,6 +12,7 @@ import io.clusterjar.engine.port.time.Clock;
 import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.NodeLog;
 import io.clusterjar.testing.RespText;
@@ -25,7 +26,7 @@ import java.util.Random;
 
 /** An engine with a manually advanced clock and in-memory clients that record the bytes they receive. */
 public final class EngineFixture {
-    private final ServerConfig config = new ServerConfig();
+    private final ServerConfig config;
     private final FakeTimers timers = new FakeTimers();
     private long wallMs = 1_700_000_000_000L;
     private long monotonicNs = 1_000_000_000L;
@@ -41,7 +42,16 @@ public final class EngineFixture {
         this(Memory.UNLIMITED, settings, more);
     }
 
+    public EngineFixture(ServerProfile profile, List<String> settings, CommandGroup... more) {
+        this(profile, Memory.UNLIMITED, settings, more);
+    }
+
     EngineFixture(Memory memory, List<String> settings, CommandGroup... more) {
+        this(ServerProfile.REDIS_7_2, memory, settings, more);
+    }
+
+    private EngineFixture(ServerProfile profile, Memory memory, List<String> settings, CommandGroup... more) {
+        config = new ServerConfig(profile);
         for (String setting : settings) {
             int equals = setting.indexOf('=');
             config.set(setting.substring(0, equals), setting.substring(equals + 1));
