@@ -6,9 +6,10 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
-import io.clusterjar.internal.settings.ConfigValues;
+import io.clusterjar.internal.settings.ConfigDraft;
 import io.clusterjar.internal.settings.EngineOptions;
 import io.clusterjar.internal.settings.RedisServerSpecs;
+import io.clusterjar.internal.settings.Versions;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +32,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
             "tls-port", "use tls(), and port(..) or ports(..); to open a second port, use CONFIG SET on a running node",
             "cluster-enabled", "use EmbeddedCluster for yes and EmbeddedRedis for no");
 
-    private final ServerConfig config = new ServerConfig();
+    private final ConfigDraft parameters = new ConfigDraft();
     private int[] ports = {};
     private boolean consecutivePorts;
     private Storage storage = Storage.memory();
@@ -59,6 +60,15 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     public abstract DeploymentSpec spec();
 
     /**
+     * Sets the server that the nodes and sentinels emulate. The default is the value of the system property
+     * {@value ServerVersion#PROPERTY}, or else {@link ServerVersion#REDIS_7_2}.
+     */
+    public B version(ServerVersion version) {
+        engine = engine.withVersion(Objects.requireNonNull(version, "version"));
+        return self();
+    }
+
+    /**
      * Sets a Redis configuration parameter on every node. Names are those of {@code CONFIG GET}.
      *
      * <p>{@code user} defines an ACL user with the rules of {@code ACL SETUSER}, as in
@@ -68,6 +78,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      *
      * <p>A value may be quoted as in {@code redis.conf}: {@code "\"\""} is the empty value. Other quotes in passwords
      * are literal. Deprecated directives that Redis ignores, such as {@code lua-replicate-commands}, are ignored.
+     *
+     * <p>The order of this method and {@link #version} does not matter. A parameter or value that only other versions
+     * accept is rejected by {@link #spec()} and at the start.
      *
      * @throws IllegalArgumentException if the parameter is unknown or the value is invalid, and for {@code port},
      *     {@code tls-port} and {@code cluster-enabled}, which other builder options control
@@ -79,7 +92,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         if (hint != null) {
             throw new IllegalArgumentException(name + "=" + value + ": " + hint);
         }
-        ConfigValues.apply(config, name, value);
+        parameters.add(name, value);
         hasTlsAuthClients |= name.equalsIgnoreCase(ConfigKey.TLS_AUTH_CLIENTS.configName());
         hasAppendOnly |= name.equalsIgnoreCase(ConfigKey.APPENDONLY.configName());
         hasSavePoints |= name.equalsIgnoreCase(ConfigKey.SAVE.configName());
@@ -109,8 +122,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     /** Sets the password for clients and for replication: {@code requirepass} and {@code masterauth}. */
     public B password(String password) {
         Objects.requireNonNull(password, "password");
-        config.set("requirepass", password);
-        config.set("masterauth", password);
+        parameters.addLiteral("requirepass", password);
+        parameters.addLiteral("masterauth", password);
         return self();
     }
 
@@ -262,7 +275,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     public B external(String... addresses) {
         Objects.requireNonNull(addresses, "addresses");
         RedisServerSpecs.parseAddresses("addresses", List.of(addresses));
-        engine = new EngineOptions(NodeEngine.EXTERNAL, List.of(addresses), engine.data());
+        engine = new EngineOptions(NodeEngine.EXTERNAL, List.of(addresses), engine.data(), engine.version());
         return self();
     }
 
@@ -271,12 +284,14 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * {@value NodeEngine#EXTERNAL_DATA_PROPERTY}, or else {@link ExternalData#REFUSE}.
      */
     public B externalData(ExternalData data) {
-        engine = new EngineOptions(engine.engine(), engine.addresses(), Objects.requireNonNull(data, "data"));
+        engine = new EngineOptions(
+                engine.engine(), engine.addresses(), Objects.requireNonNull(data, "data"), engine.version());
         return self();
     }
 
+    /** Returns the engine options, with the build's default version if none was set. */
     final EngineOptions engine() {
-        return engine;
+        return engine.version() != null ? engine : engine.withVersion(Versions.configured());
     }
 
     /** Allows nodes in other processes to connect to the cluster bus. */
@@ -286,11 +301,12 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
 
     /** Injects a bug into every node, to test that the checkers detect it. */
     B injectBug(InjectedBug bug) {
-        config.inject(bug);
+        parameters.inject(bug);
         return self();
     }
 
     LaunchSpec launchSpec(int nodes, boolean clusterMode) {
+        ServerConfig config = parameters.resolve(Versions.profileOf(engine().version()));
         ServerConfig effective = effectiveConfig(config);
         effective.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
         applyPersistenceDefaults(effective);

@@ -4,6 +4,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.time.SeededRandom;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.DeploymentLayout;
@@ -18,6 +19,7 @@ import io.clusterjar.internal.settings.EngineOptions;
 import io.clusterjar.internal.settings.RedisServerSpecs;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.internal.settings.StartChecks;
+import io.clusterjar.internal.settings.Versions;
 import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.runtime.VirtualTimeRuntime;
@@ -140,6 +142,11 @@ public final class DeploymentSpec {
                 launch.onFreePorts(other.nodes()),
                 sentinels == null ? null : sentinels.resized(masters, replicasPerMaster),
                 engine);
+    }
+
+    /** Returns the version with which the nodes start. */
+    public ServerVersion version() {
+        return Versions.of(config().profile());
     }
 
     /** Returns the engine that {@link #start()} uses. */
@@ -310,8 +317,8 @@ public final class DeploymentSpec {
     }
 
     /**
-     * Returns the topology and the non-default parameters on one line. Ports, directory, seed and name are omitted, and
-     * secrets are masked.
+     * Returns the topology, the version unless it is Redis 7.2, and the non-default parameters on one line. Ports,
+     * directory, seed and name are omitted, and secrets are masked.
      */
     @Override
     public String toString() {
@@ -330,7 +337,11 @@ public final class DeploymentSpec {
         if (sentinels != null) {
             out.append(' ').append(sentinels);
         }
-        ServerConfig defaults = new ServerConfig();
+        ServerProfile profile = config().profile();
+        if (profile != ServerProfile.REDIS_7_2) {
+            out.append(" version=").append(profile.id());
+        }
+        ServerConfig defaults = new ServerConfig(profile);
         for (ConfigKey key : ConfigKey.values()) {
             String value = config().text(key);
             if (!value.equals(defaults.text(key)) && key != ConfigKey.CLUSTER_ENABLED) {

@@ -10,8 +10,10 @@ import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.SentinelLayout;
+import io.clusterjar.internal.settings.ConfigDraft;
 import io.clusterjar.internal.settings.ConfigValues;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
+import io.clusterjar.internal.settings.Versions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,7 +64,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     private boolean runsScripts;
     private boolean hasTlsAuthClients;
     private final Map<String, String> options = new LinkedHashMap<>();
-    private final ServerConfig sentinelConfig = new ServerConfig();
+    private final ConfigDraft sentinelParameters = new ConfigDraft();
 
     EmbeddedSentinelBuilder() {}
 
@@ -188,7 +190,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
                 || option.equals(AUTH_PASS)) {
             options.put(option, unquoted);
         } else {
-            ConfigValues.apply(sentinelConfig, name, value);
+            sentinelParameters.add(name, value);
             hasTlsAuthClients |= option.equals(ConfigKey.TLS_AUTH_CLIENTS.configName());
         }
         return this;
@@ -268,6 +270,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
 
     /** An explicit {@code tls-auth-clients} takes precedence over the default of {@link #tls()}. */
     private ServerConfig effectiveSentinelConfig() {
+        ServerConfig sentinelConfig = sentinelParameters.resolve(Versions.profileOf(engine().version()));
         ServerConfig effective = effectiveConfig(sentinelConfig);
         if (hasTlsAuthClients) {
             effective.set(ConfigKey.TLS_AUTH_CLIENTS, sentinelConfig.text(ConfigKey.TLS_AUTH_CLIENTS));
@@ -278,7 +281,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     /** Injects the bug into the sentinels as well. */
     @Override
     EmbeddedSentinelBuilder injectBug(InjectedBug bug) {
-        sentinelConfig.inject(bug);
+        sentinelParameters.inject(bug);
         return super.injectBug(bug);
     }
 

@@ -3,6 +3,7 @@ package io.clusterjar;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.deployment.DefaultNodeClock;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.settings.Versions;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Objects;
@@ -93,6 +94,23 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
             case PAUSED -> NodeState.PAUSED;
             case DOWN -> NodeState.DOWN;
         };
+    }
+
+    /**
+     * Returns the server version that this node or sentinel runs, or last ran if it is down.
+     *
+     * @throws UnsupportedOperationException if this is a proxy
+     */
+    public ServerVersion version() {
+        requireServer("version()");
+        return Versions.of(managedNode.profile());
+    }
+
+    private void requireServer(String operation) {
+        if (this instanceof ProxyNode) {
+            throw new UnsupportedOperationException(
+                    operation + ": " + name() + " is a proxy and has no server version");
+        }
     }
 
     /** Returns whether the node is neither paused nor down. */

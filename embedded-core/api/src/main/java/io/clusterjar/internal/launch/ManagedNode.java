@@ -11,6 +11,7 @@ import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.node.ServerInstance;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.sentinel.SentinelServer;
 import io.clusterjar.engine.util.Bytes;
@@ -105,6 +106,11 @@ public final class ManagedNode {
 
     public NodeDefinition.Kind kind() {
         return definition.kind();
+    }
+
+    /** Returns the profile of the current incarnation, or of the next one if the node is down. */
+    public ServerProfile profile() {
+        return definition.config().profile();
     }
 
     /** Returns the address that clients connect to. */

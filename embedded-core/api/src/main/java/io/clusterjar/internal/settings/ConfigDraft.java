@@ -1,0 +1,119 @@
+package io.clusterjar.internal.settings;
+
+import io.clusterjar.engine.config.ConfigNames;
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters given to a builder, whose version may not be known yet. A setting that no version accepts is rejected
+ * immediately. A setting that only some versions accept is rejected when the version is known. Not thread-safe.
+ */
+public final class ConfigDraft {
+    /** Names and unquoted values in order of definition. */
+    private final List<Map.Entry<String, String>> settings = new ArrayList<>();
+    /** The settings that Redis 7.2 accepts. */
+    private final ServerConfig baseline = new ServerConfig();
+
+    private boolean baselineComplete = true;
+    private @Nullable InjectedBug bug;
+
+    /** Adds a parameter in {@code redis.conf} syntax. Ignores the deprecated directives that Redis ignores. */
+    public void add(String name, String value) {
+        if (!ConfigNames.isDeprecated(name)) {
+            addLiteral(name, ConfigValues.unquote(name, value));
+        }
+    }
+
+    /** Adds a parameter whose value is not quoted. */
+    public void addLiteral(String name, String value) {
+        try {
+            baseline.set(name, value);
+        } catch (IllegalArgumentException e) {
+            if (isDirective(name)) {
+                throw e;
+            }
+            if (versionsAccepting(name, value).isEmpty()) {
+                throw mostSpecificError(name, value, e);
+            }
+            baselineComplete = false;
+        }
+        settings.add(Map.entry(name, value));
+    }
+
+    /** Returns true for a directive that is the same in all versions and is validated against the earlier ones. */
+    private static boolean isDirective(String name) {
+        return name.equalsIgnoreCase("user") || name.equalsIgnoreCase("rename-command");
+    }
+
+    /** Prefers the error of a version that has the parameter, because it describes the value. */
+    private static IllegalArgumentException mostSpecificError(
+            String name, String value, IllegalArgumentException fallback) {
+        for (ServerProfile profile : ServerProfile.values()) {
+            ServerConfig config = new ServerConfig(profile);
+            IllegalArgumentException error = config.find(name) == null ? null : tryApply(config, name, value);
+            if (error != null) {
+                return error;
+            }
+        }
+        return fallback;
+    }
+
+    public void inject(InjectedBug injected) {
+        bug = injected;
+    }
+
+    /**
+     * Returns a new configuration with the profile's defaults and all settings.
+     *
+     * @throws IllegalArgumentException if the profile lacks a parameter or value
+     */
+    public ServerConfig resolve(ServerProfile profile) {
+        ServerConfig config = profile == baseline.profile() && baselineComplete ? baseline.copy() : replay(profile);
+        if (bug != null) {
+            config.inject(bug);
+        }
+        return config;
+    }
+
+    private ServerConfig replay(ServerProfile profile) {
+        ServerConfig config = new ServerConfig(profile);
+        for (Map.Entry<String, String> setting : settings) {
+            String name = setting.getKey();
+            IllegalArgumentException error = tryApply(config, name, setting.getValue());
+            if (error != null) {
+                String problem = config.find(name) == null
+                        ? name + " is not a parameter of " + profile.id()
+                        : error.getMessage() + " in " + profile.id();
+                throw new IllegalArgumentException(
+                        problem + ". Remove it, or set the version to one of "
+                                + versionsAccepting(name, setting.getValue()),
+                        error);
+            }
+        }
+        return config;
+    }
+
+    private static List<String> versionsAccepting(String name, String value) {
+        List<String> ids = new ArrayList<>();
+        for (ServerProfile profile : ServerProfile.values()) {
+            if (tryApply(new ServerConfig(profile), name, value) == null) {
+                ids.add(profile.id());
+            }
+        }
+        return ids;
+    }
+
+    private static @Nullable IllegalArgumentException tryApply(ServerConfig config, String name, String value) {
+        try {
+            config.set(name, value);
+            return null;
+        } catch (IllegalArgumentException e) {
+            return e;
+        }
+    }
+}
