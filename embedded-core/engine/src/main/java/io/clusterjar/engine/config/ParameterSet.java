@@ -27,9 +27,7 @@ final class ParameterSet {
             } else {
                 texts[key.ordinal()] = value;
             }
-            if (contains(key)) {
-                present.add(key);
-            }
+            present.add(key);
         }
         keys = List.copyOf(present);
     }
@@ -45,12 +43,7 @@ final class ParameterSet {
 
     @Nullable
     ConfigKey find(String name) {
-        ConfigKey key = ConfigNames.find(name);
-        return key != null && contains(key) ? key : null;
-    }
-
-    private boolean contains(ConfigKey key) {
-        return true;
+        return ConfigNames.find(name);
     }
 
     long defaultNumber(ConfigKey key) {
