@@ -3,7 +3,12 @@ package io.clusterjar.engine.profile;
 /** An RDB format that can be written: its magic, its version and what it can encode. */
 public enum RdbDialect {
     REDIS_7_0("REDIS0010", 10),
-    REDIS_7_2("REDIS0011", 11);
+    /** Also written by Valkey 7.2 to 8.1. */
+    REDIS_7_2("REDIS0011", 11),
+    /** Also written by Redis 8.0. */
+    REDIS_7_4("REDIS0012", 12),
+    REDIS_8_8("REDIS0014", 14),
+    VALKEY_9_1("VALKEY080", 80);
 
     private final String magic;
     private final int version;
@@ -21,6 +26,40 @@ public enum RdbDialect {
     /** Returns the version in the footer of a {@code DUMP} payload. */
     public int version() {
         return version;
+    }
+
+    /** Returns the dialect with this version, or the oldest one if there is none. */
+    public static RdbDialect ofVersion(int version) {
+        for (RdbDialect dialect : values()) {
+            if (dialect.version == version) {
+                return dialect;
+            }
+        }
+        return REDIS_7_0;
+    }
+
+    public boolean hasValkeyMagic() {
+        return this == VALKEY_9_1;
+    }
+
+    /** Returns true if hash field TTLs are stored as types 24 and 25. */
+    public boolean hasRedisFieldExpiry() {
+        return this == REDIS_7_4 || this == REDIS_8_8;
+    }
+
+    /** Returns true if hash field TTLs are stored as type 22. */
+    public boolean hasValkeyFieldExpiry() {
+        return this == VALKEY_9_1;
+    }
+
+    /** Returns true if streams are stored as type 27, with idempotent producers and released entries. */
+    public boolean hasStreamProducers() {
+        return this == REDIS_8_8;
+    }
+
+    /** Returns true if arrays can be stored, as type 28. */
+    public boolean hasArrays() {
+        return this == REDIS_8_8;
     }
 
     /** Returns true if a set can be stored as a listpack. Otherwise it is written member by member. */

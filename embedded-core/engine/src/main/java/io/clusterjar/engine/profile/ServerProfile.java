@@ -52,12 +52,17 @@ public enum ServerProfile {
 
     /** Returns the format of RDB files and {@code DUMP} payloads. */
     public RdbDialect rdbDialect() {
-        return RdbDialect.REDIS_7_2;
+        return switch (this) {
+            case REDIS_7_2, VALKEY_8_1 -> RdbDialect.REDIS_7_2;
+            case REDIS_7_4 -> RdbDialect.REDIS_7_4;
+            case REDIS_8_8 -> RdbDialect.REDIS_8_8;
+            case VALKEY_9_1 -> RdbDialect.VALKEY_9_1;
+        };
     }
 
     /** Returns the format for older peers: {@code MIGRATE} targets, and replicas that reject an RDB. */
     public RdbDialect fallbackRdbDialect() {
-        return RdbDialect.REDIS_7_0;
+        return this == REDIS_7_2 ? RdbDialect.REDIS_7_0 : rdbDialect();
     }
 
     /** Returns this version's text of an error. */

@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.persistence.rdb.DumpPayload;
+import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.KeyEntry;
@@ -100,12 +101,13 @@ final class Restore {
     }
 
     private static Value decode(byte[] payload, Call call) {
-        if (!DumpPayload.verify(call.profile().rdbDialect(), payload)) {
+        RdbCompatibility reader = RdbCompatibility.of(call.config());
+        if (!DumpPayload.verify(reader, payload)) {
             throw new CommandError("ERR DUMP payload version or checksum are wrong");
         }
         @Nullable Value value;
         try {
-            value = DumpPayload.decode(payload, EncodingLimits.of(call.config()), call::reserveMemory);
+            value = DumpPayload.decode(reader, payload, EncodingLimits.of(call.config()), call::reserveMemory);
         } catch (CorruptRdbException corrupt) {
             value = null; // As in Redis, the client gets no details.
         }

@@ -34,6 +34,7 @@ import org.agrona.collections.LongHashSet;
 public final class BlobValueStore implements OffHeapStore {
     private final BlobStore blobs;
     private final Supplier<EncodingLimits> limits;
+    private final RdbDialect dialect;
     private final ChunkedBlobs chunks;
     /** Handles below this may be referenced by a checkpoint. */
     private long checkpointLimit;
@@ -46,6 +47,12 @@ public final class BlobValueStore implements OffHeapStore {
     private long size;
 
     public BlobValueStore(BlobStore blobs, Supplier<EncodingLimits> limits) {
+        this(blobs, limits, RdbDialect.REDIS_7_2);
+    }
+
+    /** Creates a store that writes {@code dialect}, and reads the types of that dialect. */
+    public BlobValueStore(BlobStore blobs, Supplier<EncodingLimits> limits, RdbDialect dialect) {
+        this.dialect = dialect;
         this.blobs = blobs;
         this.limits = limits;
         chunks = new ChunkedBlobs(blobs);
@@ -71,7 +78,7 @@ public final class BlobValueStore implements OffHeapStore {
         return handle;
     }
 
-    private static void encode(Value value, RdbSink sink) {
+    private void encode(Value value, RdbSink sink) {
         if (value instanceof StringValue text) {
             sink.write(new byte[] {RdbType.STRING}, 0, 1);
             text.forEachPart(0, text.lengthBytes(), (buffer, offset, length) -> {
@@ -80,7 +87,7 @@ public final class BlobValueStore implements OffHeapStore {
             });
         } else {
             RdbOutput out = new RdbOutput(sink, false, bytes -> false);
-            out.value(value, RdbDialect.REDIS_7_2);
+            out.value(value, dialect);
             out.flush();
         }
     }
@@ -94,6 +101,7 @@ public final class BlobValueStore implements OffHeapStore {
         }
         try (ByteSource source = single ? ByteSource.of(first) : chunks.open(first)) {
             RdbInput in = new RdbInput(source, bytes -> {});
+            in.dialect(dialect);
             int type = in.raw();
             if (type == RdbType.STRING) {
                 return StringValue.raw(in.raw(Math.toIntExact(source.lengthBytes() - 1)));
@@ -148,7 +156,7 @@ public final class BlobValueStore implements OffHeapStore {
         return Arrays.equals(now, chunks.readAll(handle)) || Arrays.equals(now, bytes(get(handle)));
     }
 
-    private static byte[] bytes(Value value) {
+    private byte[] bytes(Value value) {
         byte[][] all = {Bytes.EMPTY};
         encode(value, (bytes, offset, length) -> {
             int before = all[0].length;

@@ -160,7 +160,10 @@ public final class Checkpoints {
     }
 
     private BlobValueStore attach(BlobStore blobs) {
-        BlobValueStore opened = new BlobValueStore(blobs, () -> EncodingLimits.of(env.config()));
+        BlobValueStore opened = new BlobValueStore(
+                blobs,
+                () -> EncodingLimits.of(env.config()),
+                env.config().profile().rdbDialect());
         offHeap = opened;
         dataset.databases().useOffHeap(opened, offHeapConfig.heapBytes());
         return opened;

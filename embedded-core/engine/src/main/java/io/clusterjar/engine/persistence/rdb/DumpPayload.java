@@ -43,19 +43,27 @@ public final class DumpPayload {
 
     /** Returns true if the version is at most the dialect's and the checksum matches. Call it before decoding. */
     public static boolean verify(RdbDialect dialect, byte[] payload) {
-        if (payload.length < FOOTER_BYTES) {
-            return false;
-        }
-        int footer = payload.length - FOOTER_BYTES;
-        if (Bytes.shortLe(payload, footer) > dialect.version()) {
-            return false;
-        }
-        return Bytes.longLe(payload, footer + 2) == Crc64.update(0, payload, 0, footer + 2);
+        return payload.length >= FOOTER_BYTES && version(payload) <= dialect.version() && hasValidChecksum(payload);
     }
 
-    /** Decodes a verified payload without a memory limit. */
+    /** Returns true if the node accepts the version and the checksum matches. Call it before decoding. */
+    public static boolean verify(RdbCompatibility reader, byte[] payload) {
+        return payload.length >= FOOTER_BYTES && reader.acceptsPayload(version(payload)) && hasValidChecksum(payload);
+    }
+
+    private static int version(byte[] payload) {
+        return Bytes.shortLe(payload, payload.length - FOOTER_BYTES);
+    }
+
+    private static boolean hasValidChecksum(byte[] payload) {
+        int at = payload.length - RdbFormat.CHECKSUM_BYTES;
+        return Bytes.longLe(payload, at) == Crc64.update(0, payload, 0, at);
+    }
+
+    /** Decodes a verified payload in the dialect of its footer, without a memory limit. */
     public static @Nullable Value decode(byte[] payload, EncodingLimits limits) {
-        return decode(payload, limits, bytes -> {});
+        int version = payload.length < FOOTER_BYTES ? 0 : version(payload);
+        return decode(RdbDialect.ofVersion(version), payload, limits, bytes -> {});
     }
 
     /**
@@ -65,8 +73,15 @@ public final class DumpPayload {
      * @return the value, or null for an empty collection, which cannot be stored
      * @throws CorruptRdbException if the value is malformed or unsupported
      */
-    public static @Nullable Value decode(byte[] payload, EncodingLimits limits, LongConsumer claim) {
+    public static @Nullable Value decode(
+            RdbCompatibility reader, byte[] payload, EncodingLimits limits, LongConsumer claim) {
+        return decode(reader.valueDialect(version(payload)), payload, limits, claim);
+    }
+
+    private static @Nullable Value decode(
+            RdbDialect dialect, byte[] payload, EncodingLimits limits, LongConsumer claim) {
         RdbInput in = new RdbInput(payload, payload.length - FOOTER_BYTES, claim);
+        in.dialect(dialect);
         return RdbValueReader.read(in, in.raw(), limits);
     }
 }

@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.Numbers;
@@ -31,6 +32,7 @@ public final class RdbInput {
     private int end;
     private int checksummed; // bytes of the buffer that are in the checksum
     private long crc;
+    private RdbDialect dialect = RdbDialect.REDIS_7_2;
 
     /**
      * Reads a source, which must be at its start.
@@ -51,6 +53,15 @@ public final class RdbInput {
         this.lengthBytes = lengthBytes;
         this.buffer = bytes;
         this.end = lengthBytes;
+    }
+
+    /** Returns the dialect that defines the type bytes. A type that it lacks must be refused. */
+    RdbDialect dialect() {
+        return dialect;
+    }
+
+    public void dialect(RdbDialect newDialect) {
+        dialect = newDialect;
     }
 
     /** Returns the source offset of the next byte. */

@@ -27,6 +27,7 @@ public final class RdbLoader implements RdbVisitor {
     private final long nowMs;
     private final boolean keepExpired;
     private final Map<String, String> auxiliary = new LinkedHashMap<>();
+    private RdbCompatibility compatibility = RdbCompatibility.DEFAULT;
     private boolean lfu;
     private boolean ignoresChecksum;
     private boolean replaceExisting;
@@ -46,6 +47,11 @@ public final class RdbLoader implements RdbVisitor {
         this.limits = limits;
         this.nowMs = nowMs;
         this.keepExpired = keepExpired;
+    }
+
+    @Override
+    public RdbCompatibility compatibility() {
+        return compatibility;
     }
 
     @Override
@@ -109,8 +115,9 @@ public final class RdbLoader implements RdbVisitor {
         loaded++;
     }
 
-    /** Applies {@code rdbchecksum}, and selects LFU or LRU metadata according to {@code maxmemory-policy}. */
+    /** Applies the profile, {@code rdbchecksum}, and the LFU or LRU metadata of {@code maxmemory-policy}. */
     public RdbLoader configure(ServerConfig config) {
+        compatibility = RdbCompatibility.of(config);
         lfu = config.isLfu();
         ignoresChecksum = !config.flag(ConfigKey.RDBCHECKSUM);
         return this;

@@ -98,19 +98,21 @@ public final class RdbReader {
 
     private void readHeader() {
         byte[] magic = in.raw(RdbFormat.HEADER_BYTES);
-        if (!Bytes.text(magic, 0, 5).equals("REDIS")) {
+        boolean valkey = Bytes.text(magic, 0, 6).equals("VALKEY");
+        if (!valkey && !Bytes.text(magic, 0, 5).equals("REDIS")) {
             throw new CorruptRdbException("not an RDB file: wrong signature", 0);
         }
-        String digits = Bytes.text(magic, 5, 4);
+        String digits = valkey ? Bytes.text(magic, 6, 3) : Bytes.text(magic, 5, 4);
         int number = 0;
-        for (int i = 0; i < 4; i++) {
+        for (int i = 0; i < digits.length(); i++) {
             int digit = digits.charAt(i) - '0';
             number = digit < 0 || digit > 9 ? Integer.MIN_VALUE / 10 : number * 10 + digit;
         }
-        if (number < 1 || number > RdbFormat.NEWEST_VERSION) {
+        if (number < 1 || !visitor.compatibility().acceptsFile(valkey, number)) {
             throw new CorruptRdbException("Can't handle RDB format version " + digits, 5);
         }
         version = number;
+        in.dialect(visitor.compatibility().valueDialect(number));
     }
 
     /** Reads one record: an opcode with its operands, or a key. */

@@ -7,6 +7,11 @@ public interface RdbVisitor {
     /** The idle time or frequency of an {@link #entry} for which the file has none. */
     int UNKNOWN = -1;
 
+    /** Returns the versions and types that the reader accepts. */
+    default RdbCompatibility compatibility() {
+        return RdbCompatibility.DEFAULT;
+    }
+
     default void auxiliary(byte[] name, byte[] value) {}
 
     /** Receives the source of a function library, including its shebang line. */
