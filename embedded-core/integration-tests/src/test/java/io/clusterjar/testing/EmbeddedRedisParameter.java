@@ -2,6 +2,7 @@ package io.clusterjar.testing;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
+import io.clusterjar.ServerVersion;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterClassTemplateInvocationCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -9,8 +10,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives a {@link BesideRedis} class an {@link EmbeddedRedis} with the same options as the real server. The node starts
- * on first use and is shared by all tests of the run against that server.
+ * Gives a {@link BesideRedis} class an {@link EmbeddedRedis} with the profile and options of the real server. The node
+ * starts on first use and is shared by all tests of the run against that server.
  */
 public final class EmbeddedRedisParameter implements ParameterResolver, AfterClassTemplateInvocationCallback {
     private @Nullable EmbeddedRedis embedded;
@@ -27,7 +28,9 @@ public final class EmbeddedRedisParameter implements ParameterResolver, AfterCla
                     .getAnnotation(BesideRedis.class)
                     .value()
                     .split(" ");
-            EmbeddedRedisBuilder builder = EmbeddedRedis.builder();
+            RealServer server =
+                    context.getStore(ExtensionContext.Namespace.GLOBAL).get(RealServer.class, RealServer.class);
+            EmbeddedRedisBuilder builder = EmbeddedRedis.builder().version(ServerVersion.valueOf(server.profileName()));
             for (int i = 0; i + 1 < args.length; i += 2) {
                 builder.config(args[i].substring("--".length()), args[i + 1]);
             }

@@ -41,6 +41,12 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
             return "beside " + server;
         }
 
+        /** Makes the server available to other extensions, under its class in the global namespace. */
+        @Override
+        public void prepareInvocation(ExtensionContext context) {
+            context.getStore(ExtensionContext.Namespace.GLOBAL).put(RealServer.class, server);
+        }
+
         @Override
         public List<Extension> getAdditionalExtensions() {
             return List.of(new Server(server, options));

@@ -1,30 +1,39 @@
 package io.clusterjar.engine.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Sends random requests to an embedded node and to redis-server over TCP. Compares replies, notifications and data, and
- * checks that an embedded replica has the same data.
+ * Sends random requests over TCP to a real server and to an embedded node with that server's profile. Compares replies,
+ * notifications and data, and checks that an embedded replica has the same data.
  *
  * <p>{@code -Dclusterjar.test.fuzz=1000000} sets the number of requests per group (by default the run is time-limited),
- * {@code -Dclusterjar.test.fuzz.seed} the first seed, and {@code -Dclusterjar.test.fuzz.groups} the groups.
+ * {@code -Dclusterjar.test.fuzz.seed} the first seed, {@code -Dclusterjar.test.fuzz.groups} the groups, and
+ * {@code -Dclusterjar.test.fuzz.servers=REDIS_8_8,VALKEY_9_1} the servers.
  */
 @BesideRedis(
         value = DifferentialRunner.OPTIONS,
-        servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.REDIS_8_0, RealServer.VALKEY_8_1})
+        servers = {
+            RealServer.REDIS_7_2,
+            RealServer.REDIS_7_0,
+            RealServer.REDIS_7_4,
+            RealServer.REDIS_8_8,
+            RealServer.VALKEY_8_1,
+            RealServer.VALKEY_9_1
+        })
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("once")
 class DifferentialFuzzTest {
@@ -37,39 +46,39 @@ class DifferentialFuzzTest {
     private static final long DEFAULT_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** The time limit for servers other than Redis 7.2. */
-    private static final long OTHER_SERVERS_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long OTHER_SERVERS_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long SEED = Long.getLong("clusterjar.test.fuzz.seed", 20_260_101);
     private static final String GROUPS = System.getProperty("clusterjar.test.fuzz.groups", "");
+    private static final String SERVERS = System.getProperty("clusterjar.test.fuzz.servers", "");
     private static final int MAX_DIFFERENCES = Integer.getInteger("clusterjar.test.fuzz.differences", 3);
 
     private final RealRedis redis;
-    private final EmbeddedRedis embedded;
 
     DifferentialFuzzTest(RealRedis redis) {
         this.redis = redis;
-        embedded = EmbeddedRedis.builder()
-                .replicas(1)
-                .seed(1)
-                .config("notify-keyspace-events", "AE")
-                .start();
     }
 
-    @AfterEach
-    void stop() {
-        embedded.close();
+    private static boolean isSelected(String selection, String name) {
+        return selection.isEmpty() || List.of(selection.split(",")).contains(name);
     }
 
     static Stream<String> groups() {
-        return RequestGroups.names()
-                .filter(name -> GROUPS.isEmpty() || List.of(GROUPS.split(",")).contains(name));
+        return RequestGroups.names().filter(name -> isSelected(GROUPS, name));
     }
 
     @ParameterizedTest
     @MethodSource("groups")
     void shouldReplyAsRedisWhenRequestsAreRandom(String name) {
-        try (DifferentialRunner runner = new DifferentialRunner(
-                redis, embedded.node(0).port(), embedded.node(1).port())) {
+        assumeTrue(isSelected(SERVERS, redis.server().name()));
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder()
+                        .version(ServerVersion.valueOf(redis.server().profileName()))
+                        .replicas(1)
+                        .seed(1)
+                        .config("notify-keyspace-events", "AE")
+                        .start();
+                DifferentialRunner runner = new DifferentialRunner(
+                        redis, embedded.node(0).port(), embedded.node(1).port())) {
             fuzz(runner, RequestGroups.of(name));
         }
     }
@@ -96,8 +105,11 @@ class DifferentialFuzzTest {
                 new Fuzzer(runner, group, SEED, MAX_DIFFERENCES).run(requests(group), startNs + nanos(runner.server()));
         long count = runner.requestCount() - before;
         System.out.printf(
-                "%s: %d requests, %d a second%n",
-                group.name(), count, count * 1_000_000_000L / Math.max(1, System.nanoTime() - startNs));
+                "%s, %s: %d requests, %d a second%n",
+                runner.server(),
+                group.name(),
+                count,
+                count * 1_000_000_000L / Math.max(1, System.nanoTime() - startNs));
         assertThat(String.join("\n\n", differences)).as("differences").isEmpty();
     }
 }

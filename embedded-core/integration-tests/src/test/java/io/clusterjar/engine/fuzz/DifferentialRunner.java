@@ -14,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the same steps on redis-server and an embedded node, and reports the first difference. */
 final class DifferentialRunner implements AutoCloseable {
     /** The required options of redis-server. */
-    static final String OPTIONS = "--enable-debug-command yes --notify-keyspace-events AE --repl-diskless-sync no"
-            + " --lazyfree-lazy-server-del no --lazyfree-lazy-expire no --lazyfree-lazy-user-del no "
-            + "--lazyfree-lazy-user-flush no";
+    static final String OPTIONS = "--enable-debug-command yes --notify-keyspace-events AE --repl-diskless-sync no";
 
     private static final int BATCH = 250;
 
@@ -113,7 +111,7 @@ final class DifferentialRunner implements AutoCloseable {
                 source.set(steps.get(from + i - 1), i > 0 ? embedded[i - 1] : lastReply);
             }
             if (!Replies.same(step, real[i], embedded[i], source, episode)
-                    && !DifferencesAfter72.tolerates(server, step, real[i], embedded[i])) {
+                    && !KnownDifferences.tolerates(server, step, real[i], embedded[i])) {
                 return new Difference(from + i, step.toString(), RespText.show(real[i]), RespText.show(embedded[i]));
             }
         }
@@ -156,9 +154,9 @@ final class DifferentialRunner implements AutoCloseable {
         realSide.feed().mark();
         embeddedSide.feed().mark();
         List<String> realPropagated =
-                DifferencesAfter72.filterPropagated(server, realSide.feed().sent());
+                KnownDifferences.filterPropagated(server, realSide.feed().sent());
         List<String> embeddedPropagated =
-                DifferencesAfter72.filterPropagated(server, embeddedSide.feed().sent());
+                KnownDifferences.filterPropagated(server, embeddedSide.feed().sent());
         List<String> real = withDeletionsInOrder(realPropagated);
         List<String> embedded = withDeletionsInOrder(embeddedPropagated);
         for (int i = 0; i < Math.max(real.size(), embedded.size()); i++) {
@@ -166,7 +164,7 @@ final class DifferentialRunner implements AutoCloseable {
             String second = i < embedded.size() ? embedded.get(i) : "";
             if (!ReplicaFeed.same(first, second)
                     && !isRandomPop(first, second)
-                    && !DifferencesAfter72.toleratesPropagation(server, first, second)) {
+                    && !KnownDifferences.toleratesPropagation(server, first, second)) {
                 return new Difference(index, "replicated, command " + i, first, second);
             }
         }
@@ -204,7 +202,7 @@ final class DifferentialRunner implements AutoCloseable {
         for (int i = 0; i < Math.max(real.size(), embedded.size()); i++) {
             byte[] first = i < real.size() ? real.get(i) : new byte[0];
             byte[] second = i < embedded.size() ? embedded.get(i) : new byte[0];
-            if (!Arrays.equals(first, second) && !DifferencesAfter72.toleratesMessage(server, first, second)) {
+            if (!Arrays.equals(first, second) && !KnownDifferences.toleratesMessage(server, first, second)) {
                 return new Difference(index, subject + ", message " + i, RespText.show(first), RespText.show(second));
             }
         }
@@ -225,7 +223,7 @@ final class DifferentialRunner implements AutoCloseable {
                 return difference;
             }
         }
-        return same || DifferencesAfter72.digestsScoresDifferently(server)
+        return same || KnownDifferences.digestsScoresDifferently(server)
                 ? null
                 : new Difference(
                         index,
@@ -235,7 +233,7 @@ final class DifferentialRunner implements AutoCloseable {
     }
 
     private boolean sameScores(byte[] key) {
-        return DifferencesAfter72.digestsScoresDifferently(server)
+        return KnownDifferences.digestsScoresDifferently(server)
                 && restores.sameScores(realSide.control(), key, embeddedSide.control(), key);
     }
 
@@ -251,7 +249,7 @@ final class DifferentialRunner implements AutoCloseable {
             byte[] embedded = embeddedSide.control().call(requests[i]);
             Step step = new Step(0, requests[i], checks[i]);
             if (!Replies.same(step, real, embedded, source, Episode.NONE)
-                    && !DifferencesAfter72.tolerates(server, step, real, embedded)
+                    && !KnownDifferences.tolerates(server, step, real, embedded)
                     && !(i == 2 && sameScores(key))) {
                 return new Difference(index, step.toString(), RespText.show(real), RespText.show(embedded));
             }

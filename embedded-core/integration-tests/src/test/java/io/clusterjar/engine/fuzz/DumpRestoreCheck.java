@@ -31,13 +31,13 @@ final class DumpRestoreCheck {
             if (real.length == 0 || embedded.length == 0) {
                 continue; // the key has expired
             }
-            Difference difference = compareRestored(
-                    index, key, Payloads.toVersion11(real), realClient, embeddedClient, "real payload in ours");
+            Difference difference =
+                    compareRestored(index, key, real, realClient, embeddedClient, "real payload in ours");
             if (difference == null && (server != RealServer.REDIS_7_0 || embedded[0] <= NEWEST_TYPE_OF_70)) {
                 difference = compareRestored(
                         index,
                         key,
-                        Payloads.toVersion10(embedded),
+                        server == RealServer.REDIS_7_0 ? Payloads.toVersion10(embedded) : embedded,
                         embeddedClient,
                         realClient,
                         "our payload in the real one");
@@ -73,7 +73,7 @@ final class DumpRestoreCheck {
         };
         byte[] source = from.call(request);
         request[1] = copy;
-        return DifferencesAfter72.digestsScoresDifferently(server)
+        return KnownDifferences.digestsScoresDifferently(server)
                 && source[0] == '*'
                 && DifferencesOf70.sameNumbers(source, to.call(request));
     }

@@ -16,7 +16,9 @@ import java.util.SplittableRandom;
 final class Fuzzer {
     private static final int EPISODE = 400;
     private static final int BLOCK = 8;
-    private static final int MIN_EPISODES = 2 * BLOCK;
+    /** The block length for servers other than Redis 7.2, whose default runs are shorter. */
+    private static final int SHORT_BLOCK = 2;
+
     private static final int REPLICA_EVERY = 4;
     private static final int DUMPS_EVERY = 16;
     private static final Map<String, String[]> LIMITS = new LinkedHashMap<>();
@@ -55,12 +57,13 @@ final class Fuzzer {
      */
     List<String> run(long count, long deadlineNs) {
         long start = runner.requestCount();
+        int block = runner.server() == RealServer.REDIS_7_2 ? BLOCK : SHORT_BLOCK;
         for (int number = 0; runner.requestCount() - start < count && found.size() < maxDifferences; number++) {
-            if (number >= MIN_EPISODES && System.nanoTime() - deadlineNs > 0) {
+            if (number >= 2 * block && System.nanoTime() - deadlineNs > 0) {
                 break;
             }
-            boolean small = number / BLOCK % 2 == 1;
-            if (number % BLOCK == 0) {
+            boolean small = number / block % 2 == 1;
+            if (number % block == 0) {
                 LIMITS.forEach((name, values) -> {
                     if (runner.server() != RealServer.REDIS_7_0 || !name.equals("set-max-listpack-entries")) {
                         runner.config(name, values[small ? 1 : 0]);
@@ -69,11 +72,11 @@ final class Fuzzer {
             }
             DifferentialRunner.Episode episode =
                     new DifferentialRunner.Episode(firstSeed + number, 2 + number % 2, !small);
-            int depth = number % DUMPS_EVERY == 0 || number % DUMPS_EVERY == BLOCK
+            int depth = number % DUMPS_EVERY == 0 || number % DUMPS_EVERY == block
                     ? 2
                     : number % REPLICA_EVERY == 0 ? 1 : 0;
             SplittableRandom random = episode.random();
-            List<Step> steps = DifferencesAfter72.comparableSteps(runner.server(), group.episode(random, EPISODE));
+            List<Step> steps = KnownDifferences.comparableSteps(runner.server(), group.episode(random, EPISODE));
             Difference difference = runner.run(steps, episode, depth);
             if (difference != null) {
                 report(episode, depth, steps.subList(0, difference.index() + 1), difference);

@@ -1,127 +1,103 @@
 package io.clusterjar.engine.fuzz;
 
 import static io.clusterjar.testing.RealServer.REDIS_7_0;
-import static io.clusterjar.testing.RealServer.REDIS_8_0;
-import static io.clusterjar.testing.RealServer.VALKEY_8_1;
 
 import io.clusterjar.testing.RealServer;
-import java.util.EnumSet;
+import io.clusterjar.testing.RespText;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Differences between Redis 7.2 and other servers that patterns can describe, each with its reason. Those that need
- * code are in {@link DifferencesOf70} and {@link DifferencesAfter72}.
+ * The differences from real servers that the fuzzer accepts, each with its reason. Redis 7.2 has none. Redis 7.0 has no
+ * profile and is compared with that of 7.2, so it also has the {@link DifferencesOf70}.
  */
 final class KnownDifferences {
-    private static final Set<RealServer> ONLY_REDIS_70 = EnumSet.of(REDIS_7_0);
-    private static final Set<RealServer> AFTER = EnumSet.of(REDIS_8_0, VALKEY_8_1);
-    private static final Set<RealServer> ONLY_REDIS_8 = EnumSet.of(REDIS_8_0);
-    private static final Set<RealServer> NOT_REDIS_SINCE_72 = EnumSet.of(REDIS_7_0, VALKEY_8_1);
-    private static final Set<RealServer> ONLY_VALKEY = EnumSet.of(VALKEY_8_1);
+    /** Requests that are not sent, because the data would diverge. */
+    private static final List<Skipped> SKIPPED = List.of(
+            skipped("LSET \\S+ -?[0-9]{10,} .*", "7.2 truncates the index to 32 bits (redis/redis#11303)", REDIS_7_0),
+            skipped(".*\\bENTRIESREAD\\b.*", "7.2.6 corrects too large values (redis/redis#13338)", REDIS_7_0));
 
-    private static final List<Entry> ENTRIES = List.of(
-            // ---- strings and bitmaps
-            entry(
-                    AFTER,
-                    "(BITCOUNT|BITPOS) .*",
-                    "-ERR (syntax error|value is not an integer).*",
-                    ":.*|-WRONGTYPE.*|-ERR .*",
-                    "arguments are read before the key is looked up since 7.4 (redis/redis 11734)"),
-            entry(
-                    ONLY_VALKEY,
-                    "BITCOUNT \\S+ \\S+",
-                    ":.*|-.*",
-                    "-ERR syntax error.*|:.*",
-                    "an end may be left out since Valkey 8.0"),
-            entry(
-                    ONLY_VALKEY,
-                    "OBJECT ENCODING .*",
-                    ".*raw.*",
-                    ".*embstr.*",
-                    "keys are kept beside their values since Valkey 8.1, which leaves less room for an embedded "
-                            + "string"),
-            entry(
-                    ONLY_VALKEY,
-                    "OBJECT REFCOUNT .*",
-                    ":1.*",
-                    ":2147483647.*",
-                    "small integers are not shared since Valkey 8.1"),
-            // ---- keys
-            entry(
-                    ONLY_REDIS_70,
-                    "OBJECT HELP",
-                    ".*Prints this help.*",
-                    ".*",
-                    "the last line was worded anew since 7.2"),
-            entry(
-                    AFTER,
-                    "(SCAN|HSCAN \\S+|SSCAN \\S+|ZSCAN \\S+) (\"\"|-.*|\" .*)",
-                    ".*",
-                    ".*",
-                    "cursors are read strictly since 7.4: none is empty, negative or begins with a blank (redis/redis "
-                            + "12026)"),
-            entry(
-                    ONLY_VALKEY,
-                    "OBJECT ENCODING .*",
-                    ".*listpack.*",
-                    ".*hashtable.*",
-                    "SDIFFSTORE makes its result anew in Valkey, and a small one stays small"),
-            entry(
-                    ONLY_VALKEY,
-                    "OBJECT ENCODING .*",
-                    ".*skiplist.*",
-                    ".*listpack.*",
-                    "ZADD judges the lengths of its members before it looks at XX since Valkey 8.1"),
-            // ---- sorted sets and geo
-            entry(
-                    ONLY_REDIS_8,
-                    "SORT .*",
-                    ".*",
-                    ".*",
-                    "Redis 8.0 reads numbers with a library that takes no blanks and no hexadecimal digits, and "
-                            + "overflows to infinity"),
-            // ---- streams
-            entry(
-                    NOT_REDIS_SINCE_72,
+    /** Replies that may differ. */
+    private static final List<Tolerated> TOLERATED = List.of(
+            tolerated("OBJECT HELP", ".*Prints this help.*", ".*", "7.2 has another last line", REDIS_7_0),
+            tolerated(
                     "XINFO (STREAM|GROUPS) .*",
                     ".*lag.*",
                     ".*lag.*",
-                    "how far a group is behind is counted otherwise since 7.2.6, but not by Valkey (redis/redis 13338)"),
-            entry(
-                    ONLY_REDIS_8,
-                    "(XREAD|XREADGROUP) .*",
-                    "-ERR Unbalanced .* an ID, '[+]', or '[$]'.*|-ERR Unbalanced .*",
-                    "-ERR Unbalanced .*",
-                    "the text names + since XREAD takes it"));
+                    "7.2.6 computes the lag differently (redis/redis#13338)",
+                    REDIS_7_0));
+
+    private record Skipped(Pattern request, String reason, Set<RealServer> servers) {}
+
+    private record Tolerated(Pattern request, Pattern real, Pattern embedded, String reason, Set<RealServer> servers) {}
 
     private KnownDifferences() {}
 
-    /**
-     * Returns true if the two replies to {@code request} differ in a known way. All arguments are in escaped text form.
-     */
-    static boolean tolerates(RealServer server, String request, String real, String embedded) {
-        return ENTRIES.stream().anyMatch(entry -> entry.matches(server, request, real, embedded));
+    private static Skipped skipped(String request, String reason, RealServer... servers) {
+        return new Skipped(regex(request), reason, Set.of(servers));
     }
 
-    /** One known difference of the given servers. */
-    private record Entry(Set<RealServer> servers, Pattern request, Pattern real, Pattern embedded, String reason) {
-        boolean matches(RealServer server, String request, String real, String embedded) {
-            return servers.contains(server)
-                    && this.request.matcher(request).matches()
-                    && this.real.matcher(real).matches()
-                    && this.embedded.matcher(embedded).matches();
+    private static Tolerated tolerated(
+            String request, String real, String embedded, String reason, RealServer... servers) {
+        return new Tolerated(regex(request), regex(real), regex(embedded), reason, Set.of(servers));
+    }
+
+    private static Pattern regex(String pattern) {
+        return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    }
+
+    /** Returns the steps that can be compared with {@code server}. */
+    static List<Step> comparableSteps(RealServer server, List<Step> steps) {
+        return steps.stream()
+                .filter(step -> step.isDrain() || !isSkipped(server, step))
+                .toList();
+    }
+
+    private static boolean isSkipped(RealServer server, Step step) {
+        return SKIPPED.stream()
+                .anyMatch(entry -> entry.servers.contains(server)
+                        && entry.request.matcher(RespText.line(step.args())).matches());
+    }
+
+    /** Returns true if the two replies differ in a known way. Patterns match the escaped text form. */
+    static boolean tolerates(RealServer server, Step step, byte[] real, byte[] embedded) {
+        if (step.isDrain()) {
+            return false;
         }
+        return (server == REDIS_7_0 && DifferencesOf70.tolerates(step, real, embedded))
+                || TOLERATED.stream()
+                        .anyMatch(entry -> entry.servers.contains(server)
+                                && entry.request
+                                        .matcher(RespText.line(step.args()))
+                                        .matches()
+                                && entry.real.matcher(RespText.show(real)).matches()
+                                && entry.embedded
+                                        .matcher(RespText.show(embedded))
+                                        .matches());
     }
 
-    private static Entry entry(Set<RealServer> servers, String request, String real, String embedded, String reason) {
-        int flags = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
-        return new Entry(
-                servers,
-                Pattern.compile(request, flags),
-                Pattern.compile(real, flags),
-                Pattern.compile(embedded, flags),
-                reason);
+    /** Returns true if the two pushed messages differ in a known way. */
+    static boolean toleratesMessage(RealServer server, byte[] real, byte[] embedded) {
+        return server == REDIS_7_0 && DifferencesOf70.toleratesMessage(real, embedded);
+    }
+
+    /** Returns true if the two propagated commands differ in a known way. */
+    static boolean toleratesPropagation(RealServer server, String real, String embedded) {
+        return server == REDIS_7_0 && DifferencesOf70.toleratesPropagation(real, embedded);
+    }
+
+    /** Removes, for Redis 7.0, the XGROUP SETID commands that carry a read counter. */
+    static List<String> filterPropagated(RealServer server, List<String> sent) {
+        return server != REDIS_7_0
+                ? sent
+                : sent.stream()
+                        .filter(command -> !command.matches("[0-9]+: XGROUP SETID .* ENTRIESREAD .*"))
+                        .toList();
+    }
+
+    /** Returns true if the server formats scores differently in sorted set digests. */
+    static boolean digestsScoresDifferently(RealServer server) {
+        return server == REDIS_7_0;
     }
 }

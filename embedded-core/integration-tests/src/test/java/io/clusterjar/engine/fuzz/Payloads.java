@@ -6,7 +6,6 @@ import io.clusterjar.engine.util.Bytes;
 /** Rewrites the RDB version and checksum in the footer of DUMP payloads. */
 final class Payloads {
     private static final int OLDER_VERSION = 10;
-    private static final int EMBEDDED_VERSION = 11;
     private static final int FOOTER_BYTES = 10;
 
     private Payloads() {}
@@ -14,11 +13,6 @@ final class Payloads {
     /** Converts a payload to the version of Redis 7.0, which newer servers also accept. */
     static byte[] toVersion10(byte[] payload) {
         return withVersion(payload, OLDER_VERSION);
-    }
-
-    /** Converts a payload to the version of Redis 7.2. */
-    static byte[] toVersion11(byte[] payload) {
-        return withVersion(payload, EMBEDDED_VERSION);
     }
 
     private static byte[] withVersion(byte[] payload, int version) {
