@@ -44,7 +44,11 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
         /** Makes the server available to other extensions, under its class in the global namespace. */
         @Override
         public void prepareInvocation(ExtensionContext context) {
-            context.getStore(ExtensionContext.Namespace.GLOBAL).put(RealServer.class, server);
+            // Constructor parameters are resolved in the context of the class, not in that of the invocation.
+            context.getParent()
+                    .orElseThrow()
+                    .getStore(ExtensionContext.Namespace.GLOBAL)
+                    .put(RealServer.class, server);
         }
 
         @Override
