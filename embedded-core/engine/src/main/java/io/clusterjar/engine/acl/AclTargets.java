@@ -1,5 +1,6 @@
 package io.clusterjar.engine.acl;
 
+import io.clusterjar.engine.command.AclCategory;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,4 +12,9 @@ public interface AclTargets {
 
     /** Returns all top-level commands. */
     List<? extends AclTarget> commands();
+
+    /** Returns the bit of an ACL category, or 0 if this server version does not have it. */
+    default int category(String name) {
+        return AclCategory.byName(name);
+    }
 }

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.acl;
 
-import io.clusterjar.engine.command.AclCategory;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.protocol.Args;
 import java.util.Arrays;
@@ -97,7 +96,7 @@ final class CommandPermissions {
     }
 
     private void changeCategory(String name, boolean allow) {
-        int category = AclCategory.byName(name);
+        int category = table.category(name);
         if (category == 0) {
             throw AclRuleException.unknownName();
         }

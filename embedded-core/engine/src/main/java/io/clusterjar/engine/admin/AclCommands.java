@@ -195,10 +195,10 @@ final class AclCommands implements CommandGroup {
 
     private CallOutcome categories(EngineCall call) {
         if (call.args().count() == 2) {
-            return replyArray(call.reply(), AclCategory.NAMES);
+            return replyArray(call.reply(), AclCategory.names(-1, call.profile()));
         }
         String requested = call.args().text(2);
-        int category = AclCategory.byName(requested);
+        int category = AclCategory.byName(requested, call.profile());
         if (category == 0) {
             throw new CommandError("ERR Unknown category '"
                     + requested.substring(0, Math.min(SHOWN_NAME_LIMIT, requested.length())) + "'");

@@ -1,5 +1,8 @@
 package io.clusterjar.engine.command;
 
+import io.clusterjar.engine.profile.AdminFeature;
+import io.clusterjar.engine.profile.ServerProfile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -26,6 +29,7 @@ public final class AclCategory {
     public static final int CONNECTION = 1 << 18;
     public static final int TRANSACTION = 1 << 19;
     public static final int SCRIPTING = 1 << 20;
+    public static final int ARRAY = 1 << 21;
 
     /** Category names, indexed by bit position. */
     public static final List<String> NAMES = List.of(
@@ -49,7 +53,8 @@ public final class AclCategory {
             "dangerous",
             "connection",
             "transaction",
-            "scripting");
+            "scripting",
+            "array");
 
     private AclCategory() {}
 
@@ -57,6 +62,26 @@ public final class AclCategory {
     public static int byName(String name) {
         int index = NAMES.indexOf(name.toLowerCase(Locale.ROOT));
         return index < 0 ? 0 : 1 << index;
+    }
+
+    /** Like {@link #byName(String)}, but also returns 0 for a category that the profile does not have. */
+    public static int byName(String name, ServerProfile profile) {
+        int category = byName(name);
+        return category == ARRAY && !profile.has(AdminFeature.ARRAY_CATEGORY) ? 0 : category;
+    }
+
+    /** Returns the names of those {@code categories} that the profile has, in the order in which it lists them. */
+    public static List<String> names(int categories, ServerProfile profile) {
+        List<String> names = new ArrayList<>();
+        for (int i = 0; 1 << i <= SCRIPTING; i++) {
+            if ((categories >> i & 1) != 0) {
+                names.add(NAMES.get(i));
+            }
+            if (1 << i == STRING && (categories & byName("array", profile)) != 0) {
+                names.add("array");
+            }
+        }
+        return names;
     }
 
     /** Adds the categories that command flags imply, like {@code setImplicitACLCategories}. */

@@ -94,6 +94,7 @@ final class CatalogueParser {
                     case "key" -> KeySpec.key(number(), keyFlags());
                     case "range" -> new KeySpec.Range(number(), number(), number(), number(), keyFlags());
                     case "keynum" -> new KeySpec.Counted(number(), keyFlags());
+                    case "pairnum" -> new KeySpec.Counted(number(), 2, keyFlags());
                     case "keyword" -> new KeySpec.Keyword(word(), number(), number(), number(), number(), keyFlags());
                     case "unknown" -> new KeySpec.Unknown(keyFlags());
                     default -> throw invalid(type);

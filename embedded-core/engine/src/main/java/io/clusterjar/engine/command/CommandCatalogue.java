@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandCatalogue {
     private static final String DIRECTORY = "io/clusterjar/engine/command/";
 
-    public static final CommandCatalogue REDIS_7_2 =
-            new CommandCatalogue(read(ServerProfile.REDIS_7_2.commandCatalogue()));
+    public static final CommandCatalogue REDIS_7_2 = new CommandCatalogue(read("redis-7.2.commands"));
 
     private final Map<String, CommandSpec> byHandlerId = new LinkedHashMap<>(1024);
 
@@ -28,10 +27,27 @@ public final class CommandCatalogue {
         }
     }
 
-    /** Returns the catalogue of a profile. That of Redis 7.2 is parsed once per JVM, any other on each call. */
+    /** Creates the catalogue of a later version, whose file lists only added and changed commands. */
+    private CommandCatalogue(ServerProfile profile) {
+        byHandlerId.putAll(REDIS_7_2.byHandlerId);
+        new CommandCatalogue(read(profile.id() + ".commands")).byHandlerId.forEach((id, spec) -> {
+            CommandSpec base = byHandlerId.get(id);
+            byHandlerId.put(id, base == null ? spec : spec.inheriting(base));
+        });
+    }
+
+    /** Returns the catalogue of a profile, which is parsed once per JVM, on first use. */
     public static CommandCatalogue of(ServerProfile profile) {
-        String name = profile.commandCatalogue();
-        return name.equals(ServerProfile.REDIS_7_2.commandCatalogue()) ? REDIS_7_2 : new CommandCatalogue(read(name));
+        if (profile == ServerProfile.REDIS_7_2) {
+            return REDIS_7_2; // the switch would load a class
+        }
+        return switch (profile) {
+            case REDIS_7_2 -> REDIS_7_2;
+            case REDIS_7_4 -> Redis74.CATALOGUE;
+            case REDIS_8_8 -> Redis88.CATALOGUE;
+            case VALKEY_8_1 -> Valkey81.CATALOGUE;
+            case VALKEY_9_1 -> Valkey91.CATALOGUE;
+        };
     }
 
     /** Returns the command with that {@link CommandDefinition#name}, or null if this version does not have it. */
@@ -66,5 +82,21 @@ public final class CommandCatalogue {
     private static @Nullable InputStream open(String name) throws IOException {
         InputStream in = CommandCatalogue.class.getModule().getResourceAsStream(DIRECTORY + name);
         return in != null ? in : CommandCatalogue.class.getResourceAsStream(name);
+    }
+
+    private static final class Redis74 {
+        static final CommandCatalogue CATALOGUE = new CommandCatalogue(ServerProfile.REDIS_7_4);
+    }
+
+    private static final class Redis88 {
+        static final CommandCatalogue CATALOGUE = new CommandCatalogue(ServerProfile.REDIS_8_8);
+    }
+
+    private static final class Valkey81 {
+        static final CommandCatalogue CATALOGUE = new CommandCatalogue(ServerProfile.VALKEY_8_1);
+    }
+
+    private static final class Valkey91 {
+        static final CommandCatalogue CATALOGUE = new CommandCatalogue(ServerProfile.VALKEY_9_1);
     }
 }

@@ -40,6 +40,20 @@ public final class CommandSpec {
         return new CommandSpec(name, arity, flags, categories, List.of(keys), "", 0);
     }
 
+    /** Returns a copy that also has the documentation fields of {@code base} that this entry omits. */
+    CommandSpec inheriting(CommandSpec base) {
+        List<String> own = documentation();
+        StringBuilder merged = new StringBuilder();
+        own.forEach(line -> merged.append("\n ").append(line));
+        for (String line : base.documentation()) {
+            String field = line.substring(0, line.indexOf(':') + 1);
+            if (own.stream().noneMatch(ownLine -> ownLine.startsWith(field))) {
+                merged.append("\n ").append(line);
+            }
+        }
+        return new CommandSpec(name, arity, flags, categories, keys, merged.toString(), 0);
+    }
+
     private static int findSingleKeyIndex(List<KeySpec> keys) {
         if (keys.size() == 1
                 && !(keys.get(0) instanceof KeySpec.Custom)

@@ -30,6 +30,20 @@ public final class KeyEvent {
     public static final int MODULE = 1 << 13;
     /** {@code n}. */
     public static final int NEW = 1 << 14;
+    /** {@code o}. */
+    public static final int OVERWRITTEN = 1 << 15;
+    /** {@code c}. */
+    public static final int TYPE_CHANGED = 1 << 16;
+    /** {@code a}. */
+    public static final int ARRAY = 1 << 17;
+    /** S: publish to {@code __subkeyspace@db__}. */
+    public static final int SUBKEYSPACE = 1 << 18;
+    /** T: publish to {@code __subkeyevent@db__}. */
+    public static final int SUBKEYEVENT = 1 << 19;
+    /** I: publish to {@code __subkeyspaceitem@db__}. */
+    public static final int SUBKEYSPACE_ITEM = 1 << 20;
+    /** V: publish to {@code __subkeyspaceevent@db__}. */
+    public static final int SUBKEYSPACE_EVENT = 1 << 21;
 
     private KeyEvent() {}
 }

@@ -64,7 +64,7 @@ public final class KeyFinder {
      */
     private void findLeniently(CommandSpec command, Args args) {
         for (KeySpec spec : command.keys()) {
-            if (spec.reported() instanceof KeySpec.Counted counted) {
+            if (spec.reported() instanceof KeySpec.Counted counted && counted.step() == 1) {
                 int keys = leadingInteger(args, counted.index());
                 int first = counted.index() + 1;
                 if (keys < 1 || keys > args.count() - first) {
@@ -100,7 +100,7 @@ public final class KeyFinder {
         if (spec instanceof KeySpec.Range range) {
             range(args, range.index(), range.last(), range.step(), range.limit(), range.flags());
         } else if (spec instanceof KeySpec.Counted counted) {
-            counted(args, counted.index(), counted.flags());
+            counted(args, counted.index(), counted.step(), counted.flags());
         } else if (spec instanceof KeySpec.Keyword keyword) {
             keyword(args, keyword);
         }
@@ -155,7 +155,7 @@ public final class KeyFinder {
         }
     }
 
-    private void counted(Args args, int index, int keyFlags) {
+    private void counted(Args args, int index, int step, int keyFlags) {
         if (index >= args.count()) {
             invalid = true;
             return;
@@ -167,12 +167,12 @@ public final class KeyFinder {
             invalid = true;
             return;
         }
-        if (keys <= 0 || keys > args.count() - index - 1) {
+        if (keys <= 0 || keys > (args.count() - index - 2 + step) / step) {
             invalid = true;
             return;
         }
-        for (int i = 1; i <= keys; i++) {
-            add(index + i, keyFlags);
+        for (int i = 0; i < keys; i++) {
+            add(index + 1 + i * step, keyFlags);
         }
     }
 

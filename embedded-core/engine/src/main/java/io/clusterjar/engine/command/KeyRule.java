@@ -14,6 +14,9 @@ public enum KeyRule {
     /** Finds nothing, because {@link #MIGRATE} finds all keys. */
     MIGRATE_KEYS,
     SET,
+    /** {@code SET} in a version whose comparing options make it read the key. */
+    CONDITIONAL_SET,
+    DELEX,
     BITFIELD;
 
     /**
@@ -34,7 +37,8 @@ public enum KeyRule {
             }
             case MIGRATE -> findMigrateKeys(finder, args, reported);
             case MIGRATE_KEYS -> {}
-            case SET, BITFIELD -> throw new AssertionError("rule=" + this + " requires variable_flags");
+            case SET, CONDITIONAL_SET, DELEX, BITFIELD ->
+                throw new AssertionError("rule=" + this + " requires variable_flags");
         }
     }
 
@@ -42,6 +46,11 @@ public enum KeyRule {
     int flags(Args args) {
         return switch (this) {
             case SET -> setKeyFlags(args);
+            case CONDITIONAL_SET -> {
+                int flags = setKeyFlags(args);
+                yield (flags & KeyFlag.OW) != 0 && compares(args, 3) ? KeyFlag.RW | KeyFlag.UPDATE : flags;
+            }
+            case DELEX -> (compares(args, 2) ? KeyFlag.RW : KeyFlag.RM) | KeyFlag.DELETE;
             case BITFIELD -> bitFieldKeyFlags(args);
             default -> throw new AssertionError("rule=" + this + " does not support variable_flags");
         };
@@ -92,6 +101,15 @@ public enum KeyRule {
             }
         }
         finder.add(3, reported.flags());
+    }
+
+    private static boolean compares(Args args, int firstOption) {
+        for (int i = firstOption; i < args.count(); i++) {
+            if (args.is(i, "ifeq") || args.is(i, "ifne") || args.is(i, "ifdeq") || args.is(i, "ifdne")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static int setKeyFlags(Args args) {

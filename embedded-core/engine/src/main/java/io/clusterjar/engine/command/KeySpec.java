@@ -18,8 +18,12 @@ public sealed interface KeySpec {
      */
     record Range(int index, int last, int step, int limit, int flags) implements KeySpec {}
 
-    /** A key count at argument {@code index}, followed by the keys. */
-    record Counted(int index, int flags) implements KeySpec {}
+    /** A key count at argument {@code index}, followed by the keys, which are {@code step} arguments apart. */
+    record Counted(int index, int step, int flags) implements KeySpec {
+        public Counted(int index, int flags) {
+            this(index, 1, flags);
+        }
+    }
 
     /**
      * The keys after {@code keyword}, which is searched from argument {@code from}, or backwards if that is negative.

@@ -29,8 +29,8 @@ import static io.clusterjar.engine.config.ConfigKind.TEXT;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every parameter with its Redis 7.2 default. A profile can omit parameters and change defaults, and
- * {@link EmbeddedDefaults} overrides a few more.
+ * Every parameter, as the oldest version that has it defines it. {@link ParameterChanges} lists what later versions add,
+ * remove and change, and {@link EmbeddedDefaults} overrides a few defaults.
  *
  * <p>The columns are name, alias, kind, flags and default, followed by the range of a number or the choices of an enum.
  */
@@ -260,7 +260,68 @@ public enum ConfigKey {
             "zset-max-listpack-value", "zset-max-ziplist-value", MEMORY, MUTABLE, "64", 0, Long.MAX_VALUE),
     HLL_SPARSE_MAX_BYTES("hll-sparse-max-bytes", null, MEMORY, MUTABLE, "3000", 0, Long.MAX_VALUE),
     STREAM_NODE_MAX_BYTES("stream-node-max-bytes", null, MEMORY, MUTABLE, "4096", 0, Long.MAX_VALUE),
-    STREAM_NODE_MAX_ENTRIES("stream-node-max-entries", null, INTEGER, MUTABLE, "100", 0, Long.MAX_VALUE);
+    STREAM_NODE_MAX_ENTRIES("stream-node-max-entries", null, INTEGER, MUTABLE, "100", 0, Long.MAX_VALUE),
+
+    // Redis 7.2 does not have the remaining parameters.
+    HIDE_USER_DATA_FROM_LOG("hide-user-data-from-log", null, BOOL, MUTABLE, "no"),
+    LUA_ENABLE_DEPRECATED_API("lua-enable-deprecated-api", null, BOOL, HIDDEN | IMMUTABLE, "no"),
+    MAX_NEW_CONNECTIONS_PER_CYCLE("max-new-connections-per-cycle", null, INTEGER, MUTABLE, "10", 1, 1000),
+    MAX_NEW_TLS_CONNECTIONS_PER_CYCLE("max-new-tls-connections-per-cycle", null, INTEGER, MUTABLE, "1", 1, 1000),
+    AOF_LOAD_CORRUPT_TAIL_MAX_SIZE("aof-load-corrupt-tail-max-size", null, INTEGER, MUTABLE, "0", 0, Long.MAX_VALUE),
+    ARRAY_SLICE_SIZE("array-slice-size", null, INTEGER, MUTABLE, "4096", 256, 65536),
+    ARRAY_SPARSE_KMAX("array-sparse-kmax", null, INTEGER, MUTABLE, "10", 0, 256),
+    ARRAY_SPARSE_KMIN("array-sparse-kmin", null, INTEGER, MUTABLE, "5", 0, 256),
+    CLUSTER_COMPATIBILITY_SAMPLE_RATIO("cluster-compatibility-sample-ratio", null, INTEGER, MUTABLE, "0", 0, 100),
+    CLUSTER_SLOT_MIGRATION_HANDOFF_MAX_LAG_BYTES(
+            "cluster-slot-migration-handoff-max-lag-bytes", null, MEMORY, MUTABLE, "1048576", 0, Long.MAX_VALUE),
+    CLUSTER_SLOT_MIGRATION_WRITE_PAUSE_TIMEOUT(
+            "cluster-slot-migration-write-pause-timeout", null, INTEGER, MUTABLE, "10000", 0, Long.MAX_VALUE),
+    KEY_MEMORY_HISTOGRAMS("key-memory-histograms", null, BOOL, MUTABLE, "no"),
+    LOOKAHEAD("lookahead", null, INTEGER, MUTABLE, "16", 1, 2147483647),
+    REPL_RDB_CHANNEL("repl-rdb-channel", null, BOOL, HIDDEN, "yes"),
+    REPLICA_FULL_SYNC_BUFFER_LIMIT("replica-full-sync-buffer-limit", null, MEMORY, MUTABLE, "0", 0, Long.MAX_VALUE),
+    SLOWLOG_ENTRY_MAX_ARGC("slowlog-entry-max-argc", null, INTEGER, MUTABLE, "32", 2, 2147483647),
+    SLOWLOG_ENTRY_MAX_STRING_LEN("slowlog-entry-max-string-len", null, INTEGER, MUTABLE, "128", 1, Long.MAX_VALUE),
+    STREAM_IDMP_DURATION("stream-idmp-duration", null, INTEGER, MUTABLE, "100", 1, 86400),
+    STREAM_IDMP_MAXSIZE("stream-idmp-maxsize", null, INTEGER, MUTABLE, "100", 1, 10000),
+    TLS_AUTH_CLIENTS_USER("tls-auth-clients-user", null, ENUM, MUTABLE, "off", "CN", "off"),
+    CLUSTER_SLOT_STATS_ENABLED("cluster-slot-stats-enabled", null, ConfigKind.SLOT_STATS, MULTI, "no"),
+    ACTIVE_DEFRAG_CYCLE_US("active-defrag-cycle-us", null, INTEGER, MUTABLE, "500", 0, 100000),
+    AVAILABILITY_ZONE("availability-zone", null, TEXT, MUTABLE, ""),
+    CLUSTER_ANNOUNCE_CLIENT_IPV4("cluster-announce-client-ipv4", null, ConfigKind.IPV4, MUTABLE, ""),
+    CLUSTER_ANNOUNCE_CLIENT_IPV6("cluster-announce-client-ipv6", null, ConfigKind.IPV6, MUTABLE, ""),
+    CLUSTER_BLACKLIST_TTL("cluster-blacklist-ttl", null, INTEGER, MUTABLE, "60", Long.MIN_VALUE, Long.MAX_VALUE),
+    CLUSTER_MANUAL_FAILOVER_TIMEOUT("cluster-manual-failover-timeout", null, INTEGER, MUTABLE, "5000", 1, 2147483647),
+    COMMANDLOG_LARGE_REPLY_MAX_LEN("commandlog-large-reply-max-len", null, INTEGER, MUTABLE, "128", 0, Long.MAX_VALUE),
+    COMMANDLOG_LARGE_REQUEST_MAX_LEN(
+            "commandlog-large-request-max-len", null, INTEGER, MUTABLE, "128", 0, Long.MAX_VALUE),
+    COMMANDLOG_REPLY_LARGER_THAN("commandlog-reply-larger-than", null, INTEGER, MUTABLE, "1048576", -1, Long.MAX_VALUE),
+    COMMANDLOG_REQUEST_LARGER_THAN(
+            "commandlog-request-larger-than", null, INTEGER, MUTABLE, "1048576", -1, Long.MAX_VALUE),
+    DUAL_CHANNEL_REPLICATION_ENABLED("dual-channel-replication-enabled", null, BOOL, MUTABLE, "no"),
+    EXTENDED_REDIS_COMPATIBILITY("extended-redis-compatibility", null, BOOL, MUTABLE, "no"),
+    IMPORT_MODE("import-mode", null, BOOL, MUTABLE, "no"),
+    LOG_FORMAT("log-format", null, ENUM, MUTABLE, "legacy", "legacy", "logfmt"),
+    LOG_TIMESTAMP_FORMAT("log-timestamp-format", null, ENUM, MUTABLE, "legacy", "legacy", "iso8601", "milliseconds"),
+    PREFETCH_BATCH_MAX_SIZE("prefetch-batch-max-size", null, INTEGER, MUTABLE, "16", 0, 128),
+    RDB_VERSION_CHECK("rdb-version-check", null, ENUM, MUTABLE, "strict", "strict", "relaxed"),
+    RDMA_BIND("rdma-bind", null, ADDRESSES, MULTI, ""),
+    RDMA_COMPLETION_VECTOR("rdma-completion-vector", null, INTEGER, IMMUTABLE, "-1", -1, 2147483647),
+    RDMA_PORT("rdma-port", null, INTEGER, MUTABLE, "0", 0, 65535),
+    RDMA_RX_SIZE("rdma-rx-size", null, INTEGER, IMMUTABLE, "1048576", 0, 2147483647),
+    UNIXSOCKETGROUP("unixsocketgroup", null, TEXT, IMMUTABLE, ""),
+    CLUSTER_ANNOUNCE_CLIENT_PORT("cluster-announce-client-port", null, INTEGER, MUTABLE, "0", 0, 65535),
+    CLUSTER_ANNOUNCE_CLIENT_TLS_PORT("cluster-announce-client-tls-port", null, INTEGER, MUTABLE, "0", 0, 65535),
+    CLUSTER_CONFIG_SAVE_BEHAVIOR("cluster-config-save-behavior", null, ENUM, MUTABLE, "sync", "sync", "best-effort"),
+    CLUSTER_DATABASES("cluster-databases", null, INTEGER, IMMUTABLE, "1", 1, 2147483647),
+    CLUSTER_SLOT_MIGRATION_LOG_MAX_LEN(
+            "cluster-slot-migration-log-max-len", null, INTEGER, MUTABLE, "1000", 0, Long.MAX_VALUE),
+    HASH_SEED("hash-seed", null, TEXT, IMMUTABLE, ""),
+    MPTCP("mptcp", null, BOOL, IMMUTABLE, "no"),
+    REPL_MPTCP("repl-mptcp", null, BOOL, IMMUTABLE, "no"),
+    SLOT_MIGRATION_MAX_FAILOVER_REPL_BYTES(
+            "slot-migration-max-failover-repl-bytes", null, MEMORY, MUTABLE, "0", -1, Long.MAX_VALUE),
+    TLS_AUTO_RELOAD_INTERVAL("tls-auto-reload-interval", null, INTEGER, MUTABLE, "0", 0, 2147483647);
 
     private final String configName;
     private final @Nullable String alias;
@@ -305,6 +366,11 @@ public enum ConfigKey {
         return configName;
     }
 
+    /** Returns true if Redis 7.2 does not have the parameter. */
+    boolean isAdded() {
+        return ordinal() > STREAM_NODE_MAX_ENTRIES.ordinal();
+    }
+
     /** Returns the legacy name, or null. */
     public @Nullable String alias() {
         return alias;
@@ -314,7 +380,7 @@ public enum ConfigKey {
         return kind;
     }
 
-    /** Returns the Redis 7.2 default. */
+    /** Returns the default in the oldest version that has the parameter. */
     public String defaultValue() {
         return defaultValue;
     }

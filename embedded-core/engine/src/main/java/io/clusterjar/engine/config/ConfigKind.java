@@ -35,6 +35,12 @@ public enum ConfigKind {
     HOST_NAME,
     /** A human-readable node name, in which most punctuation is not allowed. */
     NODE_NAME,
+    /** An IPv4 address, or empty. */
+    IPV4,
+    /** An IPv6 address, or empty. */
+    IPV6,
+    /** {@code cluster-slot-stats-enabled}: the bits 1 (CPU), 2 (network) and 4 (memory); {@code yes} sets all. */
+    SLOT_STATS,
     /** A process title template. */
     PROC_TITLE;
 
@@ -46,6 +52,7 @@ public enum ConfigKind {
                 || this == MEMORY_OR_PERCENT
                 || this == OCTAL
                 || this == ENUM
+                || this == SLOT_STATS
                 || this == EVENTS;
     }
 }

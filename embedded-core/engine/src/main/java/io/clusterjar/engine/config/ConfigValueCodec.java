@@ -12,35 +12,39 @@ final class ConfigValueCodec {
     /** Characters that are invalid in a node name, which is stored on one line with other fields. */
     private static final String INVALID_NODE_NAME_CHARS = "!#$%&()*+:;<>?@[]^{|}~";
 
-    /** The class letter of each bit, lowest bit first. */
-    private static final String EVENT_LETTERS = "KEg$lshzxetm?dn";
-    /** The classes that {@code A} includes: g$lshzxetd. */
-    private static final int ALL_EVENTS = 0x27FC;
-
     private static final String[] SHUTDOWN_FLAGS = {"default", "save", "nosave", "now", "force"};
 
     private static final int MAX_BIND_ADDRESSES = 16;
+    private static final long ALL_SLOT_STATS = 7;
 
     private ConfigValueCodec() {}
 
-    static long parseNumber(ConfigKey key, String text) {
+    static long parseNumber(ConfigKey key, String text, String[] choices, long max) {
         return switch (key.kind()) {
             case BOOL -> bool(text);
-            case ENUM -> choice(key.choices(), text);
-            case EVENTS -> events(text);
-            case MEMORY -> inRange(key, parseMemory(text, "argument must be a memory value"));
+            case ENUM -> choice(choices, text);
+            case EVENTS -> EventClasses.parse(text, choices);
+            case SLOT_STATS -> slotStats(choices, text);
+            case MEMORY ->
+                inRange(
+                        key,
+                        max,
+                        key.min() < 0 && text.startsWith("-")
+                                ? integer(text)
+                                : parseMemory(text, "argument must be a memory value"));
             case MEMORY_OR_PERCENT -> memoryOrPercent(key, text);
-            case OCTAL -> inRange(key, octal(text));
-            default -> inRange(key, integer(text));
+            case OCTAL -> inRange(key, max, octal(text));
+            default -> inRange(key, max, integer(text));
         };
     }
 
     /** Formats a numeric value as {@code CONFIG GET} does. */
-    static String format(ConfigKey key, long number) {
+    static String format(ConfigKey key, long number, String[] choices) {
         return switch (key.kind()) {
             case BOOL -> number == 0 ? "no" : "yes";
-            case ENUM -> key.choices()[(int) number];
-            case EVENTS -> formatEvents((int) number);
+            case ENUM -> choices[(int) number];
+            case EVENTS -> EventClasses.format((int) number, choices, false);
+            case SLOT_STATS -> formatSlotStats(choices, number);
             case OCTAL -> Long.toOctalString(number);
             case MEMORY_OR_PERCENT -> number < 0 ? -number + "%" : Long.toString(number);
             default -> Long.toString(number);
@@ -48,13 +52,15 @@ final class ConfigValueCodec {
     }
 
     /** Validates and normalises a non-numeric value. Output buffer limits are merged into {@code current}. */
-    static String normalize(ConfigKey key, String text, String current) {
+    static String normalize(ConfigKey key, String text, String current, String[] choices) {
         return switch (key.kind()) {
             case SAVE -> save(text);
             case OUTPUT_LIMITS -> outputLimits(text, current);
             case OOM_SCORES -> oomScores(text);
             case PERCENTILES -> percentiles(text);
-            case SHUTDOWN -> shutdown(text);
+            case SHUTDOWN -> shutdown(text, choices.length == 0 ? SHUTDOWN_FLAGS : choices);
+            case IPV4 -> IpAddresses.requireV4(text);
+            case IPV6 -> IpAddresses.requireV6(text);
             case FILE_NAME -> fileName(key, text);
             case HOST_NAME -> hostName(text);
             case NODE_NAME -> nodeName(text);
@@ -181,56 +187,38 @@ final class ConfigValueCodec {
         return -percent;
     }
 
-    private static long inRange(ConfigKey key, long number) {
-        if (number < key.min() || number > key.max()) {
-            throw new InvalidConfigException("argument must be between " + format(key, key.min()) + " and "
-                    + format(key, key.max()) + " inclusive");
+    private static long inRange(ConfigKey key, long max, long number) {
+        if (number < key.min() || number > max) {
+            throw new InvalidConfigException("argument must be between " + format(key, key.min(), key.choices())
+                    + " and " + format(key, max, key.choices()) + " inclusive");
         }
         return number;
     }
 
-    private static long events(String text) {
-        int bits = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            int index = EVENT_LETTERS.indexOf(letter);
-            if (letter == 'A') {
-                bits |= ALL_EVENTS;
-            } else if (index < 0 || letter == '?') {
-                throw new InvalidConfigException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
-            } else {
-                bits |= 1 << index;
-            }
+    /** Parses {@code cluster-slot-stats-enabled}, which is a boolean in a version without choices. */
+    private static long slotStats(String[] choices, String text) {
+        if (choices.length == 0) {
+            return bool(text) * ALL_SLOT_STATS;
+        }
+        long bits = 0;
+        for (String arg : text.isBlank() ? List.of("") : splitArgs(text)) {
+            int index = choice(choices, arg); // no, yes, then one word per bit
+            bits |= index < 2 ? index * ALL_SLOT_STATS : 1L << (index - 2);
         }
         return bits;
     }
 
-    /**
-     * Formats {@code notify-keyspace-events} losslessly. {@code CONFIG GET} omits {@code n} when it prints {@code A}.
-     */
-    static String formatAllEvents(int bits) {
-        String text = formatEvents(bits);
-        boolean hidesNew = text.startsWith("A") && (bits >> EVENT_LETTERS.indexOf('n') & 1) != 0;
-        return hidesNew ? text + 'n' : text;
-    }
-
-    private static String formatEvents(int bits) {
-        StringBuilder text = new StringBuilder();
-        if ((bits & ALL_EVENTS) == ALL_EVENTS) {
-            text.append('A');
-        } else {
-            appendLetters(text, bits, "g$lshzxetdn");
+    private static String formatSlotStats(String[] choices, long bits) {
+        if (bits == 0 || bits == ALL_SLOT_STATS) {
+            return bits == 0 ? "no" : "yes";
         }
-        appendLetters(text, bits, "KEm");
-        return text.toString();
-    }
-
-    private static void appendLetters(StringBuilder text, int bits, String letters) {
-        for (int i = 0; i < letters.length(); i++) {
-            if ((bits >> EVENT_LETTERS.indexOf(letters.charAt(i)) & 1) != 0) {
-                text.append(letters.charAt(i));
+        List<String> words = new ArrayList<>();
+        for (int i = 2; i < choices.length; i++) {
+            if ((bits >> (i - 2) & 1) != 0) {
+                words.add(choices[i]);
             }
         }
+        return String.join(" ", words);
     }
 
     private static String addresses(String text) {
@@ -323,18 +311,18 @@ final class ConfigValueCodec {
         return normal.toString();
     }
 
-    private static String shutdown(String text) {
+    private static String shutdown(String text, String[] flags) {
         int bits = 0;
         for (String arg : text.isBlank() ? List.of("") : splitArgs(text)) {
-            bits |= 1 << choice(SHUTDOWN_FLAGS, arg);
+            bits |= 1 << choice(flags, arg);
         }
         if ((bits & 0b110) == 0b110) {
             throw new InvalidConfigException("shutdown options SAVE and NOSAVE can't be used simultaneously");
         }
         StringBuilder normal = new StringBuilder();
-        for (int i = 1; i < SHUTDOWN_FLAGS.length; i++) {
+        for (int i = 1; i < flags.length; i++) {
             if ((bits >> i & 1) != 0) {
-                normal.append(normal.length() == 0 ? "" : " ").append(SHUTDOWN_FLAGS[i]);
+                normal.append(normal.length() == 0 ? "" : " ").append(flags[i]);
             }
         }
         return normal.length() == 0 ? "default" : normal.toString();

@@ -163,7 +163,7 @@ public final class ServerConfig {
     /** Returns any value as {@code CONFIG GET} formats it. */
     public String text(ConfigKey key) {
         String text = texts[key.ordinal()];
-        return text != null ? text : ConfigValueCodec.format(key, numbers[key.ordinal()]);
+        return text != null ? text : parameters.format(key, numbers[key.ordinal()]);
     }
 
     /** Returns true if Redis would share small integers between keys. It cannot while it tracks each key's use. */
@@ -185,7 +185,7 @@ public final class ServerConfig {
     /** Returns a value as decoded text, in configuration file syntax. */
     public String decodedText(ConfigKey key) {
         if (key == ConfigKey.NOTIFY_KEYSPACE_EVENTS) {
-            return ConfigValueCodec.formatAllEvents(integer(key));
+            return EventClasses.format(integer(key), parameters.choices(key), true);
         }
         String text = text(key);
         return BINARY_VALUES.contains(key) ? decode(text) : text;
@@ -262,7 +262,7 @@ public final class ServerConfig {
             for (ConfigKey key : parameters.keys()) {
                 if (!key.hidden()) {
                     emitIfMatching(key, key.configName(), glob, emitted, consumer);
-                    String alias = key.alias();
+                    String alias = parameters.alias(key);
                     if (alias != null) {
                         emitIfMatching(key, alias, glob, emitted, consumer);
                     }
@@ -413,7 +413,7 @@ public final class ServerConfig {
                 continue;
             }
             keys[i] = key;
-            names[i] = name.equalsIgnoreCase(key.alias()) ? name.toLowerCase(Locale.ROOT) : key.configName();
+            names[i] = name.equalsIgnoreCase(parameters.alias(key)) ? name.toLowerCase(Locale.ROOT) : key.configName();
             String value = namesAndValues.get(2 * i + 1);
             values[i] = fromBytes(key, value);
             if (error == null) {
@@ -435,7 +435,7 @@ public final class ServerConfig {
     public boolean isDeniedWhileLoading(List<String> namesAndValues) {
         for (int i = 0; i < namesAndValues.size(); i += 2) {
             ConfigKey key = find(namesAndValues.get(i));
-            if (key == null || key.immutable()) {
+            if (key == null || parameters.isImmutable(key)) {
                 return false;
             }
             if (key == ConfigKey.APPENDONLY || key == ConfigKey.REPL_DISKLESS_LOAD) {
@@ -446,9 +446,9 @@ public final class ServerConfig {
     }
 
     /** Returns the error reply if {@code key} is immutable, protected or repeated, otherwise null. */
-    private static @Nullable String checkSettable(
+    private @Nullable String checkSettable(
             ConfigKey key, String givenName, String[] names, int last, boolean allowProtected) {
-        if (key.immutable()) {
+        if (parameters.isImmutable(key)) {
             return setError(givenName, "can't set immutable config");
         }
         if (key.isProtected() && !allowProtected) {
@@ -474,7 +474,9 @@ public final class ServerConfig {
     /** Returns true if the named parameter exists and its value must be redacted. */
     public static boolean isSensitive(String name) {
         ConfigKey key = ConfigNames.find(name);
-        return key != null && key.sensitive();
+        return key != null
+                ? key.sensitive()
+                : name.equalsIgnoreCase("primaryauth") || name.equalsIgnoreCase("primaryuser");
     }
 
     private static String setError(String name, String reason) {
@@ -516,12 +518,12 @@ public final class ServerConfig {
         }
         if (!key.kind().numeric()) {
             boolean anyPath = key == ConfigKey.ACLFILE && lenient; // a redis-server process can use any local path
-            String text = anyPath ? value : ConfigValueCodec.normalize(key, value, text(key));
+            String text = anyPath ? value : ConfigValueCodec.normalize(key, value, text(key), parameters.choices(key));
             requireSupported(key, text.equals(parameters.defaultText(key)));
             texts[key.ordinal()] = text;
             return;
         }
-        long number = ConfigValueCodec.parseNumber(key, value);
+        long number = parameters.parse(key, value);
         requireSupported(key, number == parameters.defaultNumber(key));
         if (key == ConfigKey.HZ) {
             number = Math.max(1, Math.min(500, number));

@@ -85,6 +85,33 @@ final class UnsupportedParameters {
         ignore("a node that is loading always replies to clients", ConfigKey.LOADING_PROCESS_EVENTS_INTERVAL_BYTES);
         ignore("every payload is always validated", ConfigKey.SANITIZE_DUMP_PAYLOAD);
         ignore("a replica never keeps the RDB file of a full synchronisation", ConfigKey.RDB_DEL_SYNC_FILES);
+        classifyAddedParameters();
+    }
+
+    private static void classifyAddedParameters() {
+        reject("RDMA is not supported", ConfigKey.RDMA_BIND, ConfigKey.RDMA_PORT);
+        reject("Multipath TCP is not supported", ConfigKey.MPTCP, ConfigKey.REPL_MPTCP);
+        reject("the group of a Unix socket cannot be changed", ConfigKey.UNIXSOCKETGROUP);
+        reject("client certificates do not select an ACL user; use AUTH", ConfigKey.TLS_AUTH_CLIENTS_USER);
+        reject("certificates are reloaded only by CONFIG SET", ConfigKey.TLS_AUTO_RELOAD_INTERVAL);
+        reject("memory is not tracked per key", ConfigKey.KEY_MEMORY_HISTOGRAMS);
+        reject("commands are not sampled for cluster compatibility", ConfigKey.CLUSTER_COMPATIBILITY_SAMPLE_RATIO);
+        reject("the seed of the hash tables is not configurable", ConfigKey.HASH_SEED);
+
+        ignore(DEFRAG, ConfigKey.ACTIVE_DEFRAG_CYCLE_US);
+        ignore("applies to RDMA, which is not supported", ConfigKey.RDMA_COMPLETION_VECTOR, ConfigKey.RDMA_RX_SIZE);
+        ignore(
+                SPEED,
+                ConfigKey.MAX_NEW_CONNECTIONS_PER_CYCLE,
+                ConfigKey.MAX_NEW_TLS_CONNECTIONS_PER_CYCLE,
+                ConfigKey.LOOKAHEAD,
+                ConfigKey.PREFETCH_BATCH_MAX_SIZE);
+        ignore(
+                "a full synchronisation always uses one connection",
+                ConfigKey.DUAL_CHANNEL_REPLICATION_ENABLED,
+                ConfigKey.REPL_RDB_CHANNEL,
+                ConfigKey.REPLICA_FULL_SYNC_BUFFER_LIMIT);
+        ignore(LOG, ConfigKey.HIDE_USER_DATA_FROM_LOG, ConfigKey.LOG_FORMAT, ConfigKey.LOG_TIMESTAMP_FORMAT);
     }
 
     private UnsupportedParameters() {}

@@ -2,6 +2,7 @@ package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.acl.AclTarget;
 import io.clusterjar.engine.acl.AclTargets;
+import io.clusterjar.engine.command.AclCategory;
 import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
@@ -32,6 +33,7 @@ public final class CommandTable {
     /** Number of registered commands and subcommands. */
     private int count;
 
+    private final ServerProfile profile;
     private final CommandCatalogue catalogue;
     /** Commands without these flags are not registered. */
     private final int requiredFlags;
@@ -43,6 +45,7 @@ public final class CommandTable {
      * @param slots a power of two; the table holds {@code slots / 2} commands before it grows
      */
     CommandTable(ServerProfile profile, int slots, int requiredFlags) {
+        this.profile = profile;
         catalogue = CommandCatalogue.of(profile);
         byOriginalName = new NameTable<>(slots);
         byName = byOriginalName;
@@ -159,6 +162,11 @@ public final class CommandTable {
             @Override
             public List<Command> commands() {
                 return all();
+            }
+
+            @Override
+            public int category(String name) {
+                return AclCategory.byName(name, profile);
             }
         };
     }

@@ -52,7 +52,7 @@ public final class CommandCommands implements CommandGroup {
 
     private CallOutcome infoOfAll(EngineCall call) {
         List<Command> commands = commandTable.commands();
-        CommandDescription description = new CommandDescription(docs, call.reply());
+        CommandDescription description = new CommandDescription(docs, call.reply(), call.profile());
         call.reply().array(commands.size());
         commands.forEach(description::info);
         return call.reply().done();
@@ -62,7 +62,7 @@ public final class CommandCommands implements CommandGroup {
         if (call.args().count() == 2) {
             return infoOfAll(call);
         }
-        CommandDescription description = new CommandDescription(docs, call.reply());
+        CommandDescription description = new CommandDescription(docs, call.reply(), call.profile());
         call.reply().array(call.args().count() - 2);
         for (int i = 2; i < call.args().count(); i++) {
             Command command = commandTable.find(call.args().text(i));
@@ -86,7 +86,7 @@ public final class CommandCommands implements CommandGroup {
                 commands.add(command);
             }
         }
-        CommandDescription description = new CommandDescription(docs, call.reply());
+        CommandDescription description = new CommandDescription(docs, call.reply(), call.profile());
         call.reply().map(commands.size());
         commands.forEach(description::docs);
         return call.reply().done();
@@ -155,7 +155,7 @@ public final class CommandCommands implements CommandGroup {
             throw new CommandError("ERR Invalid arguments specified for command");
         }
         Reply reply = call.reply();
-        CommandDescription description = new CommandDescription(docs, reply);
+        CommandDescription description = new CommandDescription(docs, reply, call.profile());
         reply.array(count);
         for (int i = 0; i < count; i++) {
             int argIndex = finder.argIndex(i);

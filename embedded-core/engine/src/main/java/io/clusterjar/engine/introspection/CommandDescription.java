@@ -8,6 +8,8 @@ import io.clusterjar.engine.command.KeyFlag;
 import io.clusterjar.engine.command.KeySpec;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.core.Command;
+import io.clusterjar.engine.profile.AdminFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,8 +42,10 @@ public final class CommandDescription {
 
     private final CommandDocs commandDocs;
     private final Reply reply;
+    private final ServerProfile profile;
 
-    CommandDescription(CommandDocs commandDocs, Reply reply) {
+    CommandDescription(CommandDocs commandDocs, Reply reply, ServerProfile profile) {
+        this.profile = profile;
         this.commandDocs = commandDocs;
         this.reply = reply;
     }
@@ -56,7 +60,7 @@ public final class CommandDescription {
         reply.integer(legacy.first());
         reply.integer(legacy.last());
         reply.integer(legacy.step());
-        List<String> categories = names(spec.categories(), AclCategory.NAMES);
+        List<String> categories = AclCategory.names(spec.categories(), profile);
         reply.set(categories.size());
         categories.forEach(category -> reply.status("@" + category));
         CommandDocs.Doc doc = commandDocs.of(spec);
@@ -80,7 +84,8 @@ public final class CommandDescription {
         List<String> names = new ArrayList<>();
         for (int flag : FLAGS) {
             if ((flags & flag) != 0) {
-                names.add(CommandFlag.NAMES.get(Integer.numberOfTrailingZeros(flag)));
+                boolean renamed = flag == CommandFlag.SKIP_SLOWLOG && profile.has(AdminFeature.COMMAND_LOG);
+                names.add(renamed ? "skip_commandlog" : CommandFlag.NAMES.get(Integer.numberOfTrailingZeros(flag)));
             }
         }
         reply.set(names.size());
@@ -123,7 +128,7 @@ public final class CommandDescription {
             search("keynum", 3);
             number("keynumidx", 0);
             number("firstkey", 1);
-            number("keystep", 1);
+            number("keystep", counted.step());
         } else if (spec instanceof KeySpec.Keyword keyword) {
             search("keyword", 2);
             reply.bulk("keyword");

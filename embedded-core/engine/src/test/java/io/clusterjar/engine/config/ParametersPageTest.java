@@ -75,10 +75,10 @@ class ParametersPageTest {
             case MEMORY -> "bytes";
             case MEMORY_OR_PERCENT -> "bytes or percentage";
             case ENUM -> "enum";
-            case SHUTDOWN, EVENTS -> "flags";
+            case SHUTDOWN, EVENTS, SLOT_STATS -> "flags";
             case SAVE, OUTPUT_LIMITS, OOM_SCORES, PERCENTILES, ADDRESSES, MASTER -> "list";
             case FILE_NAME -> "file name";
-            case TEXT, HOST_NAME, NODE_NAME, PROC_TITLE -> "string";
+            case TEXT, IPV4, IPV6, HOST_NAME, NODE_NAME, PROC_TITLE -> "string";
         };
     }
 

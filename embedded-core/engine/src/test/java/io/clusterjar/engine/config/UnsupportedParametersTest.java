@@ -24,7 +24,11 @@ class UnsupportedParametersTest {
 
     /** Source files that mention parameters without implementing them. */
     private static final List<String> EXCLUDED_FILES = List.of(
-            "UnsupportedParameters.java", "EmbeddedDefaults.java", "ConfigValueCodec.java", "ConfigRewriter.java");
+            "UnsupportedParameters.java",
+            "ParameterChanges.java",
+            "EmbeddedDefaults.java",
+            "ConfigValueCodec.java",
+            "ConfigRewriter.java");
 
     /** Parameters that only the standalone server uses. They have no effect on embedded nodes. */
     private static final Set<ConfigKey> PROCESS_ONLY = Set.of(
