@@ -219,6 +219,9 @@ public interface Call {
     CallOutcome blockForKeys(
             Args retryArgs, int firstKey, int lastKey, ValueType type, long timeoutMs, boolean unblockOnDelete);
 
+    /** Also retries the command that has just blocked after this delay, unless it times out first. */
+    default void retryBlockedAfter(long delayMs) {}
+
     /** Completes the command without a reply. */
     CallOutcome noReply();
 }

@@ -152,6 +152,15 @@ public final class BlockedClients implements KeyListener {
         block(state);
     }
 
+    /** Retries a client that is blocked on keys after a delay, unless it times out first. */
+    void retryAfter(Connection client, long delayMs) {
+        BlockingState state = client.blocking;
+        long atMs = saturated(env.monotonicMs(), delayMs);
+        if (state != null && atMs < state.deadlineMs) {
+            shortenWait(state, state.deadlineMs - atMs);
+        }
+    }
+
     void shortenWait(BlockingState state, long byMs) {
         deadlines.remove(state);
         state.deadlineMs -= byMs;
@@ -346,7 +355,7 @@ public final class BlockedClients implements KeyListener {
         assert args != null;
         execution.startBatch(); // the command that made the key ready may have been slow
         end(state.client);
-        retryDeadlineMs = state.deadlineMs;
+        retryDeadlineMs = state.timeoutAtMs;
         retrying = true;
         try {
             dispatcher.retry(state, args);
@@ -383,7 +392,11 @@ public final class BlockedClients implements KeyListener {
         env.time().update();
         long nowMs = env.monotonicMs();
         for (BlockingState state = nextTimedOut(nowMs); state != null; state = nextTimedOut(nowMs)) {
-            timeOut(state.client);
+            if (state.cause == BlockingState.Cause.KEYS && state.deadlineMs < state.timeoutAtMs) {
+                retry(state);
+            } else {
+                timeOut(state.client);
+            }
         }
         schedule();
     }

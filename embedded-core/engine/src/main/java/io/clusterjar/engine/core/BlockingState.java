@@ -33,6 +33,8 @@ final class BlockingState {
     final Connection client;
     /** Monotonic time. Only {@link BlockedClients#shortenWait} may change it. */
     long deadlineMs;
+    /** Monotonic time of the timeout. A KEYS wait with an earlier {@link #deadlineMs} is retried at that time. */
+    final long timeoutAtMs;
     /** Tie-breaker for equal deadlines. */
     final long sequence;
 
@@ -76,6 +78,7 @@ final class BlockingState {
         this.cause = cause;
         this.client = client;
         this.deadlineMs = deadlineMs;
+        this.timeoutAtMs = deadlineMs;
         this.sequence = sequence;
     }
 

@@ -438,6 +438,13 @@ public final class EngineCall implements Call {
     }
 
     @Override
+    public void retryBlockedAfter(long delayMs) {
+        if (mayBlock) {
+            blockedClients.retryAfter(request.client(), delayMs);
+        }
+    }
+
+    @Override
     public CallOutcome noReply() {
         return Outcomes.SILENT;
     }

@@ -25,6 +25,8 @@ public final class RdbType {
     public static final int STREAM_LISTPACKS_3 = 21;
     public static final int HASH_METADATA_PRE_GA = 22;
     public static final int HASH_LISTPACK_EX = 25;
+    public static final int STREAM_LISTPACKS_4 = 26;
+    public static final int STREAM_LISTPACKS_5 = 27;
 
     // The kinds of node in a LIST_QUICKLIST_2.
     public static final int CONTAINER_PLAIN = 1;

@@ -2,6 +2,8 @@ package io.clusterjar.engine.store;
 
 import io.clusterjar.engine.util.Bytes;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,10 @@ public final class StreamGroup {
     private StreamId lastId;
     private long entriesRead;
     private long redisBytes;
+    private long nextSequence;
+    private int releasedCount;
+    /** A second index of the PEL, built when {@code XREADGROUP CLAIM} first needs it. */
+    private @Nullable TreeMap<StreamDelivery, StreamId> claimOrder;
 
     StreamGroup(StreamValue stream, StreamId lastId, long entriesRead) {
         this.stream = stream;
@@ -88,6 +94,9 @@ public final class StreamGroup {
         int before = pending.size();
         pending.keySet().removeAll(consumer.pending().keySet());
         stream.onPendingChanged(pending.size() - before);
+        if (claimOrder != null) {
+            consumer.pending().values().forEach(claimOrder::remove);
+        }
         consumers.remove(consumer.name());
         resize(-redisBytes(consumer));
         consumer.pending().keySet().forEach(id -> resize(-RedisSizes.delivery(id)));
@@ -98,22 +107,58 @@ public final class StreamGroup {
         return pending;
     }
 
-    /** Records the delivery of an entry that is not pending. */
-    public StreamDelivery deliver(StreamId id, StreamConsumer to, long atMs, long deliveryCount) {
-        StreamDelivery delivery = new StreamDelivery(to, atMs, deliveryCount);
+    /** Records the delivery of an entry that is not pending. A null consumer adds it as released. */
+    public StreamDelivery deliver(StreamId id, @Nullable StreamConsumer to, long atMs, long deliveryCount) {
+        return add(id, new StreamDelivery(to, atMs, deliveryCount, nextSequence++));
+    }
+
+    private StreamDelivery add(StreamId id, StreamDelivery delivery) {
         pending.put(id, delivery);
-        to.pending().put(id, delivery);
+        link(id, delivery);
         stream.onPendingChanged(1);
         resize(RedisSizes.delivery(id));
         return delivery;
     }
 
-    /** Assigns a pending entry to a consumer, which may already own it. */
-    public void assign(StreamId id, StreamDelivery delivery, StreamConsumer to) {
-        if (delivery.consumer() != to) {
-            delivery.consumer().pending().remove(id);
-            delivery.consumer(to);
-            to.pending().put(id, delivery);
+    /** Records a new delivery of a pending entry. A null consumer releases it. */
+    public void redeliver(
+            StreamId id, StreamDelivery delivery, @Nullable StreamConsumer to, long atMs, long deliveryCount) {
+        boolean moved = delivery.consumer() != to;
+        if (moved) {
+            unlink(id, delivery);
+        } else if (claimOrder != null) {
+            claimOrder.remove(delivery); // The caller may be iterating the consumer's list.
+        }
+        delivery.consumer(to);
+        delivery.setDelivered(atMs, deliveryCount, nextSequence++);
+        if (moved) {
+            link(id, delivery);
+        } else if (claimOrder != null) {
+            claimOrder.put(delivery, id);
+        }
+    }
+
+    private void link(StreamId id, StreamDelivery delivery) {
+        StreamConsumer owner = delivery.consumer();
+        if (owner == null) {
+            releasedCount++;
+        } else {
+            owner.pending().put(id, delivery);
+        }
+        if (claimOrder != null) {
+            claimOrder.put(delivery, id);
+        }
+    }
+
+    private void unlink(StreamId id, StreamDelivery delivery) {
+        StreamConsumer owner = delivery.consumer();
+        if (owner == null) {
+            releasedCount--;
+        } else {
+            owner.pending().remove(id);
+        }
+        if (claimOrder != null) {
+            claimOrder.remove(delivery);
         }
     }
 
@@ -123,20 +168,48 @@ public final class StreamGroup {
         if (delivery == null) {
             return false;
         }
-        delivery.consumer().pending().remove(id);
+        unlink(id, delivery);
         stream.onPendingChanged(-1);
         resize(-RedisSizes.delivery(id));
         return true;
+    }
+
+    /** Returns the number of pending entries without a consumer. */
+    public int releasedCount() {
+        return releasedCount;
+    }
+
+    /** Returns the pending entries without a consumer, in the order of their release. */
+    List<Map.Entry<StreamId, StreamDelivery>> released() {
+        return releasedCount == 0
+                ? List.of()
+                : pending.entrySet().stream()
+                        .filter(entry -> entry.getValue().consumer() == null)
+                        .sorted(Map.Entry.comparingByValue(StreamDelivery::compareForClaim))
+                        .toList();
+    }
+
+    /** Returns the PEL for reading: released entries first, then the least recently delivered. */
+    public NavigableMap<StreamDelivery, StreamId> claimOrder() {
+        if (claimOrder == null) {
+            TreeMap<StreamDelivery, StreamId> index = new TreeMap<>(StreamDelivery::compareForClaim);
+            pending.forEach((id, delivery) -> index.put(delivery, id));
+            claimOrder = index;
+        }
+        return claimOrder;
     }
 
     /** Returns a copy of this group that belongs to {@code other}, a copy of the stream. */
     StreamGroup copyTo(StreamValue other) {
         StreamGroup copy = new StreamGroup(other, lastId, entriesRead);
         for (StreamConsumer consumer : consumers.values()) {
-            StreamConsumer to = copy.addConsumer(consumer.name(), consumer.seenAtMs(), consumer.activeAtMs());
-            consumer.pending()
-                    .forEach((id, delivery) -> copy.deliver(id, to, delivery.deliveredAtMs(), delivery.count()));
+            copy.addConsumer(consumer.name(), consumer.seenAtMs(), consumer.activeAtMs());
         }
+        pending.forEach((id, delivery) -> {
+            StreamConsumer to = delivery.consumer() == null ? null : copy.consumer(delivery.consumerName());
+            copy.add(id, new StreamDelivery(to, delivery.deliveredAtMs(), delivery.count(), delivery.sequence()));
+        });
+        copy.nextSequence = nextSequence;
         return copy;
     }
 }

@@ -19,6 +19,9 @@ final class StreamOps implements TypeOps<StreamValue> {
 
     @Override
     public int rdbType(StreamValue stream, RdbDialect dialect) {
+        if (dialect.hasStreamProducers()) {
+            return RdbType.STREAM_LISTPACKS_5;
+        }
         return dialect.hasConsumerActiveTimes() ? RdbType.STREAM_LISTPACKS_3 : RdbType.STREAM_LISTPACKS_2;
     }
 
@@ -38,7 +41,10 @@ final class StreamOps implements TypeOps<StreamValue> {
         out.length(stream.groups().size());
         for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
             out.string(entry.getKey());
-            writeGroup(out, entry.getValue(), dialect.hasConsumerActiveTimes());
+            writeGroup(out, entry.getValue(), dialect);
+        }
+        if (dialect.hasStreamProducers()) {
+            stream.producers().writeRdb(out);
         }
     }
 
@@ -47,11 +53,15 @@ final class StreamOps implements TypeOps<StreamValue> {
         out.length(id.seq());
     }
 
-    private static void writeGroup(RdbEncoder out, StreamGroup group, boolean activeTimes) {
+    private static void writeGroup(RdbEncoder out, StreamGroup group, RdbDialect dialect) {
+        boolean withReleased = dialect.hasStreamProducers();
         writeId(out, group.lastId());
         out.length(group.entriesRead());
-        out.length(group.pending().size());
+        out.length(group.pending().size() - (withReleased ? 0 : group.releasedCount()));
         for (Map.Entry<StreamId, StreamDelivery> pending : group.pending().entrySet()) {
+            if (!withReleased && pending.getValue().consumer() == null) {
+                continue;
+            }
             out.raw(pending.getKey().toBytes(), 0, ID_BYTES);
             out.longLe(pending.getValue().deliveredAtMs());
             out.length(pending.getValue().count());
@@ -60,7 +70,7 @@ final class StreamOps implements TypeOps<StreamValue> {
         for (StreamConsumer consumer : group.consumers()) {
             out.string(consumer.name());
             out.longLe(consumer.seenAtMs());
-            if (activeTimes) {
+            if (dialect.hasConsumerActiveTimes()) {
                 out.longLe(consumer.activeAtMs());
             }
             out.length(consumer.pending().size());
@@ -68,10 +78,19 @@ final class StreamOps implements TypeOps<StreamValue> {
                 out.raw(pending.toBytes(), 0, ID_BYTES);
             }
         }
+        if (withReleased) {
+            out.length(group.releasedCount());
+            group.released().forEach(released -> out.raw(released.getKey().toBytes(), 0, ID_BYTES));
+        }
     }
 
     @Override
     public boolean losesData(StreamValue stream, RdbDialect dialect) {
+        if (!dialect.hasStreamProducers()
+                && (!stream.producers().isInitial()
+                        || stream.groups().values().stream().anyMatch(group -> group.releasedCount() > 0))) {
+            return true;
+        }
         return !dialect.hasConsumerActiveTimes() && !stream.groups().isEmpty();
     }
 
@@ -101,6 +120,7 @@ final class StreamOps implements TypeOps<StreamValue> {
         for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
             rewriteGroup(key, entry.getKey(), entry.getValue(), out);
         }
+        stream.producers().rewriteAof(stream, key, out);
     }
 
     private static void rewriteGroup(byte[] key, byte[] name, StreamGroup group, CommandSink out) {
@@ -125,6 +145,20 @@ final class StreamOps implements TypeOps<StreamValue> {
                         "JUSTID",
                         "FORCE");
             }
+        }
+        for (Map.Entry<StreamId, StreamDelivery> released : group.released()) {
+            byte[] id = released.getKey().text();
+            out.command(
+                    "XNACK",
+                    key,
+                    name,
+                    "FAIL",
+                    "IDS",
+                    "1",
+                    id,
+                    "RETRYCOUNT",
+                    released.getValue().count(),
+                    "FORCE");
         }
     }
 
@@ -163,7 +197,7 @@ final class StreamOps implements TypeOps<StreamValue> {
         for (StreamGroup group : stream.groups().values()) {
             bytes += groupBytes(group);
         }
-        return bytes;
+        return bytes + stream.producerBytes();
     }
 
     private static long groupBytes(StreamGroup group) {

@@ -33,6 +33,8 @@ public final class StreamValue extends Value {
     private StreamId firstId = StreamId.MIN;
     private StreamId maxDeletedId = StreamId.MIN;
     private long entriesAdded;
+    /** Null until deduplication is used or configured. */
+    private @Nullable StreamProducers producers;
 
     /** Creates an empty stream. Unlike other collections, a stream may be stored while empty. */
     public StreamValue() {}
@@ -49,7 +51,25 @@ public final class StreamValue extends Value {
 
     @Override
     long redisBytes() {
-        return RedisSizes.OBJECT + RedisSizes.STREAM + nodes.redisBytes() + redisGroupBytes;
+        return RedisSizes.OBJECT + RedisSizes.STREAM + nodes.redisBytes() + redisGroupBytes + producerBytes();
+    }
+
+    long producerBytes() {
+        return producers == null ? 0 : producers.memoryBytes();
+    }
+
+    /** Returns the deduplication state for reading. */
+    public StreamProducers producers() {
+        return producers == null ? new StreamProducers() : producers;
+    }
+
+    public StreamProducers producersForWrite() {
+        producers = producers();
+        return producers;
+    }
+
+    StreamNodes nodes() {
+        return nodes;
     }
 
     /** Estimates the size of all nodes from the first and the last. */
@@ -62,7 +82,7 @@ public final class StreamValue extends Value {
                     + nodes.get(count - 1).pack().memoryBytes();
             bytes += count * (NODE_BYTES + ends / 2);
         }
-        return bytes + (long) groups.size() * OBJECT_BYTES + pending * DELIVERY_BYTES;
+        return bytes + (long) groups.size() * OBJECT_BYTES + pending * DELIVERY_BYTES + producerBytes();
     }
 
     @Override
@@ -77,6 +97,7 @@ public final class StreamValue extends Value {
         copy.firstId = firstId;
         copy.maxDeletedId = maxDeletedId;
         copy.entriesAdded = entriesAdded;
+        copy.producers = producers == null ? null : producers.copy();
         return copy;
     }
 
@@ -184,8 +205,7 @@ public final class StreamValue extends Value {
     }
 
     public boolean contains(StreamId id) {
-        StreamCursor cursor = cursor(id, id, false);
-        return cursor.next();
+        return cursor(id, id, false).next();
     }
 
     /**
@@ -325,11 +345,15 @@ public final class StreamValue extends Value {
             }
             at = node.nextEntry(at);
         }
+        countTrimmed(node, marked);
+    }
+
+    void countTrimmed(StreamNode node, long marked) {
         node.countDeleted(marked);
         length -= marked;
     }
 
-    private long finishTrim(long before) {
+    long finishTrim(long before) {
         if (length == 0 || length != before) {
             updateFirstId();
         }
@@ -387,13 +411,11 @@ public final class StreamValue extends Value {
         } else if (group.lastId().isBefore(firstId) && maxDeletedId.isBefore(firstId)) {
             return OptionalLong.of(length);
         }
-        boolean counted = group.entriesRead() != StreamGroup.UNKNOWN && !hasTombstonesFrom(group.lastId());
-        long read = counted ? group.entriesRead() : estimateEntriesUpTo(group.lastId());
-        return read == StreamGroup.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(entriesAdded - read);
+        return StreamLag.fromCounter(this, group);
     }
 
     /** Returns true if an entry from {@code start} on may have been deleted. */
-    private boolean hasTombstonesFrom(StreamId start) {
+    boolean hasTombstonesFrom(StreamId start) {
         return length != 0 && !maxDeletedId.isZero() && !start.isAfter(maxDeletedId);
     }
 

@@ -191,7 +191,7 @@ class StreamValueTest {
         StreamConsumer b = group.addConsumer(Bytes.latin1("b"), 1, StreamConsumer.NEVER);
         StreamDelivery first = group.deliver(id(1, 0), a, 10, 1);
         group.deliver(id(2, 0), a, 10, 1);
-        group.assign(id(1, 0), first, b);
+        group.redeliver(id(1, 0), first, b, 10, 1);
         assertThat(a.pending()).containsOnlyKeys(id(2, 0));
         assertThat(b.pending()).containsOnlyKeys(id(1, 0));
         StreamGroup copy = ((StreamValue) stream.copy()).group(Bytes.latin1("g"));

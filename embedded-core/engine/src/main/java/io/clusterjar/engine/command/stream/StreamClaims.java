@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.profile.StreamFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.StreamConsumer;
 import io.clusterjar.engine.store.StreamDelivery;
@@ -81,6 +82,9 @@ final class StreamClaims {
         if (advanced && !propagated) {
             StreamPropagation.propagateGroupId(call, claims.key, claims.groupName, group);
             call.dirty(1);
+        }
+        if (claimed > 0 && options.deliveredAtMs < call.nowMs() && call.has(StreamFeature.CLAIM_AND_RELEASE)) {
+            call.signalKeyReady(1); // A blocked XREADGROUP CLAIM can now be served earlier.
         }
         call.reply().out().insertArrayHeader(start, claimed);
         return call.reply().done();
@@ -161,13 +165,23 @@ final class StreamClaims {
         return reply.done();
     }
 
+    /** Returns the delivery count after another delivery. The count that {@code XNACK FATAL} sets does not wrap. */
+    static long nextCount(Call call, StreamDelivery pending) {
+        boolean saturated = pending.count() == Long.MAX_VALUE && call.has(StreamFeature.CLAIM_AND_RELEASE);
+        return saturated ? pending.count() : pending.count() + 1;
+    }
+
     private boolean isIdle(StreamDelivery pending) {
-        return minIdleMs == 0 || call.nowMs() - pending.deliveredAtMs() >= minIdleMs;
+        return minIdleMs == 0 || pending.consumer() == null || call.nowMs() - pending.deliveredAtMs() >= minIdleMs;
     }
 
     /** Removes a deleted entry from the pending entries list (PEL). */
     private void removePending(StreamId id, byte[] text, StreamDelivery pending) {
-        StreamPropagation.propagateClaim(call, key, groupName, group, text, pending);
+        if (pending.consumer() == null) {
+            StreamPropagation.propagateAck(call, key, groupName, text);
+        } else {
+            StreamPropagation.propagateClaim(call, key, groupName, group.lastId(), text, pending);
+        }
         call.dirty(1);
         group.acknowledge(id);
     }
@@ -175,16 +189,15 @@ final class StreamClaims {
     private void claim(
             StreamId id, byte[] text, @Nullable StreamDelivery existing, long deliveredAtMs, long retryCount) {
         StreamDelivery pending = existing == null ? group.deliver(id, consumer, deliveredAtMs, 1) : existing;
-        group.assign(id, pending, consumer);
-        long deliveryCount = retryCount >= 0 ? retryCount : justId ? pending.count() : pending.count() + 1;
-        pending.setDelivered(deliveredAtMs, deliveryCount);
+        long deliveryCount = retryCount >= 0 ? retryCount : justId ? pending.count() : nextCount(call, pending);
+        group.redeliver(id, pending, consumer, deliveredAtMs, deliveryCount);
         if (justId) {
             StreamReply.id(reply, id);
         } else {
             StreamReply.entry(reply, stream, id);
         }
         consumer.setActiveAt(call.nowMs());
-        StreamPropagation.propagateClaim(call, key, groupName, group, text, pending);
+        StreamPropagation.propagateClaim(call, key, groupName, group.lastId(), text, pending);
         call.dirty(1);
     }
 

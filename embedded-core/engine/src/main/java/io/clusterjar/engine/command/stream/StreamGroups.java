@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.profile.StreamFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.StreamConsumer;
 import io.clusterjar.engine.store.StreamGroup;
@@ -34,14 +35,14 @@ final class StreamGroups {
                 ? (stream == null ? StreamId.MIN : stream.lastId())
                 : StreamIds.parseStrict(args, ARGUMENT);
         if (stream == null) {
-            stream = new StreamValue();
+            stream = StreamIdempotency.newStream(call);
             call.put(KEY, stream, false);
             call.signalModified(call.db(), args.copy(KEY));
         }
         if (stream.group(args.copy(GROUP)) != null) {
             throw new CommandError("BUSYGROUP Consumer Group name already exists");
         }
-        stream.addGroup(args.copy(GROUP), id, options.entriesRead);
+        stream.addGroup(args.copy(GROUP), id, entriesRead(call, stream, options));
         changed(call, "xgroup-create");
         return call.reply().ok();
     }
@@ -55,9 +56,15 @@ final class StreamGroups {
             throw CommandError.wrongSubcommand(args);
         }
         group.lastId(args.is(ARGUMENT, "$") ? stream.lastId() : StreamIds.parseLenient(args, ARGUMENT, 0));
-        group.entriesRead(options.entriesRead);
+        group.entriesRead(entriesRead(call, stream, options));
         changed(call, "xgroup-setid");
         return call.reply().ok();
+    }
+
+    private static long entriesRead(Call call, StreamValue stream, Options options) {
+        return call.has(StreamFeature.ENTRIES_READ_CLAMPED)
+                ? Math.min(options.entriesRead, stream.entriesAdded())
+                : options.entriesRead;
     }
 
     static CallOutcome destroy(Call call) {

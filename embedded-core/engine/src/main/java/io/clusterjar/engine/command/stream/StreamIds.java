@@ -24,6 +24,15 @@ final class StreamIds {
         return id;
     }
 
+    /** Parses {@code count} consecutive IDs. */
+    static StreamId[] parseStrict(Args args, int from, int count) {
+        StreamId[] ids = new StreamId[count];
+        for (int i = 0; i < count; i++) {
+            ids[i] = parseStrict(args, from + i);
+        }
+        return ids;
+    }
+
     static @Nullable StreamId tryParseStrict(Args args, int argIndex) {
         return isMinOrMax(args, argIndex)
                 ? null

@@ -5,12 +5,15 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.profile.StreamFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.StreamConsumer;
 import io.clusterjar.engine.store.StreamCursor;
 import io.clusterjar.engine.store.StreamDelivery;
 import io.clusterjar.engine.store.StreamGroup;
 import io.clusterjar.engine.store.StreamId;
+import io.clusterjar.engine.store.StreamLag;
+import io.clusterjar.engine.store.StreamProducers;
 import io.clusterjar.engine.store.StreamValue;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,6 +24,7 @@ final class StreamInfo {
     private static final int KEY = 2;
     private static final long DEFAULT_COUNT = 10;
     private static final int COMMON_FIELDS = 7;
+    private static final int PRODUCER_FIELDS = 6;
 
     private StreamInfo() {}
 
@@ -62,15 +66,17 @@ final class StreamInfo {
             reply.bulk(entry.getKey());
             field(reply, "consumers", group.consumers().size());
             field(reply, "pending", group.pending().size());
-            writeProgress(reply, stream, group);
+            writeProgress(call, stream, group);
         }
         return reply.done();
     }
 
-    private static void writeProgress(Reply reply, StreamValue stream, StreamGroup group) {
+    private static void writeProgress(Call call, StreamValue stream, StreamGroup group) {
+        Reply reply = call.reply();
         field(reply, "last-delivered-id", group.lastId());
         optionalField(reply, "entries-read", group.entriesRead(), group.entriesRead() != StreamGroup.UNKNOWN);
-        OptionalLong lag = stream.lag(group);
+        OptionalLong lag =
+                call.has(StreamFeature.LAG_IGNORES_TRIMMING) ? StreamLag.fromCounter(stream, group) : stream.lag(group);
         optionalField(reply, "lag", lag.orElse(0), lag.isPresent());
     }
 
@@ -78,17 +84,21 @@ final class StreamInfo {
         StreamValue stream = requireStream(call);
         Args args = call.args();
         if (args.count() == 3) {
-            return summary(call.reply(), stream);
+            return summary(call, stream);
         }
         boolean hasCount = args.count() == 6;
         if ((args.count() != 4 && !hasCount) || !args.is(3, "full") || (hasCount && !args.is(4, "count"))) {
             throw CommandError.wrongSubcommand(args);
         }
         long count = hasCount ? NumericArgs.parseLong(args, 5) : DEFAULT_COUNT;
-        return full(call.reply(), stream, count < 0 ? DEFAULT_COUNT : count);
+        return full(call, stream, count < 0 ? DEFAULT_COUNT : count);
     }
 
-    private static void writeCounters(Reply reply, StreamValue stream) {
+    /** Starts the reply's map, to which the caller adds {@code moreFields}. */
+    private static void writeCounters(Call call, StreamValue stream, int moreFields) {
+        Reply reply = call.reply();
+        boolean withProducers = call.has(StreamFeature.IDEMPOTENT_PRODUCERS);
+        reply.map(COMMON_FIELDS + (withProducers ? PRODUCER_FIELDS : 0) + moreFields);
         field(reply, "length", stream.length());
         field(reply, "radix-tree-keys", stream.nodeCount());
         field(reply, "radix-tree-nodes", stream.radixTreeNodes());
@@ -96,11 +106,20 @@ final class StreamInfo {
         field(reply, "max-deleted-entry-id", stream.maxDeletedId());
         field(reply, "entries-added", stream.entriesAdded());
         field(reply, "recorded-first-entry-id", stream.firstId());
+        if (withProducers) {
+            StreamProducers producers = stream.producers();
+            field(reply, "idmp-duration", producers.durationSeconds());
+            field(reply, "idmp-maxsize", producers.maxSize());
+            field(reply, "pids-tracked", producers.producerCount(call.nowMs()));
+            field(reply, "iids-tracked", producers.recordCount(call.nowMs()));
+            field(reply, "iids-added", producers.added());
+            field(reply, "iids-duplicates", producers.duplicates());
+        }
     }
 
-    private static CallOutcome summary(Reply reply, StreamValue stream) {
-        reply.map(COMMON_FIELDS + 3);
-        writeCounters(reply, stream);
+    private static CallOutcome summary(Call call, StreamValue stream) {
+        Reply reply = call.reply();
+        writeCounters(call, stream, 3);
         field(reply, "groups", stream.groups().size());
         writeEdgeEntry(reply, "first-entry", stream.cursor(StreamId.MIN, StreamId.MAX, false));
         writeEdgeEntry(reply, "last-entry", stream.cursor(StreamId.MIN, StreamId.MAX, true));
@@ -116,20 +135,24 @@ final class StreamInfo {
         }
     }
 
-    private static CallOutcome full(Reply reply, StreamValue stream, long count) {
-        reply.map(COMMON_FIELDS + 2);
-        writeCounters(reply, stream);
+    private static CallOutcome full(Call call, StreamValue stream, long count) {
+        Reply reply = call.reply();
+        boolean withReleased = call.has(StreamFeature.CLAIM_AND_RELEASE);
+        writeCounters(call, stream, 2);
         reply.bulk("entries");
         StreamReply.entries(reply, stream.cursor(StreamId.MIN, StreamId.MAX, false), count);
         reply.bulk("groups");
         reply.array(stream.groups().size());
         for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
             StreamGroup group = entry.getValue();
-            reply.map(7);
+            reply.map(withReleased ? 8 : 7);
             reply.bulk("name");
             reply.bulk(entry.getKey());
-            writeProgress(reply, stream, group);
+            writeProgress(call, stream, group);
             field(reply, "pel-count", group.pending().size());
+            if (withReleased) {
+                field(reply, "nacked-count", group.releasedCount());
+            }
             pending(reply, group.pending(), count, true);
             reply.bulk("consumers");
             reply.array(group.consumers().size());
@@ -158,7 +181,7 @@ final class StreamInfo {
             reply.array(withConsumer ? 4 : 3);
             StreamReply.id(reply, entry.getKey());
             if (withConsumer) {
-                reply.bulk(entry.getValue().consumer().name());
+                reply.bulk(entry.getValue().consumerName());
             }
             reply.integer(entry.getValue().deliveredAtMs());
             reply.integer(entry.getValue().count());

@@ -26,10 +26,7 @@ final class StreamPending {
         if (group == null) {
             return call.reply().integer(0);
         }
-        StreamId[] ids = new StreamId[args.count() - 3];
-        for (int i = 0; i < ids.length; i++) {
-            ids[i] = StreamIds.parseStrict(args, i + 3);
-        }
+        StreamId[] ids = StreamIds.parseStrict(args, 3, args.count() - 3);
         int acknowledged = 0;
         for (StreamId id : ids) {
             acknowledged += group.acknowledge(id) ? 1 : 0;
@@ -111,11 +108,12 @@ final class StreamPending {
             }
             StreamDelivery delivery = entry.getValue();
             long idleMs = call.nowMs() - delivery.deliveredAtMs();
-            if (minIdleMs == 0 || idleMs >= minIdleMs) {
+            boolean released = delivery.consumer() == null;
+            if (released || minIdleMs == 0 || idleMs >= minIdleMs) {
                 reply.array(4);
                 StreamReply.id(reply, entry.getKey());
-                reply.bulk(delivery.consumer().name());
-                reply.integer(Math.max(0, idleMs));
+                reply.bulk(delivery.consumerName());
+                reply.integer(released ? -1 : Math.max(0, idleMs));
                 reply.integer(delivery.count());
                 found++;
             }

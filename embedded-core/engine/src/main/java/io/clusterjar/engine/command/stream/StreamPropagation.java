@@ -3,11 +3,13 @@ package io.clusterjar.engine.command.stream;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.store.StreamDelivery;
 import io.clusterjar.engine.store.StreamGroup;
+import io.clusterjar.engine.store.StreamId;
 import io.clusterjar.engine.util.Bytes;
 
 /** Propagates consumer group changes as idempotent commands. */
 final class StreamPropagation {
     private static final byte[] XCLAIM = Bytes.latin1("XCLAIM");
+    private static final byte[] XACK = Bytes.latin1("XACK");
     private static final byte[] XGROUP = Bytes.latin1("XGROUP");
     private static final byte[] SETID = Bytes.latin1("SETID");
     private static final byte[] CREATECONSUMER = Bytes.latin1("CREATECONSUMER");
@@ -23,12 +25,12 @@ final class StreamPropagation {
 
     /** Propagates a pending entry's owner, delivery time and delivery count. */
     static void propagateClaim(
-            Call call, byte[] key, byte[] name, StreamGroup group, byte[] id, StreamDelivery delivery) {
+            Call call, byte[] key, byte[] name, StreamId lastId, byte[] id, StreamDelivery delivery) {
         call.propagateAlso(
                 XCLAIM,
                 key,
                 name,
-                delivery.consumer().name(),
+                delivery.consumerName(),
                 ZERO,
                 id,
                 TIME,
@@ -38,13 +40,17 @@ final class StreamPropagation {
                 FORCE,
                 JUSTID,
                 LASTID,
-                group.lastId().text());
+                lastId.text());
     }
 
     /** Propagates the group's last delivered ID and read counter. */
     static void propagateGroupId(Call call, byte[] key, byte[] name, StreamGroup group) {
         call.propagateAlso(
                 XGROUP, SETID, key, name, group.lastId().text(), ENTRIESREAD, Bytes.decimal(group.entriesRead()));
+    }
+
+    static void propagateAck(Call call, byte[] key, byte[] name, byte[] id) {
+        call.propagateAlso(XACK, key, name, id);
     }
 
     static void propagateConsumer(Call call, byte[] key, byte[] name, byte[] consumer) {

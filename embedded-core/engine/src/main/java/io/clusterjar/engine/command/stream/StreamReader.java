@@ -6,6 +6,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.command.Timeouts;
+import io.clusterjar.engine.profile.StreamFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.StreamConsumer;
 import io.clusterjar.engine.store.StreamCursor;
@@ -14,6 +15,8 @@ import io.clusterjar.engine.store.StreamGroup;
 import io.clusterjar.engine.store.StreamId;
 import io.clusterjar.engine.store.StreamValue;
 import io.clusterjar.engine.store.ValueType;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,11 @@ final class StreamReader {
     private final boolean grouped;
     private long timeoutMs = -1;
     private long count;
+    /** The argument of {@code CLAIM}, or -1. */
+    private long minIdleMs = -1;
+    /** The time until a pending entry can be claimed. */
+    private long nextIdleInMs = Long.MAX_VALUE;
+
     private boolean noAck;
     private byte @Nullable [] groupName;
     private byte[] consumerName = {};
@@ -55,7 +63,7 @@ final class StreamReader {
         for (int argIndex = 1; argIndex < args.count() && firstKey == 0; argIndex++) {
             int remaining = args.count() - argIndex - 1;
             if (remaining > 0 && args.is(argIndex, "block")) {
-                if (call.isFromScript()) {
+                if (call.isFromScript() && !call.has(StreamFeature.BLOCK_IN_SCRIPTS)) {
                     throw new CommandError(
                             "ERR " + args.text(0) + " command is not allowed with BLOCK option from scripts");
                 }
@@ -68,6 +76,13 @@ final class StreamReader {
                 requireGroupMode("GROUP");
                 groupName = args.copy(++argIndex);
                 consumerName = args.copy(++argIndex);
+            } else if (remaining > 0 && args.is(argIndex, "claim") && call.has(StreamFeature.CLAIM_AND_RELEASE)) {
+                requireGroupMode("CLAIM");
+                minIdleMs =
+                        NumericArgs.parseLong(args, ++argIndex, "ERR min-idle-time is not an integer or out of range");
+                if (minIdleMs < 0) {
+                    throw new CommandError("ERR min-idle-time must be a positive integer");
+                }
             } else if (args.is(argIndex, "noack")) {
                 requireGroupMode("NOACK");
                 noAck = true;
@@ -85,9 +100,10 @@ final class StreamReader {
 
     private void parseStreams(int argIndex) {
         if ((args.count() - argIndex) % 2 != 0) {
+            String plain = call.has(StreamFeature.LAST_ENTRY_IN_ERROR) ? ", '+', or '$'" : " or '$'";
             throw new CommandError("ERR Unbalanced '" + (grouped ? "xreadgroup" : "xread")
-                    + "' list of streams: for each stream key an ID or '" + (grouped ? '>' : '$')
-                    + "' must be specified.");
+                    + "' list of streams: for each stream key an ID" + (grouped ? " or '>'" : plain)
+                    + " must be specified.");
         }
         firstKey = argIndex;
         keys = (args.count() - argIndex) / 2;
@@ -121,14 +137,24 @@ final class StreamReader {
         return group;
     }
 
+    private boolean isLastEntry(int argIndex) {
+        return args.is(argIndex, "+") && call.has(StreamFeature.LAST_ENTRY);
+    }
+
     private StreamId parseId(int argIndex, @Nullable StreamValue stream) {
-        if (args.is(argIndex, "$")) {
+        boolean lastEntry = isLastEntry(argIndex);
+        if (lastEntry || args.is(argIndex, "$")) {
             if (grouped) {
-                throw new CommandError("ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the "
-                        + "history of this consumer by specifying a proper ID, or use the > ID to get new messages. "
-                        + "The $ ID would just return an empty result set.");
+                String id = args.text(argIndex);
+                throw new CommandError("ERR The " + id + " ID is meaningless in the context of XREADGROUP: you want to "
+                        + "read the history of this consumer by specifying a proper ID, or use the > ID to get new "
+                        + "messages. The " + id + " ID would just return an empty result set.");
             }
-            return stream == null ? StreamId.MIN : stream.lastId();
+            if (!lastEntry || stream == null || stream.length() == 0) {
+                return stream == null || lastEntry ? StreamId.MIN : stream.lastId();
+            }
+            StreamId last = call.has(StreamFeature.LAST_ENTRY_SKIPS_DELETED) ? stream.edgeId(false) : null;
+            return (last == null ? stream.lastId() : last).previous();
         }
         if (args.is(argIndex, ">")) {
             if (!grouped) {
@@ -158,9 +184,15 @@ final class StreamReader {
             }
             return reply.done();
         }
-        return timeoutMs < 0
-                ? reply.nullArray()
-                : call.blockForKeys(retryArgs(), firstKey, firstKey + keys - 1, ValueType.STREAM, timeoutMs, grouped);
+        if (timeoutMs < 0) {
+            return reply.nullArray();
+        }
+        CallOutcome outcome =
+                call.blockForKeys(retryArgs(), firstKey, firstKey + keys - 1, ValueType.STREAM, timeoutMs, grouped);
+        if (nextIdleInMs != Long.MAX_VALUE) {
+            call.retryBlockedAfter(nextIdleInMs);
+        }
+        return outcome;
     }
 
     /** Returns the command to retry after blocking, with {@code $} replaced by the last ID at the time of blocking. */
@@ -191,52 +223,104 @@ final class StreamReader {
     }
 
     private boolean serveGroup(int i, StreamValue stream, StreamGroup group) {
+        byte[] name = groupName;
+        assert name != null;
         byte[] key = args.copy(firstKey + i);
-        StreamConsumer consumer = consumer(firstKey + i, key, group);
-        if (!after[i].equals(StreamId.MAX)) {
-            writeKey(i);
-            replyPending(stream, consumer, after[i].next());
-            call.dirty(1);
-            return true;
+        boolean created = group.consumer(consumerName) == null;
+        boolean propagateLast = call.has(StreamFeature.CLAIM_AND_RELEASE);
+        if (created && noAck && !propagateLast) {
+            StreamPropagation.propagateConsumer(call, key, name, consumerName);
         }
+        StreamConsumer consumer = StreamConsumers.touch(call, firstKey + i, group, consumerName);
+        boolean served = true;
+        if (after[i].equals(StreamId.MAX)) {
+            served = serveUndelivered(i, key, name, stream, group, consumer);
+        } else {
+            writeKey(i);
+            replyPending(stream, group, consumer, after[i].next());
+        }
+        if (created && propagateLast && consumer.pending().isEmpty()) { // Otherwise XCLAIM has created it.
+            StreamPropagation.propagateConsumer(call, key, name, consumerName);
+        }
+        call.dirty(served ? 1 : 0);
+        return served;
+    }
+
+    /** Serves {@code >}: idle pending entries if {@code CLAIM} was given, then new entries. */
+    private boolean serveUndelivered(
+            int i, byte[] key, byte[] name, StreamValue stream, StreamGroup group, StreamConsumer consumer) {
+        List<StreamId> idle = minIdleMs < 0 ? List.of() : findIdle(stream, group);
         StreamId last = stream.length() == 0 ? null : stream.edgeId(false);
-        if (last == null || !last.isAfter(group.lastId())) {
+        if (idle.isEmpty() && (last == null || !last.isAfter(group.lastId()))) {
             return false;
         }
         writeKey(i);
-        deliver(key, stream, group, consumer);
-        call.dirty(1);
+        int start = reply.out().length();
+        for (StreamId id : idle) {
+            StreamDelivery pending = group.pending().get(id);
+            StreamCursor cursor = stream.cursor(id, id, false);
+            if (pending == null || !cursor.next()) {
+                throw new IllegalStateException("claimed entry " + id + " is missing");
+            }
+            StreamReply.claimedEntry(reply, cursor, call.nowMs() - pending.deliveredAtMs(), pending.count());
+            group.redeliver(id, pending, consumer, call.nowMs(), StreamClaims.nextCount(call, pending));
+            consumer.setActiveAt(call.nowMs());
+            StreamPropagation.propagateClaim(call, key, name, group.lastId(), id.text(), pending);
+        }
+        long max = count == 0 ? Long.MAX_VALUE : count - idle.size();
+        long delivered = group.lastId().equals(StreamId.MAX) ? 0 : deliver(key, name, stream, group, consumer, max);
+        reply.out().insertArrayHeader(start, idle.size() + delivered);
         return true;
     }
 
-    private StreamConsumer consumer(int argIndex, byte[] key, StreamGroup group) {
-        if (noAck && groupName != null && group.consumer(consumerName) == null) {
-            StreamPropagation.propagateConsumer(call, key, groupName, consumerName);
+    /** Returns the existing entries that {@code CLAIM} takes, and records when the next one becomes idle. */
+    private List<StreamId> findIdle(StreamValue stream, StreamGroup group) {
+        List<StreamId> idle = new ArrayList<>();
+        for (Map.Entry<StreamDelivery, StreamId> pending : group.claimOrder().entrySet()) {
+            if (count != 0 && idle.size() == count) {
+                break;
+            }
+            long idleMs = Math.max(0, call.nowMs() - pending.getKey().deliveredAtMs());
+            if (pending.getKey().consumer() != null && idleMs < minIdleMs) {
+                nextIdleInMs = Math.min(nextIdleInMs, minIdleMs - idleMs);
+                break;
+            }
+            if (stream.contains(pending.getValue())) {
+                idle.add(pending.getValue());
+            }
         }
-        return StreamConsumers.touch(call, argIndex, group, consumerName);
+        return idle;
     }
 
-    /** Delivers the entries after the group's last delivered ID. */
-    private void deliver(byte[] key, StreamValue stream, StreamGroup group, StreamConsumer consumer) {
-        byte[] name = groupName;
-        assert name != null;
-        int start = reply.out().length();
+    /** Delivers up to {@code max} entries after the group's last delivered ID, and returns their number. */
+    private long deliver(
+            byte[] key, byte[] name, StreamValue stream, StreamGroup group, StreamConsumer consumer, long max) {
+        StreamId previous = group.lastId();
+        boolean propagatePrevious = call.has(StreamFeature.CLAIM_AND_RELEASE);
         long found = 0;
-        StreamCursor cursor = stream.cursor(group.lastId().next(), StreamId.MAX, false);
-        while ((count == 0 || found < count) && cursor.next()) {
+        StreamCursor cursor = stream.cursor(previous.next(), StreamId.MAX, false);
+        while (found < max && cursor.next()) {
             StreamId id = cursor.id();
+            if (group.lastId().isBefore(stream.firstId()) && call.has(StreamFeature.READ_COUNTER_RECOMPUTED)) {
+                group.entriesRead(StreamGroup.UNKNOWN);
+            }
             stream.advance(group, id);
-            StreamReply.entry(reply, cursor);
+            if (minIdleMs < 0) {
+                StreamReply.entry(reply, cursor);
+            } else {
+                StreamReply.claimedEntry(reply, cursor, 0, 0);
+            }
             if (!noAck) {
                 StreamDelivery delivery = recordDelivery(group, consumer, id);
-                StreamPropagation.propagateClaim(call, key, name, group, id.text(), delivery);
+                StreamId lastId = propagatePrevious ? previous : id;
+                StreamPropagation.propagateClaim(call, key, name, lastId, id.text(), delivery);
             }
             found++;
         }
-        if (noAck && found > 0) {
+        if (found > 0 && (noAck || call.has(StreamFeature.READ_COUNTER_PROPAGATED))) {
             StreamPropagation.propagateGroupId(call, key, name, group);
         }
-        reply.out().insertArrayHeader(start, found);
+        return found;
     }
 
     /** Records a delivery. The entry can already be pending if the group's ID was moved back. */
@@ -246,13 +330,12 @@ final class StreamReader {
         if (pending == null) {
             return group.deliver(id, consumer, call.nowMs(), 1);
         }
-        group.assign(id, pending, consumer);
-        pending.setDelivered(call.nowMs(), 1);
+        group.redeliver(id, pending, consumer, call.nowMs(), 1);
         return pending;
     }
 
     /** Replies with the consumer's pending entries. A deleted entry has its ID and a null body. */
-    private void replyPending(StreamValue stream, StreamConsumer consumer, StreamId from) {
+    private void replyPending(StreamValue stream, StreamGroup group, StreamConsumer consumer, StreamId from) {
         int start = reply.out().length();
         long found = 0;
         for (Map.Entry<StreamId, StreamDelivery> pending :
@@ -262,7 +345,8 @@ final class StreamReader {
             }
             StreamDelivery delivery = pending.getValue();
             if (StreamReply.entry(reply, stream, pending.getKey())) {
-                delivery.setDelivered(call.nowMs(), delivery.count() + 1);
+                group.redeliver(
+                        pending.getKey(), delivery, consumer, call.nowMs(), StreamClaims.nextCount(call, delivery));
             } else {
                 reply.array(2);
                 StreamReply.id(reply, pending.getKey());

@@ -17,6 +17,18 @@ final class StreamReply {
     /** Writes the cursor's current entry: its ID, then an array of fields and values. */
     static void entry(Reply reply, StreamCursor cursor) {
         reply.array(2);
+        idAndFields(reply, cursor);
+    }
+
+    /** Writes the cursor's current entry for {@code XREADGROUP CLAIM}, with its idle time and earlier deliveries. */
+    static void claimedEntry(Reply reply, StreamCursor cursor, long idleMs, long deliveryCount) {
+        reply.array(4);
+        idAndFields(reply, cursor);
+        reply.integer(idleMs);
+        reply.integer(deliveryCount);
+    }
+
+    private static void idAndFields(Reply reply, StreamCursor cursor) {
         id(reply, cursor.id());
         reply.array(2L * cursor.fieldCount());
         while (cursor.nextField()) {

@@ -4,8 +4,10 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.profile.StreamFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.StreamId;
+import io.clusterjar.engine.store.StreamReferences;
 import io.clusterjar.engine.store.StreamValue;
 import io.clusterjar.engine.util.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,11 @@ final class StreamTrimOptions {
     /** True for {@code ms-*}. */
     boolean autoSeq;
 
+    /** Null without {@code IDMP} or {@code IDMPAUTO}. */
+    @Nullable
+    StreamIdempotency idempotency;
+
+    private @Nullable StreamReferences references;
     private long maxLength = -1;
     private @Nullable StreamId minId;
     private boolean approximate;
@@ -39,7 +46,7 @@ final class StreamTrimOptions {
 
     static StreamTrimOptions parse(Call call, boolean adding) {
         StreamTrimOptions trim = new StreamTrimOptions();
-        trim.parseOptions(call.args(), adding);
+        trim.parseOptions(call, adding);
         if (trim.limit != 0 && !trim.hasStrategy()) {
             throw new CommandError("ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
         }
@@ -50,7 +57,8 @@ final class StreamTrimOptions {
         return trim;
     }
 
-    private void parseOptions(Args args, boolean adding) {
+    private void parseOptions(Call call, boolean adding) {
+        Args args = call.args();
         int argIndex = 2;
         for (; argIndex < args.count(); argIndex++) {
             boolean more = argIndex + 1 < args.count();
@@ -66,15 +74,40 @@ final class StreamTrimOptions {
                 limitGiven = true;
             } else if (adding && args.is(argIndex, "nomkstream")) {
                 noMakeStream = true;
+            } else if (references == null && isPolicy(call, argIndex)) {
+                references = StreamDeletes.policy(args, argIndex);
+            } else if (adding && more && isOption(call, argIndex, "idmpauto")) {
+                parseIdempotency(args, argIndex++, true);
+            } else if (adding && argIndex + 2 < args.count() && isOption(call, argIndex, "idmp")) {
+                parseIdempotency(args, argIndex, false);
+                argIndex += 2;
             } else if (adding) {
                 autoSeq = StreamIds.hasAutoSeq(args, argIndex);
                 id = autoSeq ? StreamIds.parseAutoSeq(args, argIndex) : StreamIds.parseStrict(args, argIndex);
+                if (idempotency != null && !call.mustObey()) {
+                    throw new CommandError("ERR syntax error, IDMP/IDMPAUTO can be used only with auto-generated IDs");
+                }
                 break;
             } else {
                 throw CommandError.syntax();
             }
         }
         idArg = argIndex;
+    }
+
+    private static boolean isPolicy(Call call, int argIndex) {
+        return call.has(StreamFeature.REFERENCE_POLICIES) && StreamDeletes.policy(call.args(), argIndex) != null;
+    }
+
+    private static boolean isOption(Call call, int argIndex, String idempotencyOption) {
+        return call.args().is(argIndex, idempotencyOption) && call.has(StreamFeature.IDEMPOTENT_PRODUCERS);
+    }
+
+    private void parseIdempotency(Args args, int argIndex, boolean automatic) {
+        if (idempotency != null) {
+            throw new CommandError("ERR syntax error, IDMP/IDMPAUTO specified multiple times");
+        }
+        idempotency = new StreamIdempotency(args, argIndex, automatic);
     }
 
     /** Parses {@code MAXLEN | MINID [= | ~] threshold} and returns the index of the threshold. */
@@ -115,6 +148,9 @@ final class StreamTrimOptions {
     /** Trims the stream and returns the number of removed entries. */
     long trim(StreamValue stream) {
         StreamId threshold = minId;
+        if (references != null && references != StreamReferences.KEEPREF) {
+            return references.trim(stream, maxLength, threshold, limit);
+        }
         if (threshold != null) {
             return stream.trimToId(threshold, approximate, limit);
         }

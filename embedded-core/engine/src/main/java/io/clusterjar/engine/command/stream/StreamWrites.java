@@ -30,10 +30,17 @@ final class StreamWrites {
         if (stream == null && trim.noMakeStream) {
             return call.reply().nullBulk();
         }
+        StreamIdempotency idempotency = trim.idempotency;
+        if (idempotency != null && stream != null) {
+            StreamId original = idempotency.findDuplicate(call, stream, trim.idArg);
+            if (original != null) {
+                return call.reply().bulk(original.text());
+            }
+        }
         StreamId id = nextId(call, stream == null ? StreamId.MIN : stream.lastId(), requested, trim.autoSeq);
         checkSize(args, fields);
         if (stream == null) {
-            stream = new StreamValue();
+            stream = StreamIdempotency.newStream(call);
             call.put(1, stream, false);
         }
         stream.append(
@@ -42,6 +49,9 @@ final class StreamWrites {
                 fields,
                 call.config().number(ConfigKey.STREAM_NODE_MAX_BYTES),
                 call.config().number(ConfigKey.STREAM_NODE_MAX_ENTRIES));
+        if (idempotency != null) {
+            idempotency.record(call, stream, trim.idArg, id);
+        }
         call.changed(1, KeyEvent.STREAM, "xadd");
         call.signalKeyReady(1);
         if (trim.hasStrategy() && trim.trim(stream) > 0) {
@@ -110,10 +120,7 @@ final class StreamWrites {
         if (stream == null) {
             return call.reply().integer(0);
         }
-        StreamId[] ids = new StreamId[args.count() - 2];
-        for (int i = 0; i < ids.length; i++) {
-            ids[i] = StreamIds.parseStrict(args, i + 2);
-        }
+        StreamId[] ids = StreamIds.parseStrict(args, 2, args.count() - 2);
         int deleted = 0;
         for (StreamId id : ids) {
             deleted += stream.delete(id) ? 1 : 0;

@@ -6,12 +6,14 @@ import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.StreamConsumer;
 import io.clusterjar.engine.store.StreamGroup;
 import io.clusterjar.engine.store.StreamId;
+import io.clusterjar.engine.store.StreamProducers;
 import io.clusterjar.engine.store.StreamValue;
 import java.util.TreeMap;
 
 /**
  * Reads RDB streams: the raw nodes, then the counters and consumer groups. Version 1 lacks some counters, and
- * versions 1 and 2 lack the consumers' active times. Missing values are derived from the rest.
+ * versions 1 and 2 lack the consumers' active times. Missing values are derived from the rest. Version 4 appends
+ * the deduplication state, and version 5 adds the released entries of each group.
  */
 final class RdbStreamReader {
     private static final int ID_BYTES = 16;
@@ -39,7 +41,30 @@ final class RdbStreamReader {
         for (long left = in.length(); left != 0; left--) {
             group(in, stream, type);
         }
+        if (type >= RdbType.STREAM_LISTPACKS_4) {
+            producers(in, stream);
+        }
         return stream;
+    }
+
+    private static void producers(RdbInput in, StreamValue stream) {
+        long durationSeconds = in.length();
+        long maxSize = in.length();
+        if (durationSeconds < 1
+                || durationSeconds > StreamProducers.MAX_DURATION_SECONDS
+                || maxSize < 1
+                || maxSize > StreamProducers.MAX_MAX_SIZE) {
+            throw in.corrupt("stream deduplication limits out of range");
+        }
+        StreamProducers producers = stream.producersForWrite();
+        producers.configure(durationSeconds, maxSize);
+        for (long left = in.length(); left != 0; left--) {
+            byte[] producer = in.string();
+            for (long records = in.length(); records != 0; records--) {
+                producers.record(producer, in.string(), id(in));
+            }
+        }
+        producers.restoreCounters(in.length(), in.length());
     }
 
     private static void node(RdbInput in, StreamValue stream) {
@@ -83,6 +108,14 @@ final class RdbStreamReader {
         for (long left = in.length(); left != 0; left--) {
             consumer(in, group, unowned, type);
         }
+        for (long left = type >= RdbType.STREAM_LISTPACKS_5 ? in.length() : 0; left != 0; left--) {
+            StreamId id = rawId(in);
+            Pending pending = unowned.remove(id);
+            if (pending == null) {
+                throw in.corrupt("released entry is missing from its group or has a consumer");
+            }
+            group.deliver(id, null, 0, pending.count);
+        }
         if (!unowned.isEmpty()) {
             throw in.corrupt("pending entry of a group has no consumer");
         }
@@ -91,7 +124,7 @@ final class RdbStreamReader {
     private static void consumer(RdbInput in, StreamGroup group, TreeMap<StreamId, Pending> unowned, int type) {
         byte[] name = in.string();
         long seenAtMs = in.longLe();
-        long activeAtMs = type == RdbType.STREAM_LISTPACKS_3 ? in.longLe() : seenAtMs;
+        long activeAtMs = type >= RdbType.STREAM_LISTPACKS_3 ? in.longLe() : seenAtMs;
         if (group.consumer(name) != null) {
             throw in.corrupt("duplicate consumer in consumer group");
         }

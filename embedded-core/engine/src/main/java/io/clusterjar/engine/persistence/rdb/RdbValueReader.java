@@ -54,6 +54,7 @@ public final class RdbValueReader {
             case RdbType.HASH_LISTPACK, RdbType.HASH_ZIPLIST, RdbType.HASH_ZIPMAP -> hash(pack(type));
             case RdbType.STREAM_LISTPACKS, RdbType.STREAM_LISTPACKS_2, RdbType.STREAM_LISTPACKS_3 ->
                 RdbStreamReader.read(in, type);
+            case RdbType.STREAM_LISTPACKS_4, RdbType.STREAM_LISTPACKS_5 -> RdbStreamReader.read(in, type);
             case RdbType.MODULE_PRE_GA, RdbType.MODULE_2 ->
                 throw in.corrupt("modules are not supported: value of type " + type);
             default -> throw in.corrupt(unknown(type));
