@@ -1,6 +1,7 @@
 package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.profile.PersistenceFeature;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,8 @@ final class PropagationErrors {
     void fromMaster(@Nullable Command command, String error) {
         boolean panics = behavior().equals("panic")
                 || (behavior().equals("panic-on-replicas") && env.settings().replicaReadOnly);
-        report("replica", "master", command == null ? "<unknown>" : command.name(), error, panics);
+        String source = env.config().profile().has(PersistenceFeature.VALKEY_NAMES) ? "primary" : "master";
+        report("replica", source, command == null ? "<unknown>" : command.name(), error, panics);
     }
 
     /**

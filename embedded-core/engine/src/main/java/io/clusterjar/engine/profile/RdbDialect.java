@@ -42,6 +42,12 @@ public enum RdbDialect {
         return this == VALKEY_9_1;
     }
 
+    /** Returns true if this dialect has all value types of {@code other}. */
+    public boolean includes(RdbDialect other) {
+        return other.version <= REDIS_7_2.version
+                || (hasValkeyMagic() == other.hasValkeyMagic() && version >= other.version);
+    }
+
     /** Returns true if hash field TTLs are stored as types 24 and 25. */
     public boolean hasRedisFieldExpiry() {
         return this == REDIS_7_4 || this == REDIS_8_8;

@@ -4,6 +4,8 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbSpool;
+import io.clusterjar.engine.persistence.rdb.UnstorableKeyException;
+import io.clusterjar.engine.persistence.rdb.VersionAdvice;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.time.RandomSource;
@@ -156,12 +158,26 @@ final class FullResyncs {
                     sendFullResyncReply(done.links, done.offset);
                 }
                 List.copyOf(done.links).forEach(link -> startTransfer(link, rdb));
+            } else if (failure.getCause() instanceof UnstorableKeyException) {
+                failOlderReplicas(done, failure);
             } else if (done.announced) {
                 List.copyOf(done.links).forEach(link -> abort(link, failure));
             } else {
                 reject(done.links, failure);
             }
         }
+    }
+
+    /** Closes the connections after {@code +FULLRESYNC}, as Valkey does when its snapshot process fails. */
+    private void failOlderReplicas(PendingSnapshot done, UncheckedIOException cause) {
+        env.log()
+                .warning(cause.getMessage()
+                        + ". A replica before Valkey 9.0 cannot synchronise with this data; for an embedded replica, "
+                        + VersionAdvice.select(replication.config().profile()));
+        if (!done.announced) {
+            sendFullResyncReply(done.links, done.offset);
+        }
+        List.copyOf(done.links).forEach(link -> link.connection().kill());
     }
 
     private void reject(List<ReplicaLink> links, UncheckedIOException cause) {

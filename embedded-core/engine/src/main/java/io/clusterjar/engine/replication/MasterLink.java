@@ -14,6 +14,8 @@ import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.net.Transport;
+import io.clusterjar.engine.profile.PersistenceFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.protocol.RespWriter;
@@ -379,7 +381,13 @@ final class MasterLink implements StreamHandler {
         if (!ip.isEmpty()) {
             request(option -> {}, "REPLCONF", "ip-address", ip);
         }
-        request(option -> request(this::onPsyncReply, psync()), "REPLCONF", "capa", "eof", "capa", "psync2");
+        ServerProfile profile = owner.config().profile();
+        Consumer<RespValue> sendPsync = option -> request(this::onPsyncReply, psync());
+        boolean sendsVersion = profile.has(PersistenceFeature.REPLICA_VERSION);
+        request(sendsVersion ? option -> {} : sendPsync, "REPLCONF", "capa", "eof", "capa", "psync2");
+        if (sendsVersion) {
+            request(sendPsync, "REPLCONF", "version", profile.version());
+        }
     }
 
     private int announcedPort() {

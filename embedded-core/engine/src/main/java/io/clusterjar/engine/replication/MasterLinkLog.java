@@ -64,6 +64,12 @@ final class MasterLinkLog {
         log.progress("MASTER <-> REPLICA sync: Loading DB in memory");
     }
 
+    /** Logs a failed load. {@code retryMs} is the back-off, or 0 if there is none. */
+    void loadFailed(String failure, long retryMs) {
+        String retry = retryMs == 0 ? "" : ". Retrying in " + retryMs / 1000 + " s";
+        log.warning("Failed trying to load the MASTER synchronization DB: " + failure + retry);
+    }
+
     void loaded() {
         authFailure = null;
         log.progress("MASTER <-> REPLICA sync: Finished with success");

@@ -42,6 +42,7 @@ final class ReplicaLink {
     private String ip = "";
     private boolean supportsEof;
     private boolean supportsPsync2;
+    private int majorVersion;
     private boolean rdbOnly;
     private boolean functionsOnly;
     private boolean usesPsync;
@@ -113,6 +114,15 @@ final class ReplicaLink {
 
     boolean supportsPsync2() {
         return supportsPsync2;
+    }
+
+    /** Returns the major version from {@code REPLCONF version}, or 0. */
+    int majorVersion() {
+        return majorVersion;
+    }
+
+    void majorVersion(int majorVersion) {
+        this.majorVersion = majorVersion;
     }
 
     boolean rdbOnly() {

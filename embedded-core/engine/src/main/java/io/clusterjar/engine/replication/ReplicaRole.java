@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The replica role of a node: it maintains the master link, loads RDBs and applies the replication stream.
  *
- * <p>A link that was in sync is reopened immediately after a failure; any other on the next one-second cron tick.
+ * <p>A link that was in sync is reopened immediately after a failure; any other on the next one-second cron tick,
+ * or after a {@link ResyncBackoff} if the profile cannot read the master's RDB.
  */
 final class ReplicaRole implements MasterLink.Owner {
     private final NodeEnvironment env;
@@ -30,6 +31,7 @@ final class ReplicaRole implements MasterLink.Owner {
     private final Replication replication;
     private final Net net;
     private final MasterLinkLog linkLog;
+    private final ResyncBackoff backoff = new ResyncBackoff();
     private @Nullable Address master;
     private @Nullable MasterLink link;
     private @Nullable Connection masterClient;
@@ -123,6 +125,7 @@ final class ReplicaRole implements MasterLink.Owner {
         }
         closeLink();
         master = newMaster;
+        backoff.reset();
         replication.config().setReplicaOf(newMaster.host() + " " + newMaster.port());
         if (wasMaster) {
             canPartialResync = true; // a demoted master attempts a partial resync with its own ID
@@ -198,7 +201,9 @@ final class ReplicaRole implements MasterLink.Owner {
         }
         MasterLink current = link;
         if (current == null) {
-            connect(false);
+            if (backoff.isDue(env.monotonicMs())) {
+                connect(false);
+            }
             return;
         }
         if (current.isLoading()) {
@@ -276,8 +281,9 @@ final class ReplicaRole implements MasterLink.Owner {
     }
 
     @Override
-    public void onSnapshot(ByteSource rdb, @Nullable String id, long offset, MasterLink.LoadCallback whenLoaded) {
-        SnapshotLoader.Mode mode = SnapshotLoading.loadMode(replication, id);
+    public void onSnapshot(ByteSource received, @Nullable String id, long offset, MasterLink.LoadCallback whenLoaded) {
+        ByteSource rdb = SnapshotLoading.prepare(replication, received);
+        SnapshotLoader.Mode mode = SnapshotLoading.loadMode(replication, rdb, id);
         if (mode == SnapshotLoader.Mode.FLUSH_FIRST) {
             canPartialResync = false; // until now the old data was intact and allowed a partial resync
             replication.replicas().disconnectAll();
@@ -286,7 +292,7 @@ final class ReplicaRole implements MasterLink.Owner {
         linkLog.loading(mode == SnapshotLoader.Mode.FLUSH_FIRST);
         replication.loader().start(rdb, mode, true, (loaded, failure) -> {
             if (failure != null) {
-                log().warning("Failed trying to load the MASTER synchronization DB: " + failure);
+                linkLog.loadFailed(failure, loaded.isUnsupported() ? backoff.onRefused(env.monotonicMs()) : 0);
                 whenLoaded.onLoaded(false);
                 return;
             }
@@ -310,6 +316,7 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public void onConnected() {
+        backoff.reset();
         if (link != null) {
             masterClient(link); // the master counts as a client even before it sends a command
         }

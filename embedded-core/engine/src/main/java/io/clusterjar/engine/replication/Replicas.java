@@ -12,6 +12,7 @@ import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.PersistenceFeature;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.NodeLog;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class Replicas {
     /** The exclusive limit on the length of an announced address. */
     private static final int MAX_IP_LENGTH = 256;
+
+    /** The first Valkey version that reads the {@code VALKEY080} format. */
+    private static final int FIRST_MAJOR_WITH_RDB_80 = 9;
 
     private final NodeEnvironment env;
     private final ExecutionState execution;
@@ -172,7 +176,15 @@ final class Replicas {
     // ---- synchronisation
 
     RdbDialect rdbDialect(ReplicaLink link) {
-        return versionFallback.dialect(link.address(), replication.config().profile());
+        return needsRdb11(link)
+                ? RdbDialect.REDIS_7_2
+                : versionFallback.dialect(link.address(), replication.config().profile());
+    }
+
+    private boolean needsRdb11(ReplicaLink link) {
+        return replication.config().profile().has(PersistenceFeature.RDB_11_FOR_OLDER_REPLICAS)
+                && link.supportsEof()
+                && link.majorVersion() < FIRST_MAJOR_WITH_RDB_80;
     }
 
     /** Handles {@code PSYNC}: continues from the backlog if possible, otherwise starts a full resync. */
@@ -247,7 +259,7 @@ final class Replicas {
 
     /** Returns true if the replica gets a diskless transfer, delimited by an EOF mark instead of a length. */
     boolean isDiskless(ReplicaLink link) {
-        return link.supportsEof() && replication.config().flag(ConfigKey.REPL_DISKLESS_SYNC);
+        return link.supportsEof() && (replication.config().flag(ConfigKey.REPL_DISKLESS_SYNC) || needsRdb11(link));
     }
 
     private void startDueTransfers(long nowMs) {
@@ -290,11 +302,15 @@ final class Replicas {
                 }
                 link.functionsOnly(true);
             }
-            default -> throw new CommandError("ERR Unrecognized REPLCONF option: " + option);
+            default -> {
+                if (!VersionedReplconf.apply(replication.config().profile(), link, args, index)) {
+                    throw new CommandError("ERR Unrecognized REPLCONF option: " + option);
+                }
+            }
         }
     }
 
-    private static boolean flag(Args args, int index) {
+    static boolean flag(Args args, int index) {
         long value = NumericArgs.parseLong(args, index);
         if (value != 0 && value != 1) {
             throw new CommandError("ERR value is out of range, value must between 0 and 1");

@@ -2,16 +2,30 @@ package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.profile.PersistenceFeature;
 import org.jspecify.annotations.Nullable;
 
 /** Decisions on how a replica loads the RDB of a full resync. */
 final class SnapshotLoading {
     private SnapshotLoading() {}
 
+    /** Wraps a received RDB so that {@link #loadMode} can examine its header, if the profile does that. */
+    static ByteSource prepare(Replication replication, ByteSource rdb) {
+        return replication.config().profile().has(PersistenceFeature.KEEPS_DATA_ON_REFUSED_RDB)
+                ? new PeekedRdb(rdb)
+                : rdb;
+    }
+
     /** Applies {@code repl-diskless-load}. Clients read the old data meanwhile if the replication ID is the same. */
-    static SnapshotLoader.Mode loadMode(Replication replication, @Nullable String id) {
+    static SnapshotLoader.Mode loadMode(Replication replication, ByteSource rdb, @Nullable String id) {
+        if (rdb instanceof PeekedRdb peeked
+                && !RdbCompatibility.of(replication.config()).acceptsHeader(peeked.header())) {
+            return SnapshotLoader.Mode.SWAP; // the load fails at once, and the old data remains
+        }
         if (!replication.config().text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb")) {
             return SnapshotLoader.Mode.FLUSH_FIRST;
         }

@@ -14,6 +14,7 @@ import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.DumpPayload;
 import io.clusterjar.engine.persistence.rdb.FunctionsPayload;
+import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.scripting.FunctionRegistry.RestorePolicy;
 import io.clusterjar.engine.store.FunctionLibraries;
@@ -150,7 +151,7 @@ final class FunctionCommands implements CommandGroup {
         }
         RestorePolicy policy = args.count() == 4 ? parsePolicy(args, 3) : RestorePolicy.APPEND;
         byte[] payload = args.copy(2);
-        if (!DumpPayload.verify(call.profile().rdbDialect(), payload)) {
+        if (!DumpPayload.verify(RdbCompatibility.of(call.config()), payload)) {
             throw error("DUMP payload version or checksum are wrong");
         }
         try {

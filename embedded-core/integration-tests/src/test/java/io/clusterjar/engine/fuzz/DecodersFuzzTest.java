@@ -15,6 +15,7 @@ import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.persistence.rdb.Crc64;
 import io.clusterjar.engine.persistence.rdb.DumpPayload;
 import io.clusterjar.engine.persistence.rdb.FunctionsPayload;
+import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.rdb.RdbReader;
@@ -214,7 +215,7 @@ class DecodersFuzzTest {
         }
         Bytes.putShortLe(payload, end - 2, 11);
         Bytes.putLongLe(payload, end, Crc64.update(0, payload, 0, end));
-        return DumpPayload.verify(RdbDialect.REDIS_7_2, payload);
+        return DumpPayload.verify(RdbCompatibility.DEFAULT, payload);
     }
 
     @BeforeAll

@@ -105,6 +105,9 @@ final class Restore {
         if (!DumpPayload.verify(reader, payload)) {
             throw new CommandError("ERR DUMP payload version or checksum are wrong");
         }
+        if (DumpPayload.hasForeignType(reader, payload)) {
+            throw new CommandError("ERR Unsupported foreign data type: " + payload[0]);
+        }
         @Nullable Value value;
         try {
             value = DumpPayload.decode(reader, payload, EncodingLimits.of(call.config()), call::reserveMemory);

@@ -1,18 +1,23 @@
 package io.clusterjar.engine.persistence.aof;
 
+import io.clusterjar.engine.command.CommandCatalogue;
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.CommandReplayer;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.rdb.RdbReader;
+import io.clusterjar.engine.persistence.rdb.VersionAdvice;
 import io.clusterjar.engine.persistence.snapshot.LoadingLog;
 import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Incrementally loads one file of an AOF: an optional RDB preamble, then commands. */
@@ -28,6 +33,7 @@ final class AofFileLoader implements AutoCloseable {
     private @Nullable List<Args> transaction;
     private long validBytes;
     private long commands;
+    private boolean corruptTail;
 
     /**
      * Creates a loader that owns {@code source} and starts at offset {@code from}. {@code path} is for error messages.
@@ -79,8 +85,13 @@ final class AofFileLoader implements AutoCloseable {
         return reader == null ? null : AofReplicationMark.parse(reader.lastAnnotation());
     }
 
+    /** Returns true if loading ended at malformed data that {@code aof-load-corrupt-tail-max-size} tolerates. */
+    boolean hasCorruptTail() {
+        return corruptTail;
+    }
+
     /** Loads about {@code bytes} more bytes. Returns true when nothing more can be loaded. */
-    boolean load(long bytes, CommandReplayer replay) {
+    boolean load(long bytes, CommandReplayer replay, boolean lastFile) {
         long startBytes = loadedBytes();
         AofReader requests = reader;
         if (requests == null) {
@@ -100,7 +111,19 @@ final class AofFileLoader implements AutoCloseable {
             validBytes = requests.offset();
         }
         while (requests.offset() - startBytes < bytes) {
-            Args args = requests.next();
+            long commandAt = requests.offset();
+            Args args;
+            try {
+                args = requests.next();
+            } catch (CorruptAofException e) {
+                corruptTail = lastFile
+                        && requests.isMalformed()
+                        && lengthBytes() - commandAt < env.config().number(ConfigKey.AOF_LOAD_CORRUPT_TAIL_MAX_SIZE);
+                if (corruptTail) {
+                    return true;
+                }
+                throw e;
+            }
             if (args == null) {
                 end(requests);
                 return true;
@@ -114,7 +137,7 @@ final class AofFileLoader implements AutoCloseable {
     private void apply(AofReader requests, Args args, CommandReplayer replay) {
         if (!replay.isKnown(args)) {
             throw new CorruptAofException("Unknown command '" + args.text(0) + "' reading the append only file " + path
-                    + " at byte " + requests.startOffset());
+                    + " at byte " + requests.startOffset() + advice(args.text(0)));
         }
         List<Args> open = transaction;
         if (args.is(0, "multi")) {
@@ -130,6 +153,23 @@ final class AofFileLoader implements AutoCloseable {
         if (transaction == null) {
             validBytes = requests.offset();
         }
+    }
+
+    /** Names the first profile with the command, preferably of the same server, or returns an empty string. */
+    private String advice(String command) {
+        ServerProfile own = env.config().profile();
+        String name = command.toUpperCase(Locale.ROOT);
+        ServerProfile found = null;
+        for (ServerProfile other : ServerProfile.values()) {
+            boolean better =
+                    found == null || (other.isValkey() == own.isValkey() && found.isValkey() != own.isValkey());
+            if (better && CommandCatalogue.of(other).find(name) != null) {
+                found = other;
+            }
+        }
+        return found == null || CommandCatalogue.of(own).find(name) != null
+                ? ""
+                : " (" + VersionAdvice.select(found) + ")";
     }
 
     private void end(AofReader requests) {

@@ -7,11 +7,11 @@ import io.clusterjar.engine.core.DatasetLoader;
 import io.clusterjar.engine.core.InProcessCalls;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.engine.persistence.rdb.RdbHeader;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.LoadingLog;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
-import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,11 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads an AOF into empty databases: first the base, which may be an RDB, then the incremental files. If the last file
  * ends inside a command or transaction, as after a kill, it is truncated to the last complete one, provided that
- * {@code aof-load-truncated} allows it. No other file is modified.
+ * {@code aof-load-truncated} allows it. {@code aof-load-corrupt-tail-max-size} does the same for a malformed end. No
+ * other file is modified.
  */
 final class AofLoader implements DatasetLoader {
-    private static final int MAGIC_BYTES = 5;
-
     private final NodeEnvironment env;
     private final Dataset dataset;
     private final InProcessCalls inProcessCalls;
@@ -158,7 +157,7 @@ final class AofLoader implements DatasetLoader {
             part = loaded;
         }
         try {
-            if (!loaded.load(bytes, replay)) {
+            if (!loaded.load(bytes, replay, parts.size() == 1)) {
                 return false;
             }
         } catch (CorruptRdbException e) {
@@ -170,7 +169,9 @@ final class AofLoader implements DatasetLoader {
         entries += loaded.entries();
         long lengthBytes = loaded.lengthBytes();
         close();
-        if (loaded.validBytes() < lengthBytes) {
+        if (loaded.hasCorruptTail()) {
+            truncateCorruptTail(first, loaded.validBytes(), lengthBytes);
+        } else if (loaded.validBytes() < lengthBytes) {
             truncate(first, loaded.validBytes(), parts.size() == 1);
         }
         boolean isBase = first.equals(files.manifest().base());
@@ -201,14 +202,14 @@ final class AofLoader implements DatasetLoader {
     }
 
     private boolean isRdb(AofManifest.Part file) {
-        byte[] magic = new byte[MAGIC_BYTES];
+        byte[] magic = new byte[RdbHeader.LENGTH_BYTES];
         int read = 0;
         try (ByteSource source = open(file)) {
-            for (int count; read < MAGIC_BYTES && (count = source.read(magic, read, MAGIC_BYTES - read)) > 0; ) {
+            for (int count; read < magic.length && (count = source.read(magic, read, magic.length - read)) > 0; ) {
                 read += count;
             }
         }
-        return read == MAGIC_BYTES && Bytes.text(magic).equals("REDIS");
+        return RdbHeader.parse(magic) != null;
     }
 
     private void truncate(AofManifest.Part file, long validBytes, boolean last) {
@@ -225,12 +226,25 @@ final class AofLoader implements DatasetLoader {
         }
         env.log().fault("!!! Warning: short read while loading the AOF file " + file.name() + "!!!");
         env.log().warning("!!! Truncating the AOF " + file.name() + " at offset " + validBytes + " !!!");
+        cut(file, validBytes);
+        env.log().fault("AOF " + file.name() + " loaded anyway because aof-load-truncated is enabled");
+    }
+
+    private void truncateCorruptTail(AofManifest.Part file, long validBytes, long lengthBytes) {
+        env.log().fault("!!! Warning: corrupt AOF file tail!!!");
+        env.log()
+                .warning("!!! Truncating the AOF " + file.name() + " at offset " + validBytes + " (remaining "
+                        + (lengthBytes - validBytes) + ") !!!");
+        cut(file, validBytes);
+        env.log().fault("AOF " + file.name() + " loaded anyway because aof-load-corrupt-tail-max-size is enabled");
+    }
+
+    private void cut(AofManifest.Part file, long validBytes) {
         try (Disk.Appender appender = files.disk().append(files.fileOf(file))) {
             totalBytes -= appender.lengthBytes() - validBytes;
             appender.truncate(validBytes);
             appender.sync();
         }
-        env.log().fault("AOF " + file.name() + " loaded anyway because aof-load-truncated is enabled");
     }
 
     @Override

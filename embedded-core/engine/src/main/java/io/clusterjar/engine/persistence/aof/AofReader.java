@@ -28,6 +28,7 @@ final class AofReader {
     private int start; // start of the current command
     private int at;
     private int end;
+    private boolean malformed;
     private boolean truncated;
     private String lastAnnotation = "";
 
@@ -118,7 +119,13 @@ final class AofReader {
         return null;
     }
 
+    /** Returns true if {@link #next} has failed on the content, and not for lack of memory. */
+    boolean isMalformed() {
+        return malformed;
+    }
+
     private CorruptAofException badFormat() {
+        malformed = true;
         return new CorruptAofException(
                 "Bad file format reading the append only file " + file + " at byte " + (base + at)
                         + ": make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>");

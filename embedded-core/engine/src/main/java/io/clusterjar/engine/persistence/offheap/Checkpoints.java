@@ -22,8 +22,6 @@ import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -49,7 +47,6 @@ public final class Checkpoints {
     /** Marker file: an RDB was saved after the last checkpoint. It matters only if the AOF is disabled. */
     private static final String SAVE_MARKER = "saved-since";
 
-    private static final byte[] MAGIC = Bytes.latin1("clusterjar checkpoint 3");
     private static final long CHECK_INTERVAL_MS = 1000;
     /** A new checkpoint also requires the AOF to have grown by its covered size divided by this. */
     private static final int TAIL_DIVISOR = 4;
@@ -119,6 +116,7 @@ public final class Checkpoints {
      * @return null if the data must be loaded from the AOF or RDB
      */
     public @Nullable Restored load(Consumer<String> lines) {
+        checkDialect();
         byte[] cleanShutdown = disk.read(CLEAN_SHUTDOWN_MARKER);
         rdbFileName = env.config().text(ConfigKey.DBFILENAME);
         if (cleanShutdown == null
@@ -144,6 +142,20 @@ public final class Checkpoints {
         }
         startEmpty();
         return null;
+    }
+
+    /** Refuses the store of a profile with other value types, before any file is changed. */
+    private void checkDialect() {
+        try (ByteSource file = disk.open(CHECKPOINT_FILE)) {
+            if (file != null) {
+                CheckpointHeader header =
+                        CheckpointHeader.read(new CheckpointReader(file, file, file.lengthBytes(), env.memory()));
+                CheckpointDialect.check(
+                        header.auxiliary(), env.config().profile(), disk.path() + "/" + CHECKPOINT_FILE);
+            }
+        } catch (CorruptCheckpointException e) {
+            // loading reports the damage and falls back to the AOF
+        }
     }
 
     /** Discards a checkpoint that proved unusable and continues with an empty store. */
@@ -173,16 +185,9 @@ public final class Checkpoints {
             ByteSource file, ByteSource secondInput, @Nullable String chunkCount, Consumer<String> lines) {
         boolean cleanShutdown = chunkCount != null;
         CheckpointReader in = new CheckpointReader(file, secondInput, file.lengthBytes(), env.memory());
-        if (!Arrays.equals(in.bytes(), MAGIC)) {
-            throw new CorruptCheckpointException("the checkpoint has an unsupported format version");
-        }
-        String aofFile = Bytes.text(in.bytes());
-        AofPosition position = new AofPosition(aofFile, in.number());
-        String newestPart = Bytes.text(in.bytes());
-        Map<String, String> auxiliary = new LinkedHashMap<>();
-        for (long left = in.number(); left > 0; left--) {
-            auxiliary.put(Bytes.text(in.bytes()), Bytes.text(in.bytes()));
-        }
+        CheckpointHeader header = CheckpointHeader.read(in);
+        AofPosition position = header.position();
+        Map<String, String> auxiliary = header.auxiliary();
         List<byte[]> functions = new ArrayList<>();
         for (long left = in.number(); left > 0; left--) {
             functions.add(in.bytes());
@@ -196,9 +201,9 @@ public final class Checkpoints {
                     "expected " + chunkCount + " off-heap value chunks, found " + opened.chunkCount(), null);
         }
         opened.resume(keys.offHeapCount(), keys::forEachHandle, cleanShutdown);
-        if (aofFile.isEmpty() || !env.config().flag(ConfigKey.APPENDONLY)) {
+        if (position.file().isEmpty() || !env.config().flag(ConfigKey.APPENDONLY)) {
             boolean aofEnabled = env.config().flag(ConfigKey.APPENDONLY);
-            if (aofEnabled && !cleanShutdown && !aof.newestIncrementName().equals(newestPart)) {
+            if (aofEnabled && !cleanShutdown && !aof.newestIncrementName().equals(header.newestPart())) {
                 throw new CorruptCheckpointException("a new AOF was started after the checkpoint");
             }
             return new Restored(RdbInfo.read(auxiliary), null);
@@ -335,17 +340,13 @@ public final class Checkpoints {
         Disk.Appender file = disk.create(TEMP_FILE);
         try {
             CheckpointWriter out = new CheckpointWriter(file::write);
-            out.bytes(MAGIC);
             AofPosition position = aof.position();
-            out.bytes(Bytes.latin1(position == null ? "" : position.file()));
-            out.number(position == null ? 0 : position.offsetBytes());
-            out.bytes(Bytes.latin1(position == null ? aof.newestIncrementName() : ""));
             Map<String, String> auxiliary = rdbInfo.get().auxiliary();
-            out.number(auxiliary.size());
-            auxiliary.forEach((name, value) -> {
-                out.bytes(Bytes.latin1(name));
-                out.bytes(Bytes.latin1(value));
-            });
+            CheckpointDialect.record(auxiliary, env.config().profile());
+            CheckpointHeader header = position == null
+                    ? new CheckpointHeader(new AofPosition("", 0), aof.newestIncrementName(), auxiliary)
+                    : new CheckpointHeader(position, "", auxiliary);
+            header.write(out);
             List<byte[]> sources = List.copyOf(dataset.libraries().sources());
             out.number(sources.size());
             sources.forEach(out::bytes);

@@ -16,6 +16,8 @@ public final class DumpPayload {
     /** The version and the checksum. */
     static final int FOOTER_BYTES = 10;
 
+    private static final int FIRST_FOREIGN_TYPE = 22;
+
     private DumpPayload() {}
 
     /** Encodes a value with compression and no memory limit. */
@@ -41,14 +43,14 @@ public final class DumpPayload {
         out.longLe(out.crc());
     }
 
-    /** Returns true if the version is at most the dialect's and the checksum matches. Call it before decoding. */
-    public static boolean verify(RdbDialect dialect, byte[] payload) {
-        return payload.length >= FOOTER_BYTES && version(payload) <= dialect.version() && hasValidChecksum(payload);
-    }
-
     /** Returns true if the node accepts the version and the checksum matches. Call it before decoding. */
     public static boolean verify(RdbCompatibility reader, byte[] payload) {
         return payload.length >= FOOTER_BYTES && reader.acceptsPayload(version(payload)) && hasValidChecksum(payload);
+    }
+
+    /** Returns true if a verified payload of a foreign version has a type byte that the reader uses for another format. */
+    public static boolean hasForeignType(RdbCompatibility reader, byte[] payload) {
+        return reader.isForeign(version(payload)) && payload[0] == FIRST_FOREIGN_TYPE;
     }
 
     private static int version(byte[] payload) {

@@ -1,37 +1,74 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.PersistenceFeature;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.profile.ServerProfile;
 
-/** The RDB versions that a node accepts, and the dialect in which it reads their values. */
-public record RdbCompatibility(ServerProfile profile) {
+/**
+ * The RDB versions that a node accepts, and the dialect in which it reads their values. The versions up to 11 are common
+ * to all servers, 12 to 79 belong to Redis, and those from 80 to Valkey.
+ *
+ * @param relaxed true if {@code rdb-version-check} is {@code relaxed}
+ */
+public record RdbCompatibility(ServerProfile profile, boolean relaxed) {
     /** The rules of a Redis 7.2 node. */
-    public static final RdbCompatibility DEFAULT = new RdbCompatibility(ServerProfile.REDIS_7_2);
+    public static final RdbCompatibility DEFAULT = new RdbCompatibility(ServerProfile.REDIS_7_2, false);
+
+    private static final int LAST_COMMON_VERSION = 11;
+    private static final int FIRST_VALKEY_VERSION = 80;
 
     public static RdbCompatibility of(ServerConfig config) {
-        return new RdbCompatibility(config.profile());
+        return new RdbCompatibility(
+                config.profile(), config.text(ConfigKey.RDB_VERSION_CHECK).equals("relaxed"));
     }
 
-    /** Returns true if a file with this header is read. */
-    boolean acceptsFile(boolean valkeyMagic, int version) {
-        RdbDialect own = profile.rdbDialect();
-        if (valkeyMagic) {
-            return own.hasValkeyMagic() && version == own.version();
+    /** Returns true if a file that starts with these bytes is read. */
+    public boolean acceptsHeader(byte[] bytes) {
+        RdbHeader header = RdbHeader.parse(bytes);
+        return header != null && acceptsFile(header);
+    }
+
+    /**
+     * Returns true if a file with this header is read. Unlike the real server, the Redis 7.2 profile reads version 12 up
+     * to the first type that it lacks.
+     */
+    boolean acceptsFile(RdbHeader header) {
+        int version = header.version();
+        if (version < 1) {
+            return false;
         }
-        return profile == ServerProfile.REDIS_7_2 ? version <= RdbFormat.NEWEST_VERSION : acceptsPayload(version);
+        if (profile == ServerProfile.REDIS_7_2) {
+            return !header.valkey() && version <= RdbDialect.REDIS_7_4.version();
+        }
+        if (!header.valkey()) {
+            return version < FIRST_VALKEY_VERSION && acceptsPayload(version);
+        }
+        if (profile.has(PersistenceFeature.FOREIGN_RDB_VERSIONS)) {
+            return version >= FIRST_VALKEY_VERSION && acceptsPayload(version);
+        }
+        return profile.has(PersistenceFeature.RDB_VERSION_CHECK) && (relaxed || version <= LAST_COMMON_VERSION);
     }
 
     /** Returns true if a {@code DUMP} payload of this version is read. */
     boolean acceptsPayload(int version) {
-        RdbDialect own = profile.rdbDialect();
-        return own.hasValkeyMagic()
-                ? version <= RdbDialect.REDIS_7_2.version() || version == own.version()
-                : version <= own.version();
+        int own = profile.rdbDialect().version();
+        if (profile.has(PersistenceFeature.FOREIGN_RDB_VERSIONS)) {
+            return version > 0 && (relaxed || version <= LAST_COMMON_VERSION || version == own);
+        }
+        return version <= own || (relaxed && version >= FIRST_VALKEY_VERSION);
+    }
+
+    /** Returns true if the version belongs to another server, whose newer type bytes have a different meaning. */
+    boolean isForeign(int version) {
+        return profile.has(PersistenceFeature.FOREIGN_RDB_VERSIONS)
+                && version > LAST_COMMON_VERSION
+                && version < FIRST_VALKEY_VERSION;
     }
 
     /** Returns the dialect that defines the type bytes of accepted input. */
     RdbDialect valueDialect(int version) {
-        return profile.rdbDialect();
+        return isForeign(version) ? RdbDialect.REDIS_7_2 : profile.rdbDialect();
     }
 }

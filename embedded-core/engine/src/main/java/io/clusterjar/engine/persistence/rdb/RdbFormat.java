@@ -1,10 +1,7 @@
 package io.clusterjar.engine.persistence.rdb;
 
-/** The constants of RDB version 11 and the known parts of version 12, under Redis' names. */
+/** The constants of the RDB format, under Redis' names. */
 final class RdbFormat {
-    /** The version of Redis 7.4 and 8.0. It is readable unless the file uses unsupported features. */
-    static final int NEWEST_VERSION = 12;
-
     static final int HEADER_BYTES = 9;
     static final int CHECKSUM_BYTES = 8;
     static final int FIRST_VERSION_WITH_CHECKSUM = 5;

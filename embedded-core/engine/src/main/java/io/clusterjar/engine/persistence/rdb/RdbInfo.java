@@ -24,6 +24,12 @@ public record RdbInfo(
     /** The highest accepted replication offset, which leaves enough headroom that it never overflows. */
     public static final long MAX_OFFSET_BYTES = Long.MAX_VALUE / 2;
 
+    /** The field with the writer's version. */
+    public static final String REDIS_VERSION = "redis-ver";
+
+    /** Replaces {@link #REDIS_VERSION} in Valkey's files. */
+    public static final String VALKEY_VERSION = "valkey-ver";
+
     private static final int ID_LENGTH = 40;
 
     /** Creates the fields of a plain RDB without replication state. */
@@ -39,7 +45,7 @@ public record RdbInfo(
             int db = Integer.parseInt(fields.getOrDefault("repl-stream-db", "-1"));
             return id == null || id.length() != ID_LENGTH || offset < 0 || offset > MAX_OFFSET_BYTES || db < 0
                     ? null
-                    : new RdbInfo(fields.getOrDefault("redis-ver", ""), 0, 0, db, id, offset, false);
+                    : new RdbInfo(fields.getOrDefault(REDIS_VERSION, ""), 0, 0, db, id, offset, false);
         } catch (NumberFormatException e) {
             return null;
         }
@@ -48,7 +54,7 @@ public record RdbInfo(
     /** Returns the fields in the order in which Redis writes them. */
     public Map<String, String> auxiliary() {
         Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("redis-ver", redisVersion);
+        fields.put(REDIS_VERSION, redisVersion);
         fields.put("redis-bits", "64");
         fields.put("ctime", Long.toString(createdMs / 1000));
         fields.put("used-mem", Long.toString(usedMemoryBytes));

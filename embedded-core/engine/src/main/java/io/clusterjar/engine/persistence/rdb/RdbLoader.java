@@ -32,6 +32,7 @@ public final class RdbLoader implements RdbVisitor {
     private boolean ignoresChecksum;
     private boolean replaceExisting;
     private boolean duplicateKey;
+    private boolean unsupported;
     private long loaded;
     private final List<ExpiredKey> expired = new ArrayList<>();
 
@@ -52,6 +53,11 @@ public final class RdbLoader implements RdbVisitor {
     @Override
     public RdbCompatibility compatibility() {
         return compatibility;
+    }
+
+    @Override
+    public void onUnsupported() {
+        unsupported = true;
     }
 
     @Override
@@ -141,6 +147,11 @@ public final class RdbLoader implements RdbVisitor {
     /** Returns true if loading failed on a duplicate key. */
     public boolean hasDuplicateKey() {
         return duplicateKey;
+    }
+
+    /** Returns true if loading failed on a version or type that the profile does not read. */
+    public boolean isUnsupported() {
+        return unsupported;
     }
 
     /** Returns the number of keys loaded. */

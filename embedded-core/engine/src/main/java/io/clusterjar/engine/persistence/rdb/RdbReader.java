@@ -2,16 +2,18 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.ChunkedBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A streaming parser for RDB versions 1 to 12. Features of version 12 (Redis 7.4 and 8.0) that version 11 lacks, such
- * as hash field expiry, are rejected with a specific message. Not thread-safe.
+ * A streaming parser for the RDB versions that {@link RdbVisitor#compatibility} accepts. Another version, or a type that
+ * the profile lacks, is refused with a {@link VersionAdvice}. Not thread-safe.
  */
 public final class RdbReader {
     /** Minimum size of a type, key and value. */
@@ -21,7 +23,11 @@ public final class RdbReader {
     private final EncodingLimits limits;
     private final RdbInput in;
     private long entryAt; // offset of the current record
-    private int version;
+    private @Nullable RdbHeader header;
+    /** The name of the first auxiliary field, which identifies the writer. */
+    private byte @Nullable [] writerField;
+
+    private byte[] writerVersion = Bytes.EMPTY;
     private boolean finished;
 
     private int database;
@@ -73,13 +79,12 @@ public final class RdbReader {
 
     /** Reads about {@code bytes} more, and returns true at the end of the RDB. Throws as {@link #read()} does. */
     public boolean read(long bytes) {
-        if (version == 0) {
-            readHeader();
-        }
+        RdbHeader read = header == null ? readHeader() : header;
+        header = read;
         long from = in.offset();
         while (!finished && in.offset() - from < bytes) {
             entryAt = in.offset();
-            readNext();
+            readNext(read);
         }
         return finished;
     }
@@ -96,27 +101,49 @@ public final class RdbReader {
         return in.unconsumed();
     }
 
-    private void readHeader() {
-        byte[] magic = in.raw(RdbFormat.HEADER_BYTES);
-        boolean valkey = Bytes.text(magic, 0, 6).equals("VALKEY");
-        if (!valkey && !Bytes.text(magic, 0, 5).equals("REDIS")) {
+    private RdbHeader readHeader() {
+        RdbHeader read = RdbHeader.parse(in.raw(RdbFormat.HEADER_BYTES));
+        if (read == null) {
             throw new CorruptRdbException("not an RDB file: wrong signature", 0);
         }
-        String digits = valkey ? Bytes.text(magic, 6, 3) : Bytes.text(magic, 5, 4);
-        int number = 0;
-        for (int i = 0; i < digits.length(); i++) {
-            int digit = digits.charAt(i) - '0';
-            number = digit < 0 || digit > 9 ? Integer.MIN_VALUE / 10 : number * 10 + digit;
+        if (!visitor.compatibility().acceptsFile(read)) {
+            readWriterOfRefusedFile();
+            throw refusal(
+                    read,
+                    new CorruptRdbException("Can't handle RDB format version " + read.digits(), read.versionOffset()));
         }
-        if (number < 1 || !visitor.compatibility().acceptsFile(valkey, number)) {
-            throw new CorruptRdbException("Can't handle RDB format version " + digits, 5);
+        in.dialect(visitor.compatibility().valueDialect(read.version()));
+        return read;
+    }
+
+    /** Reads the first auxiliary field, in which all known versions name their writer. */
+    private void readWriterOfRefusedFile() {
+        try {
+            if (in.raw() == RdbFormat.OPCODE_AUX) {
+                noteWriter(in.string(), in.string());
+            }
+        } catch (CorruptRdbException e) {
+            writerField = null; // the version is the error to report
         }
-        version = number;
-        in.dialect(visitor.compatibility().valueDialect(number));
+    }
+
+    private void noteWriter(byte[] name, byte[] value) {
+        if (writerField == null) {
+            writerField = name;
+            writerVersion = value;
+        }
+    }
+
+    private CorruptRdbException refusal(RdbHeader refused, CorruptRdbException cause) {
+        visitor.onUnsupported();
+        String writer =
+                writerField == null ? null : VersionAdvice.writer(Bytes.text(writerField), Bytes.text(writerVersion));
+        return cause.withAdvice(
+                VersionAdvice.of(refused, writer, visitor.compatibility().profile()));
     }
 
     /** Reads one record: an opcode with its operands, or a key. */
-    private void readNext() {
+    private void readNext(RdbHeader read) {
         int opcode = in.raw();
         switch (opcode) {
             case RdbFormat.OPCODE_EXPIRETIME -> expireAtMs = in.intLe() * 1000L;
@@ -136,6 +163,7 @@ public final class RdbReader {
             case RdbFormat.OPCODE_AUX -> {
                 byte[] name = in.string();
                 byte[] value = in.string();
+                noteWriter(name, value);
                 visitor.auxiliary(name, value);
             }
             case RdbFormat.OPCODE_FUNCTION2 -> readFunction();
@@ -147,8 +175,8 @@ public final class RdbReader {
                 in.length();
                 in.length();
             }
-            case RdbFormat.OPCODE_EOF -> readEnd();
-            default -> readEntry(opcode);
+            case RdbFormat.OPCODE_EOF -> readEnd(read.version());
+            default -> readEntry(read, opcode);
         }
     }
 
@@ -161,9 +189,9 @@ public final class RdbReader {
         }
     }
 
-    private void readEntry(int type) {
+    private void readEntry(RdbHeader read, int type) {
         byte[] key = in.string();
-        @Nullable Value value = RdbValueReader.read(in, type, limits);
+        @Nullable Value value = readValue(read, type);
         if (!databaseKnown) {
             visitor.database(database, 0, 0);
             databaseKnown = true;
@@ -178,6 +206,19 @@ public final class RdbReader {
         expireAtMs = KeyEntry.NEVER;
         idleSeconds = RdbVisitor.UNKNOWN;
         frequency = RdbVisitor.UNKNOWN;
+    }
+
+    private @Nullable Value readValue(RdbHeader read, int type) {
+        long valueAt = in.offset();
+        try {
+            return RdbValueReader.read(in, type, limits);
+        } catch (CorruptRdbException e) {
+            if (type == RdbType.MODULE_2 || type == RdbType.MODULE_PRE_GA) {
+                visitor.onUnsupported();
+            }
+            boolean unknownType = type > RdbType.STREAM_LISTPACKS_3 && in.offset() == valueAt;
+            throw unknownType && read.version() > RdbDialect.REDIS_7_2.version() ? refusal(read, e) : e;
+        }
     }
 
     /** Skips auxiliary module data, because modules are not supported. */
@@ -198,7 +239,7 @@ public final class RdbReader {
         }
     }
 
-    private void readEnd() {
+    private void readEnd(int version) {
         if (version >= RdbFormat.FIRST_VERSION_WITH_CHECKSUM) {
             long computed = in.crc();
             long at = in.offset();

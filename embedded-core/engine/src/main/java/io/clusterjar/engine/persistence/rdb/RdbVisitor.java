@@ -12,6 +12,9 @@ public interface RdbVisitor {
         return RdbCompatibility.DEFAULT;
     }
 
+    /** Called before the reader fails on a version or type that it will never accept, as opposed to damage. */
+    default void onUnsupported() {}
+
     default void auxiliary(byte[] name, byte[] value) {}
 
     /** Receives the source of a function library, including its shebang line. */

@@ -3,12 +3,15 @@ package io.clusterjar.engine.persistence.rdb;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.PersistenceFeature;
 import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.LfuCounter;
 import io.clusterjar.engine.store.TypeOps;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
+import java.io.UncheckedIOException;
 import java.util.Map;
 
 /**
@@ -26,6 +29,11 @@ public final class RdbWriter implements KeyspaceWriter {
     private final int decayMinutes;
     private final long nowMs;
     private final RdbDialect dialect;
+    private final boolean valkeyNames;
+    /** True if a value that the dialect cannot fully represent fails the snapshot. */
+    private final boolean refusesLoss;
+
+    private int selected;
 
     /**
      * Creates a writer. The configuration selects compression, the checksum, and LRU or LFU metadata according to
@@ -42,6 +50,9 @@ public final class RdbWriter implements KeyspaceWriter {
         decayMinutes = config.integer(ConfigKey.LFU_DECAY_TIME);
         nowMs = atMs;
         this.dialect = dialect;
+        ServerProfile profile = config.profile();
+        valkeyNames = profile.has(PersistenceFeature.VALKEY_NAMES);
+        refusesLoss = dialect != profile.rdbDialect() && profile.has(PersistenceFeature.RDB_11_FOR_OLDER_REPLICAS);
     }
 
     /** Writes the file header and the auxiliary fields, in map order. */
@@ -50,7 +61,7 @@ public final class RdbWriter implements KeyspaceWriter {
         out.raw(magic, 0, magic.length);
         auxiliary.forEach((name, value) -> {
             out.raw(RdbFormat.OPCODE_AUX);
-            out.string(Bytes.latin1(name));
+            out.string(Bytes.latin1(valkeyNames && name.equals(RdbInfo.REDIS_VERSION) ? RdbInfo.VALKEY_VERSION : name));
             out.string(Bytes.latin1(value));
         });
     }
@@ -71,6 +82,7 @@ public final class RdbWriter implements KeyspaceWriter {
 
     @Override
     public void select(int index) {
+        selected = index;
         out.raw(RdbFormat.OPCODE_SELECTDB);
         out.length(index);
     }
@@ -90,6 +102,10 @@ public final class RdbWriter implements KeyspaceWriter {
         }
         Value value = entry.value();
         TypeOps<Value> ops = TypeOps.of(value);
+        if (refusesLoss && ops.losesData(value, dialect)) {
+            UnstorableKeyException cause = new UnstorableKeyException(Bytes.text(entry.key()), selected, dialect);
+            throw new UncheckedIOException(cause.getMessage(), cause);
+        }
         out.raw(ops.rdbType(value, dialect));
         out.string(entry.key());
         ops.writeRdb(value, dialect, out);

@@ -1,7 +1,9 @@
 package io.clusterjar.engine.persistence.snapshot;
 
+import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.port.time.Clock;
+import io.clusterjar.engine.profile.PersistenceFeature;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -30,7 +32,7 @@ public final class LoadingLog {
             return;
         }
         metadataLogged = true;
-        lines.accept("Loading RDB produced by version " + fields.getOrDefault("redis-ver", "?"));
+        lines.accept("Loading RDB produced by " + producer(loader));
         long ageSeconds = clock.nowMs() / MILLIS_PER_SECOND - number(fields, "ctime");
         lines.accept("RDB age " + Math.max(0, ageSeconds) + " seconds");
         long hundredths = number(fields, "used-mem") * 100 / BYTES_PER_MEGABYTE;
@@ -38,6 +40,14 @@ public final class LoadingLog {
         if (number(fields, "aof-base") == 1) {
             lines.accept("RDB is base AOF");
         }
+    }
+
+    private static String producer(RdbLoader loader) {
+        String valkey = loader.auxiliary().get(RdbInfo.VALKEY_VERSION);
+        boolean named = loader.compatibility().profile().has(PersistenceFeature.VALKEY_NAMES);
+        return valkey != null
+                ? "Valkey version " + valkey
+                : (named ? "Redis version " : "version ") + loader.auxiliary().getOrDefault(RdbInfo.REDIS_VERSION, "?");
     }
 
     private static long number(Map<String, String> fields, String name) {

@@ -44,7 +44,7 @@ class DumpLikeRedisTest {
     /** Decodes the server's payload of {@code k}, checks its encoding, and restores the re-encoded payload there. */
     private Value roundTrip(String encoding) {
         byte[] payload = RedisDumps.dump(client, "k");
-        assertThat(DumpPayload.verify(RdbDialect.REDIS_7_2, payload)).isTrue();
+        assertThat(DumpPayload.verify(RdbCompatibility.DEFAULT, payload)).isTrue();
         Value value = DumpPayload.decode(payload, EncodingLimits.DEFAULT);
         assertThat(value).isNotNull();
         assertThat(value.encoding()).isEqualTo(encoding);

@@ -154,7 +154,7 @@ class RdbReaderTest {
         assertThat(loader.loaded()).isEqualTo(1);
         assertThatThrownBy(() -> load(Bytes.fromHex(file + "190168")))
                 .isInstanceOf(CorruptRdbException.class)
-                .hasMessage("hash field expiration (Redis 7.4) is not supported: value of unknown type 25 at byte 23");
+                .hasMessageContainingAll("type 25", "select ServerVersion.REDIS_7_4", "at byte 23");
     }
 
     @Test
