@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command;
 
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.Numbers;
@@ -41,6 +42,27 @@ public final class NumericArgs {
     /** Parses a double. Accepts {@code inf} and rejects {@code nan}. */
     public static double parseDouble(Args args, int argIndex) {
         return parseDouble(args, argIndex, "ERR value is not a valid float");
+    }
+
+    /** Parses a score or a weight, which some versions accept only in decimal notation. */
+    public static double parseScore(Call call, int argIndex, String error) {
+        double value = parseDouble(call.args(), argIndex, error);
+        checkDecimal(call, argIndex, error);
+        return value;
+    }
+
+    /** Rejects hexadecimal notation and white space in a score, if the server version does. */
+    public static void checkDecimal(Call call, int argIndex, String error) {
+        if (!call.has(KeyFeature.DECIMAL_SCORES)) {
+            return;
+        }
+        Args args = call.args();
+        for (int at = 0; at < args.length(argIndex); at++) {
+            byte character = args.buffer()[args.offset(argIndex) + at];
+            if (character == 'x' || character == 'X' || Character.isWhitespace(character)) {
+                throw new CommandError(error);
+            }
+        }
     }
 
     public static double parseDouble(Args args, int argIndex, String error) {

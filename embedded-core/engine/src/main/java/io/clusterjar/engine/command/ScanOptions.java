@@ -1,28 +1,57 @@
 package io.clusterjar.engine.command;
 
+import io.clusterjar.engine.profile.KeyFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Glob;
+import java.math.BigInteger;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The cursor and options of {@code SCAN}, {@code HSCAN}, {@code SSCAN} and {@code ZSCAN}. */
 public final class ScanOptions {
+    /** What a command iterates, which determines its options. */
+    public enum Target {
+        KEYS,
+        HASH,
+        SET,
+        SORTED_SET
+    }
+
     private static final String INVALID_CURSOR = "ERR invalid cursor";
     private static final long DEFAULT_COUNT = 10;
 
     private final long count;
     private final byte @Nullable [] pattern;
     private final @Nullable String type;
+    private final boolean namesOnly;
 
-    private ScanOptions(long count, byte @Nullable [] pattern, @Nullable String type) {
+    private ScanOptions(long count, byte @Nullable [] pattern, @Nullable String type, boolean namesOnly) {
         this.count = count;
         this.pattern = pattern;
         this.type = type;
+        this.namesOnly = namesOnly;
     }
 
     /** Parses an unsigned 64-bit cursor like C's {@code strtoul}. */
+    public static long cursor(Call call, int argIndex) {
+        return cursor(call.args(), argIndex, call.profile());
+    }
+
+    /** Parses a cursor as Redis 7.2 does. */
     public static long cursor(Args args, int argIndex) {
+        return cursor(args, argIndex, ServerProfile.REDIS_7_2);
+    }
+
+    private static long cursor(Args args, int argIndex, ServerProfile profile) {
         String text = args.text(argIndex);
         text = text.indexOf(0) < 0 ? text : text.substring(0, text.indexOf(0));
+        if (profile.has(KeyFeature.STRICT_CURSOR)) {
+            if (text.isBlank() || isNegativeInteger(text)) {
+                throw new CommandError(INVALID_CURSOR);
+            }
+            text = text.stripLeading();
+        }
         boolean signed = text.startsWith("-") || text.startsWith("+");
         String digits = signed ? text.substring(1) : text;
         if (text.isEmpty()) {
@@ -39,30 +68,79 @@ public final class ScanOptions {
         }
     }
 
-    /** Parses the options. {@code TYPE} is accepted only if {@code withType} is set. */
+    private static boolean isNegativeInteger(String text) {
+        return text.startsWith("-")
+                && text.matches("-[1-9][0-9]{0,18}")
+                && new BigInteger(text).bitLength() < Long.SIZE;
+    }
+
+    /** Parses the options that follow the cursor. */
+    public static ScanOptions parse(Call call, Target target) {
+        return parse(call.args(), target == Target.KEYS ? 2 : 3, target, call.profile());
+    }
+
+    /** Parses the options of Redis 7.2. {@code TYPE} is accepted only if {@code withType} is set. */
     public static ScanOptions parse(Args args, int firstArg, boolean withType) {
+        return parse(args, firstArg, withType ? Target.KEYS : Target.HASH, ServerProfile.REDIS_7_2);
+    }
+
+    private static ScanOptions parse(Args args, int firstArg, Target target, ServerProfile profile) {
+        boolean namesOnly = false;
         long count = DEFAULT_COUNT;
         byte[] pattern = null;
         String type = null;
-        for (int argIndex = firstArg; argIndex < args.count(); argIndex += 2) {
+        for (int argIndex = firstArg; argIndex < args.count(); argIndex++) {
+            if (isNamesOnly(args, profile, argIndex, target)) {
+                namesOnly = true;
+                continue;
+            }
             if (argIndex + 1 == args.count()) {
                 throw CommandError.syntax();
             }
             if (args.is(argIndex, "count")) {
-                count = NumericArgs.parseLong(args, argIndex + 1);
+                count = NumericArgs.parseLong(args, ++argIndex);
                 if (count < 1) {
                     throw CommandError.syntax();
                 }
             } else if (args.is(argIndex, "match")) {
-                byte[] glob = args.copy(argIndex + 1);
+                byte[] glob = args.copy(++argIndex);
                 pattern = glob.length == 1 && glob[0] == '*' ? null : glob;
-            } else if (withType && args.is(argIndex, "type")) {
-                type = args.text(argIndex + 1).toLowerCase(java.util.Locale.ROOT);
+            } else if (target == Target.KEYS && args.is(argIndex, "type")) {
+                type = parseType(args, profile, ++argIndex);
             } else {
                 throw CommandError.syntax();
             }
         }
-        return new ScanOptions(count, pattern, type);
+        return new ScanOptions(count, pattern, type, namesOnly);
+    }
+
+    private static boolean isNamesOnly(Args args, ServerProfile profile, int argIndex, Target target) {
+        if (profile.has(KeyFeature.SCAN_NO_VALUES) && args.is(argIndex, "novalues")) {
+            if (target != Target.HASH) {
+                throw new CommandError("ERR NOVALUES option can only be used in HSCAN");
+            }
+            return true;
+        } else if (profile.has(KeyFeature.SCAN_NO_SCORES) && args.is(argIndex, "noscores")) {
+            if (target != Target.SORTED_SET) {
+                throw new CommandError("ERR NOSCORES option can only be used in ZSCAN");
+            }
+            return true;
+        }
+        return false;
+    }
+
+    private static String parseType(Args args, ServerProfile profile, int argIndex) {
+        String name = args.text(argIndex);
+        String type = name.toLowerCase(Locale.ROOT);
+        if (profile.has(KeyFeature.SCAN_VALIDATES_TYPE) && !type.matches("string|list|set|zset|hash|stream")) {
+            throw new CommandError("ERR unknown type name '" + name + "'");
+        }
+        return type;
+    }
+
+    /** Returns true for {@code NOVALUES} and {@code NOSCORES}. */
+    public boolean namesOnly() {
+        return namesOnly;
     }
 
     /** Returns the approximate number of elements to visit, at least 1. */

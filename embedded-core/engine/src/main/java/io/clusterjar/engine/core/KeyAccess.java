@@ -139,8 +139,16 @@ final class KeyAccess {
             if (usedForWriting == null || !usedForWriting.isSameAs(old)) {
                 touch(old); // as in Redis, which looks the key up at this point
             }
+            boolean typeChanges =
+                    dataset.notifications().isEnabled(KeyEvent.TYPE_CHANGED) && old.type() != value.type();
             db.replace(old, value, keepTtl);
             written = old;
+            if (dataset.notifications().isEnabled(KeyEvent.OVERWRITTEN)) {
+                dataset.notifications().publish(db.index(), old.key(), KeyEvent.OVERWRITTEN, "overwritten");
+            }
+            if (typeChanges) {
+                dataset.notifications().publish(db.index(), old.key(), KeyEvent.TYPE_CHANGED, "type_changed");
+            }
             return old;
         }
         KeyEntry entry = db.add(buffer, offset, length, value);

@@ -286,7 +286,7 @@ public final class StringValue extends Value {
     }
 
     /** Returns true if the string owns a buffer that may be modified in place. */
-    boolean isMutable() {
+    public boolean isMutable() {
         return !isInteger() && (word & MUTABLE) != 0;
     }
 

@@ -25,6 +25,10 @@ public final class LongDouble {
     private static final LongDouble ZERO = new LongDouble(BigInteger.ZERO, 0, false);
     private static final LongDouble INFINITE = new LongDouble(BigInteger.ZERO, 0, true);
 
+    /** The largest finite value. */
+    public static final LongDouble MAX_VALUE = new LongDouble(
+            BigInteger.ONE.shiftLeft(MANTISSA_BITS).subtract(BigInteger.ONE), MAX_EXPONENT + 1 - MANTISSA_BITS, false);
+
     // The value is mantissa * 2^exponent. In decimal, extreme values would have thousands of digits.
     private final BigInteger mantissa;
     private final int exponent;
@@ -86,13 +90,33 @@ public final class LongDouble {
         return sum.overflows() ? INFINITE : sum;
     }
 
+    /** Returns the negated value. Only this method produces a negative infinity. */
+    public LongDouble negate() {
+        if (infinite) {
+            return mantissa.signum() < 0 ? INFINITE : new LongDouble(BigInteger.ONE.negate(), 0, true);
+        }
+        return new LongDouble(mantissa.negate(), exponent, false);
+    }
+
+    public boolean isGreaterThan(LongDouble other) {
+        if (infinite || other.infinite) {
+            return infinitySign() > other.infinitySign();
+        }
+        int unit = Math.min(exponent, other.exponent);
+        return mantissa.shiftLeft(exponent - unit).compareTo(other.mantissa.shiftLeft(other.exponent - unit)) > 0;
+    }
+
+    private int infinitySign() {
+        return !infinite ? 0 : mantissa.signum() < 0 ? -1 : 1;
+    }
+
     public boolean isFinite() {
         return !infinite;
     }
 
     /**
-     * Returns the nearest double, or an infinity on overflow. An infinite value has no sign and converts to positive
-     * infinity.
+     * Returns the nearest double, or an infinity on overflow. A parsed or computed infinity has no sign and converts
+     * to positive infinity.
      */
     public double toDouble() {
         int size = mantissa.bitLength() + exponent;

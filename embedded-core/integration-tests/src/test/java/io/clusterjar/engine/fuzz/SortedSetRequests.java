@@ -50,6 +50,9 @@ final class SortedSetRequests {
             x2 ZUNION 2 $key $key ( WEIGHTS $weight $weight )? ( AGGREGATE SUM | AGGREGATE MIN | AGGREGATE MAX )? ( WITHSCORES )?
             x2 ZINTER 2 $key $key ( WEIGHTS $weight $weight )? ( AGGREGATE SUM | AGGREGATE MIN | AGGREGATE MAX )? ( WITHSCORES )?
             ZINTER $few $key $key ( WEIGHTS $bad $weight | AGGREGATE FOO | WITHSCORES | FOO )+
+            ZUNION 2 $key $key ( WEIGHTS $weight $weight )? AGGREGATE COUNT WITHSCORES
+            ZINTERSTORE $key 2 $key $key ( WEIGHTS $weight $weight )? AGGREGATE COUNT
+            = ZSCAN $key 0 COUNT 1000 ( NOSCORES | NOVALUES )
             x2 ZDIFF 2 $key $key ( WITHSCORES )?
             ZDIFF 3 $key $key $key WITHSCORES
             x2 ZUNIONSTORE $key 2 $key $key ( WEIGHTS $weight $weight )? ( AGGREGATE SUM | AGGREGATE MIN | AGGREGATE MAX )?
@@ -97,6 +100,7 @@ final class SortedSetRequests {
             GEOSEARCH $key FROMLONLAT $lon $lat BYRADIUS 30000 km ( ASC | DESC ) COUNT $count
             GEOSEARCH $key FROMLONLAT 2.355 48.855 ( BYRADIUS 100 km | BYBOX 50 50 mi ) ( COUNT $few ) ASC
             x2 GEOSEARCH $key ( FROMMEMBER $place | FROMLONLAT $lon $lat ) ( BYRADIUS $radius $unit | BYBOX $radius $radius $unit ) ( WITHDIST )? ( COUNT $few ANY )?
+            x2 ~ GEOSEARCH $key BYPOLYGON 4 1 30 20 31 ( 19 50 | 14 37 ) ( 1.5 49 | 12 39 ) ( WITHDIST | WITHCOORD | FROMMEMBER a )?
             GEORADIUS $key $lon $lat $radius km ( COUNT $few ( ANY )? )?
             ~ GEOSEARCH $key ( FROMMEMBER $place | FROMLONLAT $lon $lat | BYRADIUS $radius $unit | BYBOX $radius $radius $unit | WITHDIST | ASC | FOO )+
             x2 GEOSEARCHSTORE $key $key ( FROMMEMBER $place | FROMLONLAT $lon $lat ) ( BYRADIUS $radius $unit | BYBOX $radius $radius $unit ) ( COUNT $few ASC )?

@@ -4,6 +4,9 @@ package io.clusterjar.engine.fuzz;
 final class ValueRequests {
     static final String STRING_WORDS = """
             value: v w "" 0 1 -1 12345 9223372036854775807 -9223372036854775808 9223372036854775808 0.1 1.5 3.0e3 1e400 inf nan " 1" +5 007 -0 abc ohmytext mynewtext abcabcabc "a\\x00b\\xff" <x*20> <y*44> <y*45> <z*61> "\\r\\n"
+            digest: 9555e8555c62dcfd 9555E8555C62DCFD 0000000000000000
+            bound: 0 1 -1 5 100 -100 2.5 inf -inf abc 9223372036854775807 -9223372036854775808
+            length: 0 1 2 3 4 7 8 15 16 31 32 64 96 127 128 143 239 240 255 1023 1024 2047 2048 5000 70000
             offset: 0 1 2 5 20 44 100 1000 -1 abc 536870911999 9223372036854775807 -9223372036854775808
             """;
 
@@ -11,6 +14,15 @@ final class ValueRequests {
             x6 SET $key $value ( NX | XX | GET | KEEPTTL | EX $seconds | PX 100000 | EXAT $at | PXAT $atMs )?
             x2 SET $key $value ( NX | XX | GET | KEEPTTL | EX $time | PX $time | get | FOO )+
             SET $key $value PX 0
+            x2 SET $key hello ( IFEQ $value | IFNE $value | IFEQ hello | IFDEQ $digest | IFDNE $digest ) ( NX | XX | GET | KEEPTTL | EX $seconds | PXAT $atMs | IFEQ hello )?
+            SET $key $value ( NX | XX | GET ) IFEQ $value
+            DELEX $key ( IFEQ $value | IFNE $value | IFDEQ $digest | IFDNE $digest | IFDEQ 1 | FOO 1 )?
+            DELIFEQ $key ( $value | hello )
+            DIGEST $key
+            SET long $value ; SETRANGE long $length $value ; DIGEST long
+            MSETEX 2 $key $value $key $value ( NX | XX )? ( EX $time | PX 100000 | EXAT $at | PXAT $atMs | KEEPTTL )?
+            MSETEX $integer $key $value ( NX | XX | KEEPTTL | GET )+
+            x3 INCREX $key ( BYINT $integer | BYFLOAT $number )? ( LBOUND $bound )? ( UBOUND $bound )? ( SATURATE )? ( EX $time | PXAT $atMs | PERSIST | EX $seconds ENX )?
             x2 GET $key
             GETSET $key $value
             GETDEL $key
@@ -61,6 +73,8 @@ final class ValueRequests {
             BITPOS $key $bit
             x2 BITOP ( AND | OR | XOR | NOT | FOO ) $key ( $key )+
             BITOP NOT $key $key
+            x2 BITOP ( DIFF | DIFF1 | ANDOR | ONE ) $key ( $key )+
+            BITCOUNT $key $from
             x4 BITFIELD $key ( GET $type $offset | SET $type $offset $by | INCRBY $type $offset $by | OVERFLOW WRAP | OVERFLOW SAT )+
             x2 SETBIT %key 2000 0 ; BITFIELD %key ( GET $type $offset | SET $type $offset $by | INCRBY $type $offset $by | OVERFLOW FAIL | OVERFLOW FAIL | OVERFLOW WRAP )+
             BITFIELD $key ( OVERFLOW FOO | FOO )?

@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.StringValue;
 
@@ -23,25 +24,27 @@ final class BitReads {
     // ---- BITCOUNT key [start end [BYTE | BIT]]
 
     static CallOutcome bitCount(Call call) {
-        StringValue value = call.read(1, StringValue.class);
-        if (value == null) {
-            return call.reply().integer(0); // Redis 7.2 does not validate the other arguments here.
+        boolean validatesFirst = call.has(KeyFeature.BIT_RANGE_VALIDATED_FIRST);
+        StringValue value = validatesFirst ? null : call.read(1, StringValue.class);
+        if (value == null && !validatesFirst) {
+            return call.reply().integer(0);
         }
         Args args = call.args();
         int argCount = args.count();
-        long totalBits = 8L * value.lengthBytes();
-        if (argCount == 2) {
-            return call.reply().integer(Bits.count(value, 0, totalBits));
-        }
-        if (argCount != 4 && argCount != 5) {
+        if (argCount > 5 || (argCount == 3 && !call.has(KeyFeature.BITCOUNT_WITHOUT_END))) {
             throw CommandError.syntax();
         }
-        long start = NumericArgs.parseLong(args, 2);
-        long end = NumericArgs.parseLong(args, 3);
-        if (start < 0 && end < 0 && start > end) {
+        long start = argCount > 2 ? NumericArgs.parseLong(args, 2) : 0;
+        long end = argCount > 3 ? NumericArgs.parseLong(args, 3) : -1;
+        boolean empty = start < 0 && end < 0 && start > end;
+        boolean bits = argCount == 5 && (validatesFirst || !empty) && isBitUnit(args, 4);
+        if (validatesFirst) {
+            value = call.read(1, StringValue.class);
+        }
+        if (value == null || empty) {
             return call.reply().integer(0);
         }
-        Range range = Range.of(start, end, argCount == 5 && isBitUnit(args, 4), value.lengthBytes());
+        Range range = Range.of(start, end, bits, value.lengthBytes());
         return call.reply().integer(Bits.count(value, range.from, range.end));
     }
 
@@ -53,8 +56,9 @@ final class BitReads {
         if (bit != 0 && bit != 1) {
             throw new CommandError("ERR The bit argument must be 1 or 0.");
         }
-        StringValue value = call.read(1, StringValue.class);
-        if (value == null) {
+        boolean validatesFirst = call.has(KeyFeature.BIT_RANGE_VALIDATED_FIRST);
+        StringValue value = validatesFirst ? null : call.read(1, StringValue.class);
+        if (value == null && !validatesFirst) {
             return call.reply().integer(bit == 1 ? -1 : 0);
         }
         int argCount = args.count();
@@ -64,6 +68,12 @@ final class BitReads {
         long start = argCount > 3 ? NumericArgs.parseLong(args, 3) : 0;
         boolean bits = argCount == 6 && isBitUnit(args, 5);
         long end = argCount > 4 ? NumericArgs.parseLong(args, 4) : -1;
+        if (validatesFirst) {
+            value = call.read(1, StringValue.class);
+        }
+        if (value == null) {
+            return call.reply().integer(bit == 1 ? -1 : 0);
+        }
         Range range = Range.of(start, end, bits, value.lengthBytes());
         if (range.from >= range.end) {
             return call.reply().integer(-1);

@@ -8,7 +8,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.command.NumericArgs;
-import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.command.PastExpiry;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.KeyEntry;
 
@@ -63,12 +63,8 @@ final class ExpireCommands {
         if (entry == null || !condition.isMet(entry.expireAtMs(), expireAtMs)) {
             return call.reply().integer(0);
         }
-        if (expireAtMs <= call.nowMs() && !call.mustObey()) {
-            byte[] key = entry.key();
-            call.remove(1);
-            call.changed(1, KeyEvent.GENERIC, "del");
-            boolean lazy = call.config().flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
-            call.propagateAs(latin1(lazy ? "UNLINK" : "DEL"), key);
+        if (PastExpiry.applies(call, expireAtMs)) {
+            PastExpiry.delete(call);
             return call.reply().integer(1);
         }
         call.db().setExpire(entry, expireAtMs);

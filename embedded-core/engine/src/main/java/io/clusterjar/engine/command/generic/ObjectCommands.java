@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.LfuCounter;
 import io.clusterjar.engine.store.StringValue;
@@ -29,6 +30,9 @@ final class ObjectCommands {
 
     static CallOutcome encoding(Call call) {
         KeyEntry entry = entry(call);
+        if (entry != null && call.has(KeyFeature.KEY_IN_OBJECT) && entry.value() instanceof StringValue value) {
+            return call.reply().bulk(StringEncoding.of(call, entry, value));
+        }
         return entry == null
                 ? call.reply().nullBulk()
                 : call.reply().bulk(entry.value().encoding());
@@ -41,7 +45,8 @@ final class ObjectCommands {
         }
         boolean shared = entry.value() instanceof StringValue value
                 && value.isSmallInteger()
-                && call.config().sharesIntegers();
+                && call.config().sharesIntegers()
+                && !call.has(KeyFeature.KEY_IN_OBJECT);
         return call.reply().integer(shared ? Integer.MAX_VALUE : 1);
     }
 

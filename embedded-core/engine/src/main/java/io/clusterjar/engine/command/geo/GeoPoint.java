@@ -1,8 +1,10 @@
 package io.clusterjar.engine.command.geo;
 
+import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -49,12 +51,18 @@ record GeoPoint(double longitude, double latitude) {
     }
 
     /** Writes the coordinates at full precision. */
-    void reply(Reply reply) {
-        reply(reply, longitude, latitude);
+    void reply(Call call) {
+        reply(call, longitude, latitude);
     }
 
-    static void reply(Reply reply, double longitude, double latitude) {
+    static void reply(Call call, double longitude, double latitude) {
+        Reply reply = call.reply();
         reply.array(2);
+        if (call.has(KeyFeature.SHORTEST_COORDINATES)) {
+            reply.dbl(longitude);
+            reply.dbl(latitude);
+            return;
+        }
         reply.out().dbl(formatForReply(longitude));
         reply.out().dbl(formatForReply(latitude));
     }

@@ -36,7 +36,7 @@ final class GeoReads {
             if (point == null) {
                 reply.nullArray();
             } else {
-                point.reply(reply);
+                point.reply(call);
             }
         }
         return reply.done();

@@ -12,6 +12,7 @@ import io.clusterjar.engine.store.SortedSetValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.DoubleBinaryOperator;
 
 /** {@code GEOSEARCH}, {@code GEOSEARCHSTORE}, {@code GEORADIUS} and {@code GEORADIUSBYMEMBER}. */
 final class GeoSearch {
@@ -26,54 +27,66 @@ final class GeoSearch {
     private final Call call;
     private final SearchForm form;
     private final SearchOptions options;
+    private final MemoryBudget matchBudget;
     private final List<Match> matches = new ArrayList<>();
 
     private GeoSearch(Call call, SearchForm form, SearchOptions options) {
         this.call = call;
         this.form = form;
         this.options = options;
+        matchBudget = MemoryBudget.forReply(call, null);
     }
 
     static CallOutcome run(Call call, SearchForm form) {
         SortedSetValue source = call.read(form.sourceArg, SortedSetValue.class);
-        SearchOptions options = SearchOptions.parse(call.args(), form, source);
+        SearchOptions options = SearchOptions.parse(call, form, source);
         GeoSearch search = new GeoSearch(call, form, options);
         GeoPoint center = options.center;
         SearchShape shape = options.shape;
-        if (source == null || center == null || shape == null) {
-            return options.storeArg != 0 ? search.store(0, 1) : call.reply().array(0);
+        if (source != null && options.polygon != null) {
+            search.collect(source, options.polygon);
+        } else if (source != null && center != null && shape != null) {
+            ShapeFilter filter = new ShapeFilter(center, shape);
+            for (GeoCell cell : SearchArea.cells(center, shape)) {
+                search.collect(source, cell, cell, filter::distanceMeters);
+            }
         }
-        search.collect(source, center, shape);
         int count = search.sortAndLimit();
-        double unit = shape.unit().meters();
+        double unit = shape == null ? 1 : shape.unit().meters();
         return options.storeArg != 0 ? search.store(count, unit) : search.reply(count, unit);
     }
 
-    private void collect(SortedSetValue source, GeoPoint center, SearchShape shape) {
-        ShapeFilter filter = new ShapeFilter(center, shape);
-        MemoryBudget budget = MemoryBudget.forReply(call, null);
+    private void collect(SortedSetValue source, Polygon polygon) {
+        GeoPoint center = polygon.center();
+        collect(
+                source,
+                polygon.corner(false),
+                polygon.corner(true),
+                (longitude, latitude) -> polygon.contains(longitude, latitude)
+                        ? Sphere.distance(center.longitude(), center.latitude(), longitude, latitude)
+                        : Double.NaN);
+    }
+
+    /** Adds the members in a range of cells for which {@code distanceMeters} is not NaN. */
+    private void collect(
+            SortedSetValue source, GeoCell firstCell, GeoCell lastCell, DoubleBinaryOperator distanceMeters) {
         long limit = options.any ? options.count : Long.MAX_VALUE;
-        for (GeoCell cell : SearchArea.cells(center, shape)) {
-            if (matches.size() >= limit) {
-                return;
-            }
-            int first = source.countBelow((double) cell.firstScore(), false);
-            int end = source.countBelow((double) cell.endScore(), false);
-            if (first >= end) {
-                continue;
-            }
-            source.forRange(first, end - first, false, (member, score) -> {
-                long bits = GeoCell.bitsOf(score);
-                double longitude = GeoCell.longitude(bits);
-                double latitude = GeoCell.latitude(bits);
-                double meters = filter.distanceMeters(longitude, latitude);
-                if (!Double.isNaN(meters)) {
-                    matches.add(new Match(member, score, longitude, latitude, meters));
-                    budget.add(member.length + MATCH_BYTES);
-                }
-                return matches.size() < limit;
-            });
+        int first = source.countBelow((double) firstCell.firstScore(), false);
+        int end = source.countBelow((double) lastCell.endScore(), false);
+        if (first >= end || matches.size() >= limit) {
+            return;
         }
+        source.forRange(first, end - first, false, (member, score) -> {
+            long bits = GeoCell.bitsOf(score);
+            double longitude = GeoCell.longitude(bits);
+            double latitude = GeoCell.latitude(bits);
+            double meters = distanceMeters.applyAsDouble(longitude, latitude);
+            if (!Double.isNaN(meters)) {
+                matches.add(new Match(member, score, longitude, latitude, meters));
+                matchBudget.add(member.length + MATCH_BYTES);
+            }
+            return matches.size() < limit;
+        });
     }
 
     /** Sorts the matches as far as COUNT requires and returns the number of results. */
@@ -108,7 +121,7 @@ final class GeoSearch {
                 reply.integer((long) match.score());
             }
             if (options.withCoord) {
-                GeoPoint.reply(reply, match.longitude(), match.latitude());
+                GeoPoint.reply(call, match.longitude(), match.latitude());
             }
         }
         return reply.done();

@@ -1,7 +1,9 @@
 package io.clusterjar.engine.command.geo;
 
+import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.SortedSetValue;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * member is looked up during parsing. If the key is missing, the arguments that depend on it are skipped.
  */
 final class SearchOptions {
+    private final Call call;
     private final Args args;
     private final SearchForm form;
     private final @Nullable SortedSetValue source;
@@ -23,6 +26,9 @@ final class SearchOptions {
     /** Null if parsing was skipped because the key is missing. */
     @Nullable
     SearchShape shape;
+    /** Replaces the centre and the shape. */
+    @Nullable
+    Polygon polygon;
 
     boolean withDistance;
     boolean withHash;
@@ -38,17 +44,18 @@ final class SearchOptions {
     /** True to store distances instead of geohashes as scores. */
     boolean storeDistance;
 
-    private SearchOptions(Args args, SearchForm form, @Nullable SortedSetValue source) {
-        this.args = args;
+    private SearchOptions(Call call, SearchForm form, @Nullable SortedSetValue source) {
+        this.call = call;
+        args = call.args();
         this.form = form;
         this.source = source;
     }
 
-    static SearchOptions parse(Args args, SearchForm form, @Nullable SortedSetValue source) {
-        SearchOptions options = new SearchOptions(args, form, source);
+    static SearchOptions parse(Call call, SearchForm form, @Nullable SortedSetValue source) {
+        SearchOptions options = new SearchOptions(call, form, source);
         options.parsePositional();
         int argIndex = form.firstOption;
-        while (argIndex < args.count()) {
+        while (argIndex < call.args().count()) {
             argIndex = options.parseOption(argIndex);
         }
         options.validate();
@@ -73,7 +80,10 @@ final class SearchOptions {
         }
         double score = source.score(args.buffer(), args.offset(argIndex), args.length(argIndex));
         if (Double.isNaN(score)) {
-            throw new CommandError("ERR could not decode requested zset member");
+            throw new CommandError(
+                    call.has(KeyFeature.GEO_ERROR_NAMES_MEMBER)
+                            ? "ERR member " + args.text(argIndex) + " does not exist"
+                            : "ERR could not decode requested zset member");
         }
         return GeoCell.decode(score);
     }
@@ -116,7 +126,17 @@ final class SearchOptions {
     }
 
     private int parseShape(int argIndex, int remaining) {
-        if (args.is(argIndex, "frommember") && remaining >= 1 && !fromLonLat) {
+        if (args.is(argIndex, "bypolygon")
+                && call.has(KeyFeature.GEO_POLYGON)
+                && remaining >= 2
+                && !fromMember
+                && !fromLonLat
+                && shape == null) {
+            polygon = Polygon.parse(args, argIndex + 1);
+            return argIndex + 2 + 2 * polygon.vertices().size();
+        } else if (polygon != null) {
+            throw CommandError.syntax();
+        } else if (args.is(argIndex, "frommember") && remaining >= 1 && !fromLonLat) {
             center = memberPosition(argIndex + 1);
             fromMember = true;
             return argIndex + 2;
@@ -139,11 +159,12 @@ final class SearchOptions {
             throw new CommandError("ERR " + (form.isSearch() ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
                     + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
-        if (form.isSearch() && !fromMember && !fromLonLat) {
+        if (form.isSearch() && polygon == null && !fromMember && !fromLonLat) {
             throw new CommandError("ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for " + args.text(0));
         }
-        if (form.isSearch() && shape == null) {
-            throw new CommandError("ERR exactly one of BYRADIUS and BYBOX can be specified for " + args.text(0));
+        if (form.isSearch() && polygon == null && shape == null) {
+            String shapes = call.has(KeyFeature.GEO_POLYGON) ? "BYRADIUS, BYBOX and BYPOLYGON" : "BYRADIUS and BYBOX";
+            throw new CommandError("ERR exactly one of " + shapes + " can be specified for " + args.text(0));
         }
         if (any && count == 0) {
             throw new CommandError("ERR the ANY argument requires COUNT argument");

@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.ListValue;
 
@@ -103,6 +104,10 @@ final class ListWrites {
     static CallOutcome lrem(Call call) {
         Args args = call.args();
         long count = NumericArgs.parseLong(args, 2);
+        if (count == Long.MIN_VALUE && call.has(KeyFeature.LREM_SYMMETRIC_RANGE)) {
+            throw new CommandError(
+                    "ERR value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
+        }
         ListValue list = call.write(1, ListValue.class);
         if (list == null) {
             return call.reply().integer(0);

@@ -54,12 +54,12 @@ final class SetReads {
     }
 
     static CallOutcome sscan(Call call) {
-        long cursor = ScanOptions.cursor(call.args(), 2);
+        long cursor = ScanOptions.cursor(call, 2);
         SetValue set = call.read(1, SetValue.class);
         List<byte[]> found = new ArrayList<>();
         long next = 0;
         if (set != null) {
-            ScanOptions options = ScanOptions.parse(call.args(), 3, false);
+            ScanOptions options = ScanOptions.parse(call, ScanOptions.Target.SET);
             MemoryBudget budget = MemoryBudget.forReply(call, null);
             next = set.scan(cursor, options.count(), member -> {
                 if (options.matches(member)) {

@@ -18,6 +18,9 @@ public final class StringCommands implements CommandGroup {
             case APPEND -> StringEdits.append(call);
             case DECR -> StringCounters.add(call, -1);
             case DECRBY -> StringCounters.decrBy(call);
+            case DELEX -> ConditionalDeletes.delEx(call);
+            case DELIFEQ -> ConditionalDeletes.delIfEq(call);
+            case DIGEST -> ConditionalDeletes.digest(call);
             case GET -> StringReads.get(call);
             case GETDEL -> StringWrites.getDel(call);
             case GETEX -> StringWrites.getEx(call);
@@ -26,9 +29,11 @@ public final class StringCommands implements CommandGroup {
             case INCR -> StringCounters.add(call, 1);
             case INCRBY -> StringCounters.incrBy(call);
             case INCRBYFLOAT -> StringCounters.incrByFloat(call);
+            case INCREX -> IncrExCommand.run(call);
             case LCS -> LcsCommand.run(call);
             case MGET -> StringReads.mget(call);
             case MSET -> StringWrites.mset(call);
+            case MSETEX -> MsetExCommand.run(call);
             case MSETNX -> StringWrites.msetNx(call);
             case PSETEX -> StringWrites.setEx(call, 1);
             case SET -> StringWrites.set(call);

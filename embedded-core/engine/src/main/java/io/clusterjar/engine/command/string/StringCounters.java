@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.LongDouble;
@@ -45,7 +46,7 @@ final class StringCounters {
         return call.reply().integer(sum);
     }
 
-    private static long parseInteger(@Nullable StringValue value) {
+    static long parseInteger(@Nullable StringValue value) {
         try {
             return value == null ? 0 : value.parseInteger();
         } catch (InvalidNumberException e) {
@@ -55,12 +56,10 @@ final class StringCounters {
 
     static CallOutcome incrByFloat(Call call) {
         Args args = call.args();
-        StringValue value = call.write(1, StringValue.class);
-        LongDouble sum;
+        KeyEntry entry = call.writeEntry(1);
+        LongDouble sum = parseFloat(Call.castForWrite(entry, StringValue.class));
         try {
-            byte[] old = value == null ? latin1("0") : text(value);
-            sum = LongDouble.parse(old, 0, old.length)
-                    .plus(LongDouble.parse(args.buffer(), args.offset(2), args.length(2)));
+            sum = sum.plus(LongDouble.parse(args.buffer(), args.offset(2), args.length(2)));
         } catch (InvalidNumberException e) {
             throw CommandError.notAFloat();
         }
@@ -68,10 +67,28 @@ final class StringCounters {
             throw new CommandError("ERR increment would produce NaN or Infinity");
         }
         byte[] text = latin1(sum.toString());
-        call.put(1, StringValue.text(text), true);
+        update(call, entry, StringValue.text(text));
         call.changed(1, KeyEvent.STRING, "incrbyfloat");
         call.propagateAs(latin1("SET"), args.copy(1), text, latin1("KEEPTTL"));
         return call.reply().bulk(text);
+    }
+
+    static LongDouble parseFloat(@Nullable StringValue value) {
+        try {
+            byte[] text = value == null ? latin1("0") : text(value);
+            return LongDouble.parse(text, 0, text.length);
+        } catch (InvalidNumberException e) {
+            throw CommandError.notAFloat();
+        }
+    }
+
+    /** Stores the new value of a counter and keeps its TTL. This does not count as overwriting the key. */
+    static KeyEntry update(Call call, @Nullable KeyEntry entry, StringValue value) {
+        if (entry == null) {
+            return call.put(1, value, true);
+        }
+        call.db().replace(entry, value, true);
+        return entry;
     }
 
     /**

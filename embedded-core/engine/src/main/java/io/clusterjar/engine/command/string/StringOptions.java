@@ -3,16 +3,20 @@ package io.clusterjar.engine.command.string;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.StringValue;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The options of {@code SET} and {@code GETEX}. The expiry time is parsed separately, because the two commands validate
- * it at different points.
+ * The options of {@code SET}, {@code MSETEX} and {@code GETEX}. The expiry time is parsed separately, because the
+ * commands validate it at different points.
  */
 final class StringOptions {
     private enum Form {
         SET("set"),
+        MSETEX("msetex"),
         GETEX("getex");
 
         private final String command;
@@ -40,6 +44,8 @@ final class StringOptions {
     private boolean persist;
     private ExpiryOption expiry = ExpiryOption.NONE;
     private int expiryArg;
+    private @Nullable ValueCondition condition;
+    private int conditionArg;
     private long expireAtMs = KeyEntry.NEVER;
 
     private StringOptions(Form form) {
@@ -52,7 +58,15 @@ final class StringOptions {
             return PLAIN_SET;
         }
         StringOptions options = new StringOptions(Form.SET);
-        options.parse(call.args(), 3);
+        options.parse(call, 3);
+        options.expireAtMs = options.parseExpiry(call);
+        return options;
+    }
+
+    /** Parses the options of {@code MSETEX}, including the expiry time. */
+    static StringOptions ofMsetEx(Call call, int first) {
+        StringOptions options = new StringOptions(Form.MSETEX);
+        options.parse(call, first);
         options.expireAtMs = options.parseExpiry(call);
         return options;
     }
@@ -60,28 +74,59 @@ final class StringOptions {
     /** Parses the options of {@code GETEX}. Call {@link #parseExpiry} once the key is found. */
     static StringOptions ofGetEx(Call call) {
         StringOptions options = new StringOptions(Form.GETEX);
-        options.parse(call.args(), 2);
+        options.parse(call, 2);
         return options;
     }
 
-    private void parse(Args args, int first) {
+    private void parse(Call call, int first) {
+        Args args = call.args();
         int last = args.count() - 1;
         for (int argIndex = first; argIndex <= last; argIndex++) {
-            if (form == Form.SET && !xx && args.is(argIndex, "nx")) {
+            boolean allowsExistence = form != Form.GETEX && (condition == null || call.has(KeyFeature.SET_CONDITIONS));
+            if (allowsExistence && !xx && args.is(argIndex, "nx")) {
                 nx = true;
-            } else if (form == Form.SET && !nx && args.is(argIndex, "xx")) {
+            } else if (allowsExistence && !nx && args.is(argIndex, "xx")) {
                 xx = true;
             } else if (form == Form.SET && args.is(argIndex, "get")) {
                 get = true;
-            } else if (form == Form.SET && expiry == ExpiryOption.NONE && args.is(argIndex, "keepttl")) {
+            } else if (form != Form.GETEX && expiry == ExpiryOption.NONE && args.is(argIndex, "keepttl")) {
                 keepTtl = true;
             } else if (form == Form.GETEX && expiry == ExpiryOption.NONE && args.is(argIndex, "persist")) {
                 persist = true;
+            } else if (form == Form.SET && argIndex < last && parseCondition(call, argIndex)) {
+                conditionArg = ++argIndex;
             } else {
                 parseExpiryOption(args, argIndex, last);
                 argIndex++;
             }
         }
+    }
+
+    /** Returns true if the argument is a value condition that is allowed here. */
+    private boolean parseCondition(Call call, int argIndex) {
+        if (nx || xx || !call.has(KeyFeature.SET_IF_EQUAL)) {
+            return false;
+        }
+        ValueCondition next = ValueCondition.parse(call.args(), argIndex);
+        boolean allowed = call.has(KeyFeature.SET_CONDITIONS)
+                ? next != null && (condition == null || condition == next)
+                : next == ValueCondition.IFEQ && condition == null;
+        if (allowed) {
+            condition = next;
+        }
+        return allowed;
+    }
+
+    /** Looks up the key at argument 1 if necessary, and evaluates NX, XX and the value condition. */
+    boolean allowsWrite(Call call) {
+        if (!nx && !xx && condition == null) {
+            return true;
+        }
+        KeyEntry entry = call.writeEntry(1);
+        if (entry == null ? xx : nx) {
+            return false;
+        }
+        return condition == null || condition.isMet(Call.cast(entry, StringValue.class), call.args(), conditionArg);
     }
 
     private void parseExpiryOption(Args args, int argIndex, int last) {

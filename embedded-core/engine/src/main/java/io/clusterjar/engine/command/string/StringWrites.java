@@ -7,7 +7,8 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
-import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.command.PastExpiry;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StringValue;
@@ -18,16 +19,21 @@ final class StringWrites {
 
     static CallOutcome set(Call call) {
         StringOptions options = StringOptions.ofSet(call);
-        StringValue old = null;
+        StringValue old = options.get() ? call.read(1, StringValue.class) : null;
+        boolean allowed = options.allowsWrite(call);
         if (options.get()) {
-            old = call.read(1, StringValue.class);
             StringReads.bulk(call.reply(), old); // Reply first: the new value can reuse the buffer.
         }
-        if (options.nx() || options.xx()) {
-            boolean found = call.writeEntry(1) != null;
-            if (options.nx() == found) {
-                return options.get() ? call.reply().done() : call.reply().nullBulk();
+        if (!allowed) {
+            return options.get() ? call.reply().done() : call.reply().nullBulk();
+        }
+        if (options.isAbsolute()
+                && call.has(KeyFeature.SET_DELETES_WHEN_EXPIRED)
+                && PastExpiry.applies(call, options.expireAtMs())) {
+            if (call.writeEntry(1) != null) {
+                PastExpiry.delete(call);
             }
+            return options.get() ? call.reply().done() : call.reply().ok();
         }
         store(call, 2, options.expireAtMs(), options.keepTtl());
         if (options.expires()) {
@@ -89,6 +95,9 @@ final class StringWrites {
             if (argIndex < 3 || !args.is(argIndex, "get")) {
                 argv[count++] = args.copy(argIndex);
             }
+            if (argIndex >= 3 && ValueCondition.parse(args, argIndex) != null) {
+                argv[count++] = args.copy(++argIndex); // The compared value may be "get".
+            }
         }
         return java.util.Arrays.copyOf(argv, count);
     }
@@ -139,6 +148,9 @@ final class StringWrites {
 
     static CallOutcome getEx(Call call) {
         StringOptions options = StringOptions.ofGetEx(call);
+        if (call.has(KeyFeature.GETEX_VALIDATES_FIRST)) {
+            options.parseExpiry(call);
+        }
         KeyEntry entry = call.readEntry(1);
         StringValue value = Call.cast(entry, StringValue.class);
         long expireAtMs = entry == null ? KeyEntry.NEVER : options.parseExpiry(call);
@@ -147,11 +159,8 @@ final class StringWrites {
             return call.reply().done();
         }
         byte[] key = entry.key();
-        if (options.isAbsolute() && expireAtMs <= call.nowMs() && !call.mustObey()) {
-            call.remove(1);
-            call.changed(1, KeyEvent.GENERIC, "del");
-            boolean lazy = call.config().flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
-            call.propagateAs(latin1(lazy ? "UNLINK" : "DEL"), key);
+        if (options.isAbsolute() && PastExpiry.applies(call, expireAtMs)) {
+            PastExpiry.delete(call);
         } else if (options.expires()) {
             call.db().setExpire(entry, expireAtMs);
             call.changed(1, KeyEvent.GENERIC, "expire");

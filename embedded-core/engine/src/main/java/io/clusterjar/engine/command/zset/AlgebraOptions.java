@@ -3,6 +3,7 @@ package io.clusterjar.engine.command.zset;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.SetValue;
@@ -12,14 +13,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * {@code numkeys key [key ...] [WEIGHTS weight ...] [AGGREGATE SUM | MIN | MAX] [WITHSCORES]}, or {@code LIMIT limit}
- * for {@code ZINTERCARD}. Plain sets are accepted, with a score of 1 for every member.
+ * {@code numkeys key [key ...] [WEIGHTS weight ...] [AGGREGATE SUM | MIN | MAX | COUNT] [WITHSCORES]}, or
+ * {@code LIMIT limit} for {@code ZINTERCARD}. Plain sets are accepted, with a score of 1 for every member.
  */
 final class AlgebraOptions {
     enum Aggregate {
         SUM,
         MIN,
-        MAX
+        MAX,
+        /** The sum of the weights of the sources that contain the member. */
+        COUNT
     }
 
     final List<Source> sources = new ArrayList<>();
@@ -47,7 +50,10 @@ final class AlgebraOptions {
         AlgebraOptions options = new AlgebraOptions(call.args(), numkeysArg, operation, stores, cardinalityOnly);
         int argIndex = options.parseKeys(call, name);
         while (argIndex < call.args().count()) {
-            argIndex = options.parseOption(argIndex);
+            argIndex = options.parseOption(call, argIndex);
+        }
+        for (Source source : options.sources) {
+            source.ignoresScores = options.aggregate == Aggregate.COUNT;
         }
         if (operation != SetOperation.DIFFERENCE) {
             options.sources.sort(Comparator.comparingInt(Source::size));
@@ -70,18 +76,18 @@ final class AlgebraOptions {
         return end;
     }
 
-    private int parseOption(int argIndex) {
+    private int parseOption(Call call, int argIndex) {
         int remaining = args.count() - argIndex;
         boolean combines = operation != SetOperation.DIFFERENCE && !cardinalityOnly;
         if (combines && remaining >= sources.size() + 1 && args.is(argIndex, "weights")) {
             for (int i = 0; i < sources.size(); i++) {
                 sources.get(i).weight =
-                        NumericArgs.parseDouble(args, argIndex + 1 + i, "ERR weight value is not a float");
+                        NumericArgs.parseScore(call, argIndex + 1 + i, "ERR weight value is not a float");
             }
             return argIndex + 1 + sources.size();
         }
         if (combines && remaining >= 2 && args.is(argIndex, "aggregate")) {
-            aggregate = parseAggregate(argIndex + 1);
+            aggregate = parseAggregate(call, argIndex + 1);
             return argIndex + 2;
         }
         if (!stores && !cardinalityOnly && args.is(argIndex, "withscores")) {
@@ -95,7 +101,7 @@ final class AlgebraOptions {
         throw CommandError.syntax();
     }
 
-    private Aggregate parseAggregate(int argIndex) {
+    private Aggregate parseAggregate(Call call, int argIndex) {
         if (args.is(argIndex, "sum")) {
             return Aggregate.SUM;
         }
@@ -105,13 +111,16 @@ final class AlgebraOptions {
         if (args.is(argIndex, "max")) {
             return Aggregate.MAX;
         }
+        if (args.is(argIndex, "count") && call.has(KeyFeature.AGGREGATE_COUNT)) {
+            return Aggregate.COUNT;
+        }
         throw CommandError.syntax();
     }
 
     /** Combines two scores. The sum of opposite infinities is 0. */
     double aggregate(double a, double b) {
         return switch (aggregate) {
-            case SUM -> notNaN(a + b);
+            case SUM, COUNT -> notNaN(a + b);
             case MIN -> b < a ? b : a; // As in C, a NaN (infinity times 0) keeps the previous score.
             case MAX -> b > a ? b : a;
         };
@@ -126,6 +135,7 @@ final class AlgebraOptions {
         private final SortedSetValue sorted;
         private final SetValue plain;
         private double weight = 1;
+        private boolean ignoresScores;
 
         private Source(SortedSetValue sorted, SetValue plain) {
             this.sorted = sorted;
@@ -158,12 +168,17 @@ final class AlgebraOptions {
         /** Returns a member's unweighted score, or NaN if it is missing. */
         double score(byte[] member) {
             double score = sorted.score(member, 0, member.length);
-            return Double.isNaN(score) && plain.contains(member, 0, member.length) ? 1 : score;
+            boolean countsAsOne = Double.isNaN(score) ? plain.contains(member, 0, member.length) : ignoresScores;
+            return countsAsOne ? 1 : score;
         }
 
         /** Visits the members with their weighted scores until the visitor returns false. */
         void forEach(SortedSetValue.Visitor visitor) {
-            sorted.forRange(0, sorted.size(), false, (member, score) -> visitor.visit(member, notNaN(weight * score)));
+            sorted.forRange(
+                    0,
+                    sorted.size(),
+                    false,
+                    (member, score) -> visitor.visit(member, ignoresScores ? weight : notNaN(weight * score)));
             plain.forEachWhile(member -> visitor.visit(member, weight));
         }
     }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.zset;
 
+import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.protocol.Args;
@@ -17,10 +18,11 @@ interface MemberRange {
     int end(SortedSetValue set);
 
     /** Parses a range from the arguments at {@code min} and {@code max}. */
-    static MemberRange parse(Args args, int min, int max, RangeKind kind) {
+    static MemberRange parse(Call call, int min, int max, RangeKind kind) {
+        Args args = call.args();
         return switch (kind) {
             case RANK -> new ByRank(NumericArgs.parseLong(args, min), NumericArgs.parseLong(args, max), false);
-            case SCORE -> ByScore.parse(args, min, max);
+            case SCORE -> ByScore.parse(call, min, max);
             case LEX -> ByLex.parse(args, min, max);
         };
     }
@@ -50,7 +52,12 @@ interface MemberRange {
 
     /** A score range. An open bound is exclusive. */
     record ByScore(double min, boolean minOpen, double max, boolean maxOpen) implements MemberRange {
-        static ByScore parse(Args args, int minArg, int maxArg) {
+        private static final String NOT_A_FLOAT = "ERR min or max is not a float";
+
+        static ByScore parse(Call call, int minArg, int maxArg) {
+            NumericArgs.checkDecimal(call, minArg, NOT_A_FLOAT);
+            NumericArgs.checkDecimal(call, maxArg, NOT_A_FLOAT);
+            Args args = call.args();
             boolean minOpen = isOpen(args, minArg);
             boolean maxOpen = isOpen(args, maxArg);
             return new ByScore(parseScore(args, minArg, minOpen), minOpen, parseScore(args, maxArg, maxOpen), maxOpen);
@@ -74,7 +81,7 @@ interface MemberRange {
                 if (text.stripLeading().matches("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?")) {
                     return Double.parseDouble(text);
                 }
-                throw new CommandError("ERR min or max is not a float");
+                throw new CommandError(NOT_A_FLOAT);
             }
         }
 

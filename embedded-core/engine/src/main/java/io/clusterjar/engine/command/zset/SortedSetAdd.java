@@ -46,7 +46,7 @@ final class SortedSetAdd {
         checkOptions(remaining / 2);
         double[] scores = new double[remaining / 2];
         for (int i = 0; i < scores.length; i++) {
-            scores[i] = NumericArgs.parseDouble(args, first + 2 * i);
+            scores[i] = NumericArgs.parseScore(call, first + 2 * i, "ERR value is not a valid float");
         }
         SortedSetValue set = call.write(1, SortedSetValue.class);
         boolean created = set == null;

@@ -24,23 +24,23 @@ final class SortedSetRange {
     private long offset;
     private long limit = -1;
 
-    private SortedSetRange(Args args, int keyArg, boolean store, @Nullable RangeKind kind, @Nullable Boolean reverse) {
-        this.args = args;
+    private SortedSetRange(Call call, int keyArg, boolean store, @Nullable RangeKind kind, @Nullable Boolean reverse) {
+        args = call.args();
         this.keyArg = keyArg;
         this.store = store;
         this.kind = kind;
         this.reverse = reverse;
         parseOptions();
-        range = parseRange();
+        range = parseRange(call);
     }
 
     /** Replies with a range. {@code kind} and {@code reverse} are null if the options determine them. */
     static CallOutcome reply(Call call, @Nullable RangeKind kind, @Nullable Boolean reverse) {
-        return new SortedSetRange(call.args(), 1, false, kind, reverse).reply(call);
+        return new SortedSetRange(call, 1, false, kind, reverse).reply(call);
     }
 
     static CallOutcome store(Call call) {
-        return new SortedSetRange(call.args(), 2, true, null, null).storeResult(call);
+        return new SortedSetRange(call, 2, true, null, null).storeResult(call);
     }
 
     private void parseOptions() {
@@ -68,7 +68,7 @@ final class SortedSetRange {
         }
     }
 
-    private MemberRange parseRange() {
+    private MemberRange parseRange(Call call) {
         RangeKind by = kind == null ? RangeKind.RANK : kind;
         boolean backwards = isReverse();
         if (limit != -1 && by == RangeKind.RANK) {
@@ -82,7 +82,7 @@ final class SortedSetRange {
             return new MemberRange.ByRank(
                     NumericArgs.parseLong(args, keyArg + 1), NumericArgs.parseLong(args, keyArg + 2), backwards);
         }
-        return MemberRange.parse(args, keyArg + (backwards ? 2 : 1), keyArg + (backwards ? 1 : 2), by);
+        return MemberRange.parse(call, keyArg + (backwards ? 2 : 1), keyArg + (backwards ? 1 : 2), by);
     }
 
     private boolean isReverse() {

@@ -23,7 +23,7 @@ final class SortedSetReads {
     }
 
     static CallOutcome count(Call call, RangeKind kind) {
-        MemberRange range = MemberRange.parse(call.args(), 2, 3, kind);
+        MemberRange range = MemberRange.parse(call, 2, 3, kind);
         SortedSetValue set = call.read(1, SortedSetValue.class);
         return call.reply().integer(set == null ? 0 : Math.max(0, range.end(set) - range.first(set)));
     }
@@ -71,14 +71,16 @@ final class SortedSetReads {
     }
 
     static CallOutcome zscan(Call call) {
-        long cursor = ScanOptions.cursor(call.args(), 2);
+        long cursor = ScanOptions.cursor(call, 2);
         SortedSetValue set = call.read(1, SortedSetValue.class);
         List<byte[]> members = new ArrayList<>();
         List<Double> scores = new ArrayList<>();
         long next = 0;
         boolean isPacked = set == null || !set.isTable();
+        boolean withScores = true;
         if (set != null) {
-            ScanOptions options = ScanOptions.parse(call.args(), 3, false);
+            ScanOptions options = ScanOptions.parse(call, ScanOptions.Target.SORTED_SET);
+            withScores = !options.namesOnly();
             MemoryBudget budget = MemoryBudget.forReply(call, null);
             next = set.scan(cursor, options.count(), (member, score) -> {
                 if (options.matches(member)) {
@@ -92,11 +94,13 @@ final class SortedSetReads {
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(Long.toUnsignedString(next));
-        reply.array(2L * members.size());
+        reply.array((withScores ? 2L : 1L) * members.size());
         for (int i = 0; i < members.size(); i++) {
             reply.bulk(members.get(i));
             double score = scores.get(i);
-            reply.bulk(isPacked ? Numbers.formatDouble(score) : Numbers.formatDouble17(score));
+            if (withScores) {
+                reply.bulk(isPacked ? Numbers.formatDouble(score) : Numbers.formatDouble17(score));
+            }
         }
         return reply.done();
     }

@@ -26,7 +26,7 @@ final class SortedSetRemove {
     }
 
     static CallOutcome removeRange(Call call, RangeKind kind, String event) {
-        MemberRange range = MemberRange.parse(call.args(), 2, 3, kind);
+        MemberRange range = MemberRange.parse(call, 2, 3, kind);
         SortedSetValue set = call.write(1, SortedSetValue.class);
         if (set == null) {
             return call.reply().integer(0);

@@ -1,0 +1,27 @@
+package io.clusterjar.engine.command;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.profile.KeyFeature;
+import io.clusterjar.engine.util.Bytes;
+
+/** The deletion of a key to which a command gives an expiry time in the past. */
+public final class PastExpiry {
+    private PastExpiry() {}
+
+    /** Returns true if the time has passed. A command from the master or the AOF stores the time regardless. */
+    public static boolean applies(Call call, long expireAtMs) {
+        return expireAtMs <= call.nowMs() && !call.mustObey();
+    }
+
+    /** Deletes the existing key at argument 1, and propagates the deletion instead of the request. */
+    public static void delete(Call call) {
+        call.remove(1);
+        if (call.has(KeyFeature.PAST_TIME_IS_EXPIRY)) {
+            call.changed(1, KeyEvent.EXPIRED, "expired");
+        } else {
+            call.changed(1, KeyEvent.GENERIC, "del");
+        }
+        boolean lazy = call.config().flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
+        call.propagateAs(Bytes.latin1(lazy ? "UNLINK" : "DEL"), call.args().copy(1));
+    }
+}
