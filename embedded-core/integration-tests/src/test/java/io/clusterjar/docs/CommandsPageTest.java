@@ -23,8 +23,8 @@ class CommandsPageTest {
     private static final String INTRODUCTION = """
             # Commands
 
-            A node implements all %d commands and subcommands of Redis 7.2. It has no modules and no commands from Redis 7.4
-            or later; those get Redis' reply for an unknown command. For sentinels, see [Sentinel](../guides/sentinel.md).
+            A node implements all %d commands and subcommands of Redis 7.2. It has no modules. Other server versions
+            [add commands](commands-by-version.md). For sentinels, see [Sentinel](../guides/sentinel.md).
 
             A linked command has a documented [difference from Redis](differences-from-redis.md). The test suite compares
             replies with a real `redis-server`, using both fixed and randomly generated requests.

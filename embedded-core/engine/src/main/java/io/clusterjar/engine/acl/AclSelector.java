@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An ACL selector: a self-contained set of commands, key patterns and channel patterns. A user may run a command if any
@@ -52,6 +53,8 @@ public final class AclSelector {
 
     private boolean anyKey;
     private boolean anyChannel;
+    /** Null if all databases are allowed. */
+    private @Nullable DatabasePermissions databases;
 
     /** Creates a selector that allows no commands or keys. */
     AclSelector(AclTargets table, boolean anyChannel) {
@@ -70,6 +73,7 @@ public final class AclSelector {
         copy.keyPositions.putAll(keyPositions);
         copy.channelPatterns.addAll(channelPatterns);
         copy.anyKey = anyKey;
+        copy.databases = databases;
         return copy;
     }
 
@@ -94,7 +98,21 @@ public final class AclSelector {
             case '%' -> addKeys(rule);
             case '&' -> addChannels(rule.substring(1));
             case '+', '-' -> commands.apply(rule);
-            default -> throw AclRuleException.syntax();
+            default -> applyToDatabases(AclSyntax.lower(rule));
+        }
+    }
+
+    private void applyToDatabases(String rule) {
+        if (!commands.targets().hasDatabaseRules()) {
+            throw AclRuleException.syntax();
+        } else if (rule.equals("alldbs")) {
+            databases = null;
+        } else if (rule.equals("resetdbs")) {
+            databases = new DatabasePermissions();
+        } else if (rule.startsWith("db=")) {
+            databases = new DatabasePermissions(rule.substring("db=".length()));
+        } else {
+            throw AclRuleException.syntax();
         }
     }
 
@@ -172,14 +190,19 @@ public final class AclSelector {
     // ---- permission checks
 
     boolean isUnrestricted() {
-        return commands.allowsAll() && anyKey && anyChannel;
+        return commands.allowsAll() && anyKey && anyChannel && databases == null;
     }
 
     /**
      * Returns {@link #ALLOWED} or a packed denial, to be read with {@link #reasonOf} and {@link #argIndexOf}. A greater
      * value is more specific.
      */
-    long check(AclTarget command, Args args, KeyPositionCache keyCache) {
+    long check(AclTarget command, Args args, int database, KeyPositionCache keyCache) {
+        int deniedIndex =
+                databases == null ? DatabasePermissions.ALLOWED : databases.check(command.spec(), args, database);
+        if (deniedIndex != DatabasePermissions.ALLOWED) {
+            return denial(Reason.DATABASE, deniedIndex);
+        }
         if (!commands.allows(command, args)) {
             return denial(Reason.COMMAND, 0);
         }
@@ -303,14 +326,24 @@ public final class AclSelector {
                         channels.stream().map(glob -> "&" + Bytes.text(glob)).toList());
     }
 
+    /** Returns the database rule, which is empty if none is allowed, or null if the version has no such rules. */
+    public @Nullable String databaseRules() {
+        if (!commands.targets().hasDatabaseRules()) {
+            return null;
+        }
+        return databases == null ? "alldbs" : databases.toString();
+    }
+
     /** Returns the rules that recreate this selector. */
     @Override
     public String toString() {
         String keyRules = keyRules();
         String channelRules = channelRules();
+        String databaseRules = databaseRules();
         return (keyRules.isEmpty() ? "" : keyRules + " ")
                 + (anyChannel ? "" : "resetchannels ")
                 + (channelRules.isEmpty() ? "" : channelRules + " ")
+                + (databaseRules == null ? "" : databaseRules.isEmpty() ? "resetdbs " : databaseRules + " ")
                 + commandRules();
     }
 }

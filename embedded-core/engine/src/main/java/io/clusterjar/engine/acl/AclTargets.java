@@ -13,6 +13,11 @@ public interface AclTargets {
     /** Returns all top-level commands. */
     List<? extends AclTarget> commands();
 
+    /** Returns true if this server version has the rules {@code db=}, {@code alldbs} and {@code resetdbs}. */
+    default boolean hasDatabaseRules() {
+        return false;
+    }
+
     /** Returns the bit of an ACL category, or 0 if this server version does not have it. */
     default int category(String name) {
         return AclCategory.byName(name);

@@ -32,6 +32,10 @@ final class CommandPermissions {
         this.table = table;
     }
 
+    AclTargets targets() {
+        return table;
+    }
+
     CommandPermissions copy() {
         CommandPermissions copy = new CommandPermissions(table);
         System.arraycopy(allowed, 0, copy.allowed, 0, allowed.length);

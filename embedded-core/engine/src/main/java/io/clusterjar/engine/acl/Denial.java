@@ -4,11 +4,12 @@ package io.clusterjar.engine.acl;
  * An ACL denial.
  *
  * @param user the current user name or, for a failed authentication, the requested one
- * @param object the command name, key or channel
+ * @param object the command name, key, channel or database
  */
 public record Denial(String user, Reason reason, String object) {
     /** The missing permission. If selectors fail for different reasons, the one declared last is reported. */
     public enum Reason {
+        DATABASE("database", "no permission"),
         COMMAND("command", "no permission to execute the command or subcommand"),
         KEY("key", "no permission to touch the specified keys"),
         AUTH("auth", "no permission"),
@@ -38,6 +39,7 @@ public record Denial(String user, Reason reason, String object) {
     /** Returns the client's error text without its code. It does not reveal the key or channel. */
     public String text() {
         return switch (reason) {
+            case DATABASE -> "No permissions to access database";
             case KEY -> "No permissions to access a key";
             case CHANNEL -> "No permissions to access a channel";
             default -> fullText();
@@ -46,6 +48,9 @@ public record Denial(String user, Reason reason, String object) {
 
     /** Returns the verbose text used by {@code ACL DRYRUN}. */
     public String fullText() {
+        if (reason == Reason.DATABASE) {
+            return "User " + user + " has no permissions to access database " + object;
+        }
         return "User " + user + " has no permissions to "
                 + (reason == Reason.COMMAND
                         ? "run the '" + object + "' command"

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 public final class User {
+    /** Stands for the selected database in a check that does not depend on it. */
+    static final int ANY_DATABASE = -1;
+
     private static final int HASH_DIGITS = 64;
     /** Maximum length of a key in a denial, so that the ACL log cannot fill the heap. */
     private static final int MAX_OBJECT_BYTES = 64 * 1024;
@@ -189,15 +192,20 @@ public final class User {
         return unrestricted;
     }
 
-    /** Returns the denial, or null if the command is allowed. */
+    /** Like {@link #checkPermissions(AclTarget, Args, int)}, but ignores which database is selected. */
     public @Nullable Denial checkPermissions(AclTarget command, Args args) {
+        return checkPermissions(command, args, ANY_DATABASE);
+    }
+
+    /** Returns the denial, or null if the command is allowed in the selected database. */
+    public @Nullable Denial checkPermissions(AclTarget command, Args args, int database) {
         if (unrestricted) {
             return null;
         }
         keyCache.clear();
         long worst = 0;
         for (int i = 0; i < selectors.size(); i++) {
-            long result = selectors.get(i).check(command, args, keyCache);
+            long result = selectors.get(i).check(command, args, database, keyCache);
             if (result == AclSelector.ALLOWED) {
                 return null;
             }
@@ -221,7 +229,8 @@ public final class User {
         }
         keyCache.clear();
         for (AclSelector selector : selectors) {
-            if (selector.mayReadAnyKey() && selector.check(command, args, keyCache) == AclSelector.ALLOWED) {
+            if (selector.mayReadAnyKey()
+                    && selector.check(command, args, ANY_DATABASE, keyCache) == AclSelector.ALLOWED) {
                 return true;
             }
         }

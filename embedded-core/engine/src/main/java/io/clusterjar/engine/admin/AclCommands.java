@@ -105,7 +105,8 @@ final class AclCommands implements CommandGroup {
         if (user == null) {
             return reply.nullBulk();
         }
-        reply.map(6);
+        int databaseFields = user.selectors().get(0).databaseRules() == null ? 0 : 1;
+        reply.map(6 + databaseFields);
         reply.bulk("flags");
         reply.set(user.flags().size());
         user.flags().forEach(reply::bulk);
@@ -115,7 +116,7 @@ final class AclCommands implements CommandGroup {
         reply.bulk("selectors");
         reply.array(user.selectors().size() - 1);
         for (AclSelector selector : user.selectors().subList(1, user.selectors().size())) {
-            reply.map(3);
+            reply.map(3 + databaseFields);
             write(reply, selector);
         }
         return reply.done();
@@ -128,6 +129,11 @@ final class AclCommands implements CommandGroup {
         reply.bulk(selector.keyRules());
         reply.bulk("channels");
         reply.bulk(selector.channelRules());
+        String databases = selector.databaseRules();
+        if (databases != null) {
+            reply.bulk("databases");
+            reply.bulk(databases);
+        }
     }
 
     private CallOutcome setUser(EngineCall call) {
@@ -187,7 +193,7 @@ final class AclCommands implements CommandGroup {
         } else if (!command.spec().acceptsArgCount(request.count())) {
             throw new CommandError("ERR wrong number of arguments for '" + command.name() + "' command");
         }
-        Denial denial = user.checkPermissions(command, request);
+        Denial denial = user.checkPermissions(command, request, call.session().database());
         return denial == null ? call.reply().ok() : call.reply().bulk(denial.fullText());
     }
 

@@ -46,6 +46,7 @@ final class AclLog {
     private final List<Entry> entries = new ArrayList<>();
 
     private long nextId;
+    private long deniedDatabases;
 
     AclLog(NodeEnvironment env) {
         this.env = env;
@@ -84,6 +85,7 @@ final class AclLog {
         switch (reason) {
             case AUTH -> stats.deniedAuth++;
             case COMMAND -> stats.deniedCommands++;
+            case DATABASE -> deniedDatabases++;
             case KEY -> stats.deniedKeys++;
             case CHANNEL -> stats.deniedChannels++;
         }
@@ -129,5 +131,9 @@ final class AclLog {
         reply.integer(entry.createdMs);
         reply.bulk("timestamp-last-updated");
         reply.integer(entry.updatedMs);
+    }
+
+    long deniedDatabases() {
+        return deniedDatabases;
     }
 }

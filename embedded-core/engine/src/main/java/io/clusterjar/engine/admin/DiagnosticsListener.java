@@ -45,7 +45,7 @@ final class DiagnosticsListener implements CallListener {
 
     private void recordSlow(Connection client, Command command, Args args, long spentNs) {
         if (spentNs >= slowerThanNs && !command.has(CommandFlag.SKIP_SLOWLOG)) {
-            slowLog.add(client, command, args, spentNs);
+            slowLog.add(client, command, args, spentNs / 1000);
         }
         latency.addSampleIfNeeded(command.has(CommandFlag.FAST) ? "fast-command" : "command", spentNs);
     }

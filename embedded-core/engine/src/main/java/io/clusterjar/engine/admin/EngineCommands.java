@@ -1,7 +1,9 @@
 package io.clusterjar.engine.admin;
 
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.connection.ClientCommands;
 import io.clusterjar.engine.connection.ClientLibrary;
+import io.clusterjar.engine.connection.CommandCounter;
 import io.clusterjar.engine.connection.ConnectionCommands;
 import io.clusterjar.engine.connection.Tracking;
 import io.clusterjar.engine.core.CommandTable;
@@ -10,8 +12,12 @@ import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.NestedCalls;
 import io.clusterjar.engine.core.Stats;
 import io.clusterjar.engine.introspection.CommandCommands;
+import io.clusterjar.engine.profile.AdminFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.pubsub.PubSubCommands;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The connection, pub/sub and administrative commands of one node, and their state. */
 public final class EngineCommands {
@@ -28,6 +34,9 @@ public final class EngineCommands {
     private final CommandTable commands;
     private final NestedCalls nestedCalls;
     private final AofFlushSleep aofFlushSleep;
+    /** Resets the state of the services that only later versions have. */
+    private final List<Runnable> versionedResets = new ArrayList<>(0);
+
     private ServerHost host = new ServerHost() {};
 
     /** Registers the commands. Create one instance per engine. */
@@ -75,7 +84,7 @@ public final class EngineCommands {
         aclLog = new AclLog(engine.env());
         commands.add(new AclCommands(engine.access(), engine.commands(), users, aclLog));
         engine.dataset().notifications().setPublisher(pubSub);
-        slowLog = new SlowLog(engine.env());
+        slowLog = new SlowLog(engine.env(), ConfigKey.SLOWLOG_MAX_LEN);
         latency = new LatencyMonitor(engine.env());
         engine.callListeners().add(new DiagnosticsListener(engine.env().config(), slowLog, latency, aclLog));
         memory = new MemoryInfo(engine.env(), engine.dataset(), engine.usedMemory());
@@ -93,6 +102,29 @@ public final class EngineCommands {
                 () -> host.processId());
         engineInfo.register(info);
         runId = engineInfo.runId();
+        if (engine.env().config().profile() != ServerProfile.REDIS_7_2) {
+            addVersionedServices(engine, engine.env().config().profile());
+        }
+    }
+
+    private void addVersionedServices(Engine engine, ServerProfile profile) {
+        new VersionedInfo(engine).register(info, aclLog);
+        if (profile.has(AdminFeature.KEY_STATISTICS)) {
+            HotKeys hotKeys = new HotKeys(engine.env(), engine.role());
+            commands.add(hotKeys);
+            engine.callListeners().add(hotKeys);
+            info.add(InfoSections.Name.HOTKEYS, hotKeys::writeInfo);
+            versionedResets.add(hotKeys::reset);
+        }
+        if (profile.has(AdminFeature.CLIENT_TRAFFIC)) {
+            engine.callListeners().add(new CommandCounter());
+        }
+        if (profile.has(AdminFeature.COMMAND_LOG)) {
+            CommandLog log = new CommandLog(engine.env(), slowLog);
+            commands.add(log);
+            engine.callListeners().add(log);
+            versionedResets.add(log::reset);
+        }
     }
 
     public void setHost(ServerHost host) {
@@ -104,6 +136,7 @@ public final class EngineCommands {
         stats.reset();
         commands.resetStats();
         slowLog.reset();
+        versionedResets.forEach(Runnable::run);
         latency.resetAll();
         aclLog.clear();
         aofFlushSleep.set(0);

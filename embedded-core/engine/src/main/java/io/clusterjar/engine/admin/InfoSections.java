@@ -17,15 +17,19 @@ public final class InfoSections {
         CLIENTS("Clients", true),
         MEMORY("Memory", true),
         PERSISTENCE("Persistence", true),
+        THREADS("Threads", true),
         STATS("Stats", true),
         REPLICATION("Replication", true),
         CPU("CPU", true),
+        HOTKEYS("Hotkeys", true),
         MODULES("Modules", true),
         COMMANDSTATS("Commandstats", false),
         ERRORSTATS("Errorstats", true),
         LATENCYSTATS("Latencystats", false),
         CLUSTER("Cluster", true),
-        KEYSPACE("Keyspace", true);
+        KEYSPACE("Keyspace", true),
+        /** Not a default section, because it visits every key. */
+        KEYSIZES("Keysizes", false);
 
         private final String title;
         private final boolean byDefault;
@@ -75,6 +79,9 @@ public final class InfoSections {
         }
         InfoText text = new InfoText(client);
         for (Name name : chosen) {
+            if (name != Name.MODULES && !parts.containsKey(name)) {
+                continue; // a section of a later version
+            }
             text.title(name.title);
             for (InfoSection part : parts.getOrDefault(name, List.of())) {
                 part.write(text);

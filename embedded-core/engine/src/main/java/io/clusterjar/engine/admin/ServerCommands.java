@@ -7,6 +7,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.connection.ServerIdentity;
 import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.CommandTable;
@@ -16,6 +17,7 @@ import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.UsedMemory;
+import io.clusterjar.engine.profile.AdminFeature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -79,7 +81,7 @@ final class ServerCommands implements CommandGroup {
             case MEMORY_STATS -> MemoryCommands.stats(env, dataset, usedMemory, engineCall, server.memory());
             case LOLWUT -> lolwut(call);
             case MODULE, MODULE_HELP -> Help.reply(call, "MODULE");
-            case MODULE_LIST -> call.reply().array(0);
+            case MODULE_LIST -> ServerIdentity.writeModules(call.reply(), call.profile());
             case MODULE_LOAD, MODULE_LOADEX ->
                 throw new CommandError("ERR Error loading the extension. Please check the server logs.");
             case MODULE_UNLOAD -> throw new CommandError("ERR Error unloading module: no such module with that name");
@@ -125,6 +127,10 @@ final class ServerCommands implements CommandGroup {
     private static CallOutcome lolwut(Call call) {
         if (call.args().count() >= 3 && call.args().is(1, "version")) {
             NumericArgs.parseLong(call.args(), 2);
+        }
+        if (call.profile().has(AdminFeature.VALKEY_LOLWUT)) {
+            String name = ServerIdentity.claimsRedis(call.config()) ? "Redis" : "Valkey";
+            return call.reply().verbatim(name + " ver." + ServerIdentity.version(call.config()) + "\n");
         }
         return call.reply().verbatim("Redis ver. " + call.profile().version() + "\n");
     }

@@ -13,45 +13,47 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 
-/** The commands that reached {@code slowlog-log-slower-than}, newest first. */
+/** The commands whose duration, request size or reply size reached a threshold, newest first. */
 final class SlowLog {
-    private static final int MAX_ARGS = 32;
-    private static final int MAX_ARG_BYTES = 128;
-
-    record Entry(long id, long timeSeconds, long micros, List<byte[]> args, String client, String name) {}
+    /** An entry, whose measurement is in microseconds or bytes. */
+    record Entry(long id, long timeSeconds, long measurement, List<byte[]> args, String client, String name) {}
 
     private final NodeEnvironment env;
     private final Deque<Entry> entries = new ArrayDeque<>();
+    private final ConfigKey maxLength;
     private long nextId;
 
-    SlowLog(NodeEnvironment env) {
+    SlowLog(NodeEnvironment env, ConfigKey maxLength) {
+        this.maxLength = maxLength;
         this.env = env;
-        env.config().onChange(ConfigKey.SLOWLOG_MAX_LEN, this::trim);
+        env.config().onChange(maxLength, this::trim);
     }
 
-    void add(Connection client, Command command, Args args, long spentNs) {
+    void add(Connection client, Command command, Args args, long measurement) {
         entries.addFirst(new Entry(
                 nextId++,
                 env.nowMs() / 1000,
-                spentNs / 1000,
+                measurement,
                 truncatedArgs(command, args),
                 client.remoteAddress(),
                 client.session().name()));
         trim();
     }
 
-    private static List<byte[]> truncatedArgs(Command command, Args args) {
+    private List<byte[]> truncatedArgs(Command command, Args args) {
+        int maxArgs = env.config().integer(ConfigKey.SLOWLOG_ENTRY_MAX_ARGC);
+        int maxArgBytes = env.config().integer(ConfigKey.SLOWLOG_ENTRY_MAX_STRING_LEN);
         List<byte[]> result = new ArrayList<>();
         BitSet secrets = command.secretArgs(args);
-        int shown = args.count() > MAX_ARGS ? MAX_ARGS - 1 : args.count();
+        int shown = args.count() > maxArgs ? maxArgs - 1 : args.count();
         for (int i = 0; i < shown; i++) {
-            int more = args.length(i) - MAX_ARG_BYTES;
+            int more = args.length(i) - maxArgBytes;
             if (secrets.get(i)) {
                 result.add(Bytes.latin1(Redaction.REDACTED));
             } else if (more <= 0) {
                 result.add(args.copy(i));
             } else {
-                String text = Bytes.text(args.buffer(), args.offset(i), MAX_ARG_BYTES);
+                String text = Bytes.text(args.buffer(), args.offset(i), maxArgBytes);
                 result.add(Bytes.latin1(text + "... (" + more + " more bytes)"));
             }
         }
@@ -62,7 +64,7 @@ final class SlowLog {
     }
 
     private void trim() {
-        long limit = env.config().number(ConfigKey.SLOWLOG_MAX_LEN);
+        long limit = env.config().number(maxLength);
         while (entries.size() > limit) {
             entries.removeLast();
         }

@@ -17,10 +17,16 @@ final class SlowLogCommands {
         if (call.args().count() > 3) {
             throw CommandError.wrongSubcommand(call.args());
         }
-        long count = call.args().count() == 2
-                ? DEFAULT_COUNT
-                : NumericArgs.parseLong(
-                        call.args(), 2, -1, Long.MAX_VALUE, "ERR count should be greater than or equal to -1");
+        return write(call, call.args().count() == 2 ? DEFAULT_COUNT : count(call), log);
+    }
+
+    static long count(Call call) {
+        return NumericArgs.parseLong(
+                call.args(), 2, -1, Long.MAX_VALUE, "ERR count should be greater than or equal to -1");
+    }
+
+    /** Replies with the newest entries, or with all if {@code count} is negative. */
+    static CallOutcome write(Call call, long count, SlowLog log) {
         List<SlowLog.Entry> entries = log.newest(count < 0 ? Long.MAX_VALUE : count);
         Reply reply = call.reply();
         reply.array(entries.size());
@@ -28,7 +34,7 @@ final class SlowLogCommands {
             reply.array(6);
             reply.integer(entry.id());
             reply.integer(entry.timeSeconds());
-            reply.integer(entry.micros());
+            reply.integer(entry.measurement());
             reply.array(entry.args().size());
             entry.args().forEach(reply::bulk);
             reply.bulk(entry.client());

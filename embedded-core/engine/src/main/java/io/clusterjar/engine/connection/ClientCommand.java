@@ -6,10 +6,12 @@ import io.clusterjar.engine.command.CommandDefinition;
 enum ClientCommand implements CommandDefinition {
     CLIENT,
     CLIENT_CACHING,
+    CLIENT_CAPA,
     CLIENT_GETNAME,
     CLIENT_GETREDIR,
     CLIENT_HELP,
     CLIENT_ID,
+    CLIENT_IMPORT_SOURCE,
     CLIENT_INFO,
     CLIENT_KILL,
     CLIENT_LIST,

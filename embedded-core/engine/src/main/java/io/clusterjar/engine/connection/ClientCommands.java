@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Timeouts;
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Connection;
@@ -17,6 +18,7 @@ import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.core.ReplyMode;
+import io.clusterjar.engine.profile.AdminFeature;
 import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,8 @@ public final class ClientCommands implements CommandGroup {
         return switch ((ClientCommand) definition) {
             case CLIENT, CLIENT_HELP -> Help.reply(call, "CLIENT");
             case CLIENT_ID -> call.reply().integer(engineCall.connection().id());
+            case CLIENT_CAPA -> capabilities(engineCall);
+            case CLIENT_IMPORT_SOURCE -> importSource(engineCall);
             case CLIENT_GETNAME -> name(engineCall);
             case CLIENT_SETNAME -> setName(engineCall);
             case CLIENT_SETINFO -> setInfo(engineCall);
@@ -81,6 +85,24 @@ public final class ClientCommands implements CommandGroup {
     private static CallOutcome name(EngineCall call) {
         String name = call.session().name();
         return name.isEmpty() ? call.reply().nullBulk() : call.reply().bulk(name);
+    }
+
+    /** Unknown capabilities are ignored. */
+    private static CallOutcome capabilities(EngineCall call) {
+        for (int i = 2; i < call.args().count(); i++) {
+            if (call.args().is(i, "redirect")) {
+                call.session().setFollowsRedirects();
+            }
+        }
+        return call.reply().ok();
+    }
+
+    private static CallOutcome importSource(EngineCall call) {
+        if (!call.config().flag(ConfigKey.IMPORT_MODE) && !call.args().is(2, "off")) {
+            throw new CommandError("ERR Server is not in import mode");
+        }
+        call.session().setImportSource(isOn(call.args()));
+        return call.reply().ok();
     }
 
     private static CallOutcome setName(EngineCall call) {
@@ -131,6 +153,11 @@ public final class ClientCommands implements CommandGroup {
         long nowMs = env.clock().nowMs();
         if (args.count() == 2) {
             for (Connection client : connections.all()) {
+                ClientInfoFormatter.append(text, client, nowMs).append('\n');
+            }
+        } else if (call.profile().has(AdminFeature.SHARED_CLIENT_FILTERS)) {
+            for (Connection client :
+                    ClientFilter.parse(call, access.users(), false).select(connections)) {
                 ClientInfoFormatter.append(text, client, nowMs).append('\n');
             }
         } else if (args.is(2, "type") && args.count() == 4) {

@@ -6,6 +6,8 @@ import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Session;
 import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.profile.AdminFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.pubsub.Subscriptions;
 
 /** The formatter for one line of {@code CLIENT LIST}. */
@@ -33,6 +35,7 @@ public final class ClientInfoFormatter {
 
     static StringBuilder append(StringBuilder line, Connection client, long nowMs) {
         Stream stream = client.stream();
+        ServerProfile profile = client.profile();
         Session session = client.session();
         TrackingState tracking = Tracking.of(client);
         Subscriptions subscriptions = Subscriptions.of(client);
@@ -49,12 +52,18 @@ public final class ClientInfoFormatter {
         line.append(" age=").append((nowMs - client.createdMs()) / 1000);
         line.append(" idle=").append((nowMs - client.lastActiveMs()) / 1000);
         line.append(" flags=").append(flags(client, tracking));
+        if (profile.has(AdminFeature.CLIENT_CAPABILITIES)) {
+            line.append(" capa=").append(capabilities(client));
+        }
         line.append(" db=").append(session.database());
         line.append(" sub=").append(subscriptions == null ? 0 : subscriptions.channelCount());
         line.append(" psub=").append(subscriptions == null ? 0 : subscriptions.patternCount());
         line.append(" ssub=").append(subscriptions == null ? 0 : subscriptions.shardChannelCount());
         line.append(" multi=")
                 .append(session.inTransaction() ? session.transaction().queue().size() : -1);
+        if (profile.has(AdminFeature.WATCH_COUNTS)) {
+            line.append(" watch=").append(session.transaction().watchedKeyCount());
+        }
         line.append(" qbuf=").append(used);
         line.append(" qbuf-free=").append(freeBytes(client, used, nowMs));
         line.append(" argv-mem=").append(client.argsBytes());
@@ -64,6 +73,9 @@ public final class ClientInfoFormatter {
         line.append(" obl=").append(replies);
         line.append(" oll=").append(queued > 0 ? 1 : 0);
         line.append(" omem=").append(queued);
+        if (profile.has(AdminFeature.THREAD_INFO)) {
+            line.append(" omem-shared=0 omem-unshared=").append(queued); // reply buffers are never shared
+        }
         line.append(" tot-mem=").append(ClientMemory.total(client, nowMs));
         line.append(" events=").append(queued > 0 ? "rw" : "r");
         line.append(" cmd=").append(command == null ? "NULL" : command.name());
@@ -76,10 +88,22 @@ public final class ClientInfoFormatter {
         line.append(" resp=").append(client.protocolVersion());
         line.append(" lib-name=").append(ClientLibrary.nameOf(client));
         line.append(" lib-ver=").append(ClientLibrary.versionOf(client));
+        if (profile.has(AdminFeature.THREAD_INFO)) {
+            line.append(" io-thread=0");
+        }
+        if (profile.has(AdminFeature.CLIENT_TRAFFIC)) {
+            line.append(" tot-net-in=").append(client.receivedBytes());
+            line.append(" tot-net-out=").append(client.sentBytes());
+            line.append(" tot-cmds=").append(CommandCounter.of(client));
+        }
         return line;
     }
 
-    private static String flags(Connection client, TrackingState tracking) {
+    static String capabilities(Connection client) {
+        return client.session().followsRedirects() ? "r" : "";
+    }
+
+    static String flags(Connection client, TrackingState tracking) {
         Session session = client.session();
         StringBuilder letters = new StringBuilder(4);
         add(letters, 'S', client.kind() == Caller.Kind.REPLICA);
@@ -97,6 +121,7 @@ public final class ClientInfoFormatter {
         add(letters, 'r', session.readOnly());
         add(letters, 'e', session.noEvict());
         add(letters, 'T', session.noTouch());
+        add(letters, 'I', session.isImportSource());
         return letters.length() == 0 ? "N" : letters.toString();
     }
 

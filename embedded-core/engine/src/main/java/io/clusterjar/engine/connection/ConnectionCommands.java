@@ -10,6 +10,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.CallListeners;
 import io.clusterjar.engine.core.Caller;
@@ -20,6 +21,7 @@ import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.ServerMode;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.pubsub.PubSub;
+import io.clusterjar.engine.util.Bytes;
 
 /**
  * The handlers of {@code PING}, {@code ECHO}, {@code SELECT}, {@code QUIT}, {@code RESET}, {@code HELLO} and
@@ -167,11 +169,12 @@ public final class ConnectionCommands implements CommandGroup {
         Connection client = call.connection();
         Reply reply = call.reply();
         boolean hasRole = env.mode() != ServerMode.SENTINEL;
-        reply.map(hasRole ? 7 : 6);
+        String zone = call.config().text(ConfigKey.AVAILABILITY_ZONE);
+        reply.map((hasRole ? 7 : 6) + (zone.isEmpty() ? 0 : 1));
         reply.bulk("server");
-        reply.bulk(call.profile().serverName());
+        reply.bulk(ServerIdentity.name(call.config()));
         reply.bulk("version");
-        reply.bulk(call.profile().version());
+        reply.bulk(ServerIdentity.version(call.config()));
         reply.bulk("proto");
         reply.integer(client.protocolVersion());
         reply.bulk("id");
@@ -183,7 +186,12 @@ public final class ConnectionCommands implements CommandGroup {
             reply.bulk(role.isReplica() ? "replica" : "master");
         }
         reply.bulk("modules");
-        return reply.array(0);
+        ServerIdentity.writeModules(reply, call.profile());
+        if (!zone.isEmpty()) {
+            reply.bulk("availability_zone");
+            reply.bulk(Bytes.utf8(zone));
+        }
+        return reply.done();
     }
 
     private CallOutcome auth(Call call) {

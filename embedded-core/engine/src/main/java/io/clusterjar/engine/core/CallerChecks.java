@@ -101,7 +101,9 @@ final class CallerChecks implements CommandCheck {
         if (!request.caller().isRestricted()) {
             return null;
         }
-        Denial denial = request.session().user().checkPermissions(request.command(), request.args());
+        Session session = request.session();
+        int database = session.transaction.nextDatabase(session.database());
+        Denial denial = session.user().checkPermissions(request.command(), request.args(), database);
         return denial == null ? null : Rejection.of(denial);
     }
 

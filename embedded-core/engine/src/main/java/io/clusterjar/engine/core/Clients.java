@@ -3,6 +3,7 @@ package io.clusterjar.engine.core;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.util.SafeLog;
@@ -175,6 +176,10 @@ public final class Clients {
     /** Discards the client's transaction and watched keys. */
     void discard(Connection client) {
         dataset.watchedKeys().discard(client);
+    }
+
+    ServerProfile profile() {
+        return env.config().profile();
     }
 
     // ---- input
@@ -418,6 +423,7 @@ public final class Clients {
                 stream.write(client.out.buffer(), 0, length);
                 client.out.drop(length);
             }
+            client.sentBytes += length;
             env.stats().netOutputBytes += length;
             env.stats().writesProcessed++;
             if (client.kind() == Caller.Kind.CLIENT) {

@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.CommandRename;
+import io.clusterjar.engine.profile.AdminFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.NameTable;
@@ -162,6 +163,11 @@ public final class CommandTable {
             @Override
             public List<Command> commands() {
                 return all();
+            }
+
+            @Override
+            public boolean hasDatabaseRules() {
+                return profile.has(AdminFeature.DATABASE_RULES);
             }
 
             @Override

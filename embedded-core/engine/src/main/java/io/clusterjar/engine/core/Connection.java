@@ -6,6 +6,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RequestParser;
 import io.clusterjar.engine.protocol.RespProtocolException;
@@ -68,6 +69,9 @@ public final class Connection implements StreamHandler {
     private long batchStartRequestBytes;
     /** Where the output of the running request starts to be discarded if replies are off when the request ends. */
     int mutedFromBytes;
+
+    /** Bytes passed to the stream. */
+    long sentBytes;
 
     boolean resumable;
     boolean closed;
@@ -404,6 +408,10 @@ public final class Connection implements StreamHandler {
         return caller.kind();
     }
 
+    public ServerProfile profile() {
+        return clients.profile();
+    }
+
     public Session session() {
         return session;
     }
@@ -517,6 +525,19 @@ public final class Connection implements StreamHandler {
      */
     public long appliedBytes() {
         return appliedBytes;
+    }
+
+    public long receivedBytes() {
+        return parser.consumedBytes();
+    }
+
+    public long sentBytes() {
+        return sentBytes;
+    }
+
+    /** Returns the size of the reply that the running request has written so far. */
+    public int replyBytes() {
+        return Math.max(0, out.length() - mutedFromBytes);
     }
 
     /** Returns the number of buffered request bytes, excluding the parsed arguments of an incomplete request. */

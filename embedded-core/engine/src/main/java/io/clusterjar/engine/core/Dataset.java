@@ -71,7 +71,7 @@ public final class Dataset {
         return propagation;
     }
 
-    WatchedKeys watchedKeys() {
+    public WatchedKeys watchedKeys() {
         return watchedKeys;
     }
 

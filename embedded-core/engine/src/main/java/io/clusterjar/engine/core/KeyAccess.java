@@ -176,6 +176,7 @@ final class KeyAccess {
             entry = db.find(buffer, offset, length);
         }
         if (entry != null) {
+            dataset.keyUsage().onModified(entry);
             db.updateSize(entry);
         }
     }

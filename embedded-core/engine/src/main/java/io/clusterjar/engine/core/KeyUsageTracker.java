@@ -4,7 +4,7 @@ import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.LfuCounter;
 
-/** The LRU clock or LFU counter update for keys that are added or accessed. */
+/** The LRU clock or LFU counter update for keys that are added, accessed or, under an LRM policy, modified. */
 final class KeyUsageTracker {
     private final NodeTime time;
     private final Settings settings;
@@ -20,7 +20,16 @@ final class KeyUsageTracker {
         entry.access(settings.lfu ? LfuCounter.encode(LfuCounter.INITIAL, time.nowMs()) : seconds());
     }
 
+    void onModified(KeyEntry entry) {
+        if (settings.lrm) {
+            entry.access(seconds());
+        }
+    }
+
     void onAccessed(KeyEntry entry) {
+        if (settings.lrm) {
+            return;
+        }
         entry.access(
                 settings.lfu
                         ? LfuCounter.increment(

@@ -56,4 +56,9 @@ public final class NodeRole {
     Redirects redirects() {
         return redirects;
     }
+
+    /** Returns true if the slot belongs to this node or to its master, or if the node is not in cluster mode. */
+    public boolean servesSlot(int slot) {
+        return redirects == null || redirects.serves(slot);
+    }
 }

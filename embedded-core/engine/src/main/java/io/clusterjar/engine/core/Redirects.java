@@ -20,6 +20,11 @@ public interface Redirects extends CommandCheck {
     @Nullable
     String checkBlocked(Connection client);
 
+    /** Returns true if the slot belongs to this node or to its master. */
+    default boolean serves(int slot) {
+        return true;
+    }
+
     /** Returns the number of bus connections, counted as two per other node. */
     default int connections() {
         return 0;

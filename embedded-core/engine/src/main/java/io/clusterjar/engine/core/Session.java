@@ -20,6 +20,8 @@ public final class Session {
     private boolean caching;
     private boolean noEvict;
     private boolean noTouch;
+    private boolean followsRedirects;
+    private boolean importSource;
 
     Session(User user) {
         this.user = user;
@@ -139,6 +141,24 @@ public final class Session {
 
     public void setNoTouch(boolean noTouch) {
         this.noTouch = noTouch;
+    }
+
+    /** Returns true after {@code CLIENT CAPA redirect}, which {@code RESET} does not undo. */
+    public boolean followsRedirects() {
+        return followsRedirects;
+    }
+
+    public void setFollowsRedirects() {
+        followsRedirects = true;
+    }
+
+    /** Returns true if {@code CLIENT IMPORT-SOURCE} is on, which {@code RESET} does not undo. */
+    public boolean isImportSource() {
+        return importSource;
+    }
+
+    public void setImportSource(boolean importSource) {
+        this.importSource = importSource;
     }
 
     /**

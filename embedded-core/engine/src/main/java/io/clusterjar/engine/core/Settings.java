@@ -21,6 +21,9 @@ final class Settings {
     int keepAliveSeconds;
     int hz;
     boolean lfu;
+    /** True if the policy evicts the least recently modified keys. */
+    boolean lrm;
+
     long maxMemoryBytes;
     /** In bytes or, if negative, in percent of {@link #maxMemoryBytes}. */
     long maxClientsMemory;
@@ -94,6 +97,7 @@ final class Settings {
         maxMemoryBytes = config.number(ConfigKey.MAXMEMORY);
         maxClientsMemory = config.number(ConfigKey.MAXMEMORY_CLIENTS);
         evictionPolicy = config.text(ConfigKey.MAXMEMORY_POLICY);
+        lrm = evictionPolicy.endsWith("-lrm");
         evictionSamples = Math.min(MAX_SAMPLES, config.integer(ConfigKey.MAXMEMORY_SAMPLES));
         evictionTenacity = config.integer(ConfigKey.MAXMEMORY_EVICTION_TENACITY);
         lazyEviction = config.flag(ConfigKey.LAZYFREE_LAZY_EVICTION);

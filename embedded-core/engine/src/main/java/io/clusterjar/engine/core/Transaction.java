@@ -5,6 +5,7 @@ import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The queued commands and watched keys of one client, like Redis' {@code multiState}. */
 public final class Transaction {
@@ -28,6 +29,7 @@ public final class Transaction {
     private int flagsOfAny;
     private int flagsOfAll = -1;
     private long queuedBytes;
+    private @Nullable Args lastSelect;
 
     Transaction() {}
 
@@ -60,6 +62,19 @@ public final class Transaction {
         return queuedBytes;
     }
 
+    public int watchedKeyCount() {
+        return watched.size();
+    }
+
+    /** Returns the database in which the next queued command will run, given the one that is selected now. */
+    int nextDatabase(int selected) {
+        try {
+            return lastSelect == null ? selected : Math.max(0, Integer.parseInt(lastSelect.text(1)));
+        } catch (NumberFormatException e) {
+            return selected;
+        }
+    }
+
     void begin() {
         active = true;
     }
@@ -70,6 +85,9 @@ public final class Transaction {
         }
         Args copy = args.detach();
         queue.add(new Queued(command, copy));
+        if (command.name().equals("select")) {
+            lastSelect = copy;
+        }
         queuedBytes += copy.buffer().length;
         flagsOfAny |= flags;
         flagsOfAll &= flags;
@@ -98,5 +116,6 @@ public final class Transaction {
         flagsOfAny = 0;
         flagsOfAll = -1;
         queuedBytes = 0;
+        lastSelect = null;
     }
 }

@@ -130,7 +130,10 @@ final class TransactionCommands implements CommandGroup {
      */
     private boolean isStillAllowed(EngineCall call, Transaction.Queued queued) {
         Denial denial = call.caller().isRestricted()
-                ? call.session().user().checkPermissions(queued.command(), queued.args())
+                ? call.session()
+                        .user()
+                        .checkPermissions(
+                                queued.command(), queued.args(), call.session().database())
                 : null;
         if (denial == null) {
             return true;

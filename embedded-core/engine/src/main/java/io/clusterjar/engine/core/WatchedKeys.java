@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The keys under {@code WATCH}. A transaction fails if a watched key changes or expires before {@code EXEC}. Deleting a
  * key that had already expired at {@code WATCH} does not count.
  */
-final class WatchedKeys implements KeyListener {
+public final class WatchedKeys implements KeyListener {
     static final class WatchedKey {
         final KeyName name;
         final Connection client;
@@ -38,6 +38,11 @@ final class WatchedKeys implements KeyListener {
         this.time = time;
         this.keyspace = keyspace;
         registration = events.add(this);
+    }
+
+    /** Returns the number of distinct keys that clients watch. */
+    public int keyCount() {
+        return watchers.size();
     }
 
     void watch(Connection client, Database db, byte[] key) {

@@ -1,10 +1,14 @@
 package io.clusterjar.engine.config;
 
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.testing.GeneratedPage;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Generates {@code docs/reference/configuration-parameters.md} from {@link ConfigKey}. */
@@ -12,7 +16,8 @@ class ParametersPageTest {
     private static final String INTRODUCTION = """
             # Configuration parameters
 
-            A node knows every parameter of Redis 7.2, with the same ranges and error replies. Set a parameter with
+            A node knows every parameter of its [server version](../guides/server-versions.md), with the same ranges and
+            error replies. Set a parameter with
             `config(name, value)` on a [builder](builder-options.md), with the `config` attribute of an
             [annotation](annotations.md), or with `CONFIG SET`. Aliases such as `slave-read-only` also work.
 
@@ -26,6 +31,9 @@ class ParametersPageTest {
             the builder sets the ports and `cluster-enabled`. The [standalone server](../guides/standalone-server.md) also
             supports process-level parameters such as `dir`, `logfile`, `daemonize` and `unixsocket`.
 
+            A parameter without a list of versions exists in all of them.
+            [Differences from Redis 7.2](#differences-from-redis-72) lists changed defaults and new aliases.
+
             This page is generated from the parameter table.
 
             ## Supported
@@ -33,6 +41,8 @@ class ParametersPageTest {
             | Name | Type | Default | `CONFIG SET` |
             |---|---|---|---|
             """;
+    private static final List<ParameterSet> PARAMETERS =
+            Arrays.stream(ServerProfile.values()).map(ParameterSet::new).toList();
     private static final String REASON_HEADER = "| Name | Default | Reason |\n|---|---|---|\n";
 
     @Test
@@ -44,7 +54,7 @@ class ParametersPageTest {
                 .sorted(Comparator.comparing(ConfigKey::configName))
                 .toList();
         for (ConfigKey key : keys) {
-            String name = "`" + key.configName() + "`";
+            String name = "`" + key.configName() + "`" + versions(key);
             String preset = key.defaultValue().isEmpty() ? "empty" : "`" + key.defaultValue() + "`";
             String rejectionReason = UnsupportedParameters.rejectionReason(key);
             String ignoreReason = UnsupportedParameters.ignoreReason(key);
@@ -56,7 +66,45 @@ class ParametersPageTest {
                 supported.append(row(name, type(key.kind()), preset, key.immutable() ? "no" : "yes"));
             }
         }
-        GeneratedPage.check("reference/configuration-parameters.md", supported.toString() + ignored + rejected);
+        GeneratedPage.check(
+                "reference/configuration-parameters.md", supported.toString() + ignored + rejected + changes(keys));
+    }
+
+    private static String versions(ConfigKey key) {
+        List<String> ids = PARAMETERS.stream()
+                .filter(set -> set.keys().contains(key))
+                .map(set -> set.profile().id())
+                .toList();
+        return ids.size() == PARAMETERS.size() ? "" : " (" + String.join(", ", ids) + ")";
+    }
+
+    private static String changes(List<ConfigKey> keys) {
+        StringBuilder table =
+                new StringBuilder("\n## Differences from Redis 7.2\n\n| Name | Change | Versions |\n|---|---|---|\n");
+        for (ConfigKey key : keys) {
+            Map<String, List<String>> versions = new LinkedHashMap<>();
+            for (ParameterSet set : PARAMETERS) {
+                String change = set.keys().contains(key) ? change(key, set) : "";
+                if (!change.isEmpty()) {
+                    versions.computeIfAbsent(change, absent -> new ArrayList<>())
+                            .add(set.profile().id());
+                }
+            }
+            versions.forEach(
+                    (change, ids) -> table.append(row("`" + key.configName() + "`", change, String.join(", ", ids))));
+        }
+        return table.toString();
+    }
+
+    private static String change(ConfigKey key, ParameterSet set) {
+        if (!set.defaultText(key).equals(key.defaultValue())) {
+            return "Default `" + set.defaultText(key) + "`";
+        } else if (key.alias() == null && set.alias(key) != null) {
+            return "Alias `" + set.alias(key) + "`";
+        }
+        return Arrays.equals(set.choices(key), key.choices())
+                ? ""
+                : "Values `" + String.join("`, `", set.choices(key)) + "`";
     }
 
     /** Two parameters are rejected with an error text of Redis, which does not explain the actual reason. */

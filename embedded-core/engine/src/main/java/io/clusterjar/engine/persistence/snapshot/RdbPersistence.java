@@ -278,6 +278,17 @@ public final class RdbPersistence implements Persistence {
         env.timers().after(0, this::startIfScheduled);
     }
 
+    /** Withdraws a scheduled save. Returns false if there was none. */
+    boolean unschedule() {
+        boolean wasScheduled = scheduled;
+        scheduled = false;
+        return wasScheduled;
+    }
+
+    boolean isSavingInBackground() {
+        return background != null;
+    }
+
     /** Aborts a running background save. */
     public void cancel() {
         BackgroundSave cancelled = background;

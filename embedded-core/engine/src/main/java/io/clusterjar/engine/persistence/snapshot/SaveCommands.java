@@ -6,6 +6,7 @@ import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.profile.AdminFeature;
 
 /** The handlers of {@code SAVE}, {@code BGSAVE} and {@code LASTSAVE}. */
 public final class SaveCommands implements CommandGroup {
@@ -41,8 +42,23 @@ public final class SaveCommands implements CommandGroup {
         }
     }
 
+    private CallOutcome cancel(Call call) {
+        persistence.cancelImplicitSave();
+        if (persistence.isSavingInBackground()) {
+            persistence.cancel();
+            return call.reply().status("Background saving cancelled");
+        }
+        if (!persistence.unschedule()) {
+            throw new CommandError("ERR Background saving is currently not in progress or scheduled");
+        }
+        return call.reply().status("Scheduled background saving cancelled");
+    }
+
     private CallOutcome bgsave(Call call) {
         int argCount = call.args().count();
+        if (argCount == 2 && call.args().is(1, "cancel") && call.has(AdminFeature.BGSAVE_CANCEL)) {
+            return cancel(call);
+        }
         if (argCount > 2 || argCount == 2 && !call.args().is(1, "schedule")) {
             throw CommandError.syntax();
         }
