@@ -10,7 +10,7 @@ public final class PastExpiry {
 
     /** Returns true if the time has passed. A command from the master or the AOF stores the time regardless. */
     public static boolean applies(Call call, long expireAtMs) {
-        return expireAtMs <= call.nowMs() && !call.mustObey();
+        return expireAtMs <= call.nowMs() && !call.mustObey() && !call.config().flag(ConfigKey.IMPORT_MODE);
     }
 
     /** Deletes the existing key at argument 1, and propagates the deletion instead of the request. */

@@ -75,7 +75,7 @@ final class Eviction {
             env.stats().setAboveMaxMemory(false, env.monotonicMs());
             return true;
         }
-        if (settings.evictionPolicy.equals("noeviction")) {
+        if (settings.evictionPolicy.equals("noeviction") || settings.importMode) {
             env.stats().setAboveMaxMemory(true, env.monotonicMs());
             full = true;
             return false;

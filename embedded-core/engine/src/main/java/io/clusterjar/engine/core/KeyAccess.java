@@ -121,7 +121,8 @@ final class KeyAccess {
     @Nullable
     KeyEntry peek(Database db, byte[] buffer, int offset, int length) {
         KeyEntry entry = find(db, buffer, offset, length);
-        boolean seesAll = request.caller().kind() == Caller.Kind.MASTER;
+        boolean seesAll = request.caller().kind() == Caller.Kind.MASTER
+                || (env.settings().importMode && request.client().session.isImportSource());
         return entry != null && entry.isExpired(env.nowMs()) && !seesAll ? null : entry;
     }
 

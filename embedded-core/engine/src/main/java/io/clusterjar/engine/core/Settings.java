@@ -14,6 +14,9 @@ final class Settings {
     boolean replicaReadOnly;
     boolean serveStaleData;
     boolean lazyExpire;
+    /** True while {@code import-mode} suspends expiry and eviction. */
+    boolean importMode;
+
     boolean latencyTracking;
     int minReplicasToWrite;
     int maxClients;
@@ -55,6 +58,7 @@ final class Settings {
             ConfigKey.REPLICA_READ_ONLY,
             ConfigKey.REPLICA_SERVE_STALE_DATA,
             ConfigKey.LAZYFREE_LAZY_EXPIRE,
+            ConfigKey.IMPORT_MODE,
             ConfigKey.LATENCY_TRACKING,
             ConfigKey.MIN_REPLICAS_TO_WRITE,
             ConfigKey.MAXCLIENTS,
@@ -87,6 +91,7 @@ final class Settings {
         replicaReadOnly = config.flag(ConfigKey.REPLICA_READ_ONLY);
         serveStaleData = config.flag(ConfigKey.REPLICA_SERVE_STALE_DATA);
         lazyExpire = config.flag(ConfigKey.LAZYFREE_LAZY_EXPIRE);
+        importMode = config.flag(ConfigKey.IMPORT_MODE);
         latencyTracking = config.flag(ConfigKey.LATENCY_TRACKING);
         minReplicasToWrite = config.integer(ConfigKey.MIN_REPLICAS_TO_WRITE);
         maxClients = (int) Math.min(Integer.MAX_VALUE, config.number(ConfigKey.MAXCLIENTS));

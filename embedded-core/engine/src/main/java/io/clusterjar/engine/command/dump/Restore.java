@@ -76,7 +76,10 @@ final class Restore {
         Value value = decode(args.copy(3), call);
         boolean deleted = replace && call.remove(1); // An expired key counts as replaced, not as expired.
         long expireAtMs = ttlMs == 0 || absolute ? ttlMs : ttlMs + call.nowMs();
-        if (ttlMs != 0 && expireAtMs <= call.nowMs() && !call.mustObey()) {
+        if (ttlMs != 0
+                && expireAtMs <= call.nowMs()
+                && !call.mustObey()
+                && !call.config().flag(ConfigKey.IMPORT_MODE)) {
             if (deleted) {
                 boolean lazy = call.config().flag(ConfigKey.LAZYFREE_LAZY_SERVER_DEL);
                 call.propagateAs(lazy ? UNLINK : DEL, args.copy(1));
