@@ -3,6 +3,7 @@ package io.clusterjar.engine.core;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandTrait;
+import io.clusterjar.engine.profile.KeyFeature;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,8 +94,13 @@ final class CallerChecks implements CommandCheck {
                 : null;
     }
 
-    private static @Nullable Rejection checkTransaction(Request request) {
-        return request.session().inTransaction() && request.command().has(CommandFlag.NO_MULTI) ? NO_MULTI : null;
+    private @Nullable Rejection checkTransaction(Request request) {
+        if (!request.session().inTransaction() || !request.command().has(CommandFlag.NO_MULTI)) {
+            return null;
+        }
+        return settings.profile().has(KeyFeature.TRANSACTION_ERROR_NAMES_COMMAND)
+                ? Rejection.of("ERR Command '" + request.command().name() + "' not allowed inside a transaction")
+                : NO_MULTI;
     }
 
     private static @Nullable Rejection checkPermissions(Request request) {

@@ -2,6 +2,7 @@ package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
 
 /** The configuration parameters of the hot path, cached in fields and reloaded when one changes. */
 final class Settings {
@@ -116,5 +117,9 @@ final class Settings {
         moduleCommand = config.text(ConfigKey.ENABLE_MODULE_COMMAND);
         keyspaceEvents = config.integer(ConfigKey.NOTIFY_KEYSPACE_EVENTS);
         outputLimits = config.outputLimits();
+    }
+
+    ServerProfile profile() {
+        return config.profile();
     }
 }

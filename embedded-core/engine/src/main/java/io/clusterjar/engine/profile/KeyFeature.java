@@ -39,6 +39,10 @@ public enum KeyFeature implements Feature {
     AGGREGATE_COUNT(REDIS_8_8),
     /** Scores and weights must not be hexadecimal, and score bounds must not have leading white space. */
     DECIMAL_SCORES(VALKEY_9_1),
+    /** {@code SORT} rejects weights that are empty or have leading white space. */
+    STRICT_SORT_WEIGHTS(REDIS_8_8, VALKEY_9_1),
+    /** {@code GEOADD} is propagated as {@code ZADD} in upper case. */
+    UPPER_CASE_ZADD(VALKEY_9_1),
     /** Coordinates are formatted like scores, not with 17 decimal places. */
     SHORTEST_COORDINATES(REDIS_8_8),
     /** {@code GEOSEARCH} accepts {@code BYPOLYGON}. */

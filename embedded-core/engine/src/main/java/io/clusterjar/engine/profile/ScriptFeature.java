@@ -9,8 +9,6 @@ import static io.clusterjar.engine.profile.ServerProfile.VALKEY_9_1;
 public enum ScriptFeature implements Feature {
     /** The global {@code os} exists, with the function {@code clock}. */
     OS_CLOCK(REDIS_7_4, REDIS_8_8, VALKEY_8_1, VALKEY_9_1),
-    /** {@code getfenv}, {@code setfenv} and {@code newproxy} require {@code lua-enable-deprecated-api}. */
-    DEPRECATED_API_OPTIONAL(REDIS_7_4, REDIS_8_8, VALKEY_8_1, VALKEY_9_1),
     /** The API table is also named {@code server}, has Valkey's version constants, and has that name in errors. */
     SERVER_API(VALKEY_8_1, VALKEY_9_1),
     /** Only the most recently used scripts of {@code EVAL} stay cached. */

@@ -67,6 +67,6 @@ public enum ServerProfile {
 
     /** Returns this version's text of an error. */
     public String text(VersionedError error) {
-        return error.defaultText();
+        return error.text(this);
     }
 }

@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.Rejection;
 import io.clusterjar.engine.core.Request;
+import io.clusterjar.engine.profile.VersionedError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +12,9 @@ import org.jspecify.annotations.Nullable;
  * {@code busy-reply-threshold} they get {@code BUSY}, except for the commands that can end the script.
  */
 record BusyCheck(ScriptRunner runner) implements CommandCheck {
-    private static final Rejection BY_SCRIPT =
-            Rejection.of("BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.");
-    private static final Rejection BY_FUNCTION =
-            Rejection.of("BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE.");
-
     static Rejection rejection(ScriptRun run) {
-        return run.isEval ? BY_SCRIPT : BY_FUNCTION;
+        return Rejection.of(run.rules.profile.text(VersionedError.BUSY_SCRIPT) + " You can only call "
+                + (run.isEval ? "SCRIPT" : "FUNCTION") + " KILL or SHUTDOWN NOSAVE.");
     }
 
     @Override

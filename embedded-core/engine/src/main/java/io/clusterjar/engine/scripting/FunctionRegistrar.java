@@ -16,14 +16,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements {@code redis.register_function} and collects the functions of the library that is being loaded. */
 final class FunctionRegistrar {
-    private static final String FUNCTION = "redis.register_function";
+
+    /** The name of the registration function in error messages. */
+    private final String apiFunction;
 
     private final String library;
     private final LuaSandbox sandbox;
     private final Map<String, LibraryFunction> functions = new LinkedHashMap<>();
     private boolean closed;
 
-    FunctionRegistrar(String library, LuaSandbox sandbox) {
+    FunctionRegistrar(String library, LuaSandbox sandbox, String apiName) {
+        apiFunction = apiName + ".register_function";
         this.library = library;
         this.sandbox = sandbox;
     }
@@ -45,22 +48,22 @@ final class FunctionRegistrar {
     /** Registers a function from a name and callback, or from a table of named arguments. */
     void register(LuaCall call) {
         if (closed) {
-            throw error(FUNCTION + " can only be called on FUNCTION LOAD command");
+            throw error(apiFunction + " can only be called on FUNCTION LOAD command");
         }
         if (call.count() == 1) {
             if (!(call.get(1) instanceof LuaTable table)) {
-                throw error("calling " + FUNCTION + " with a single argument is only applicable to Lua table "
+                throw error("calling " + apiFunction + " with a single argument is only applicable to Lua table "
                         + "(representing named arguments).");
             }
             registerNamed(table);
         } else if (call.count() != 2) {
-            throw error("wrong number of arguments to " + FUNCTION);
+            throw error("wrong number of arguments to " + apiFunction);
         } else {
             LuaString name = text(call.get(1));
             if (name == null) {
-                throw error("first argument to " + FUNCTION + " must be a string");
+                throw error("first argument to " + apiFunction + " must be a string");
             } else if (!(call.get(2) instanceof LuaFunction function)) {
-                throw error("second argument to " + FUNCTION + " must be a function");
+                throw error("second argument to " + apiFunction + " must be a function");
             } else {
                 add(name, function, 0, null);
             }
@@ -75,7 +78,7 @@ final class FunctionRegistrar {
         for (Object key = arguments.next(null); key != null; key = arguments.next(key)) {
             LuaString argName = text(key);
             if (argName == null) {
-                throw error("named argument key given to " + FUNCTION + " is not a string");
+                throw error("named argument key given to " + apiFunction + " is not a string");
             }
             Object value = arguments.get(key);
             switch (argName.toString().toLowerCase(Locale.ROOT)) {
@@ -83,31 +86,32 @@ final class FunctionRegistrar {
                 case "description" -> description = string("description", value);
                 case "callback" -> {
                     if (!(value instanceof LuaFunction function)) {
-                        throw error("callback argument given to " + FUNCTION + " must be a function");
+                        throw error("callback argument given to " + apiFunction + " must be a function");
                     }
                     callback = function;
                 }
                 case "flags" -> {
                     if (!(value instanceof LuaTable names)) {
-                        throw error("flags argument to " + FUNCTION + " must be a table representing function flags");
+                        throw error(
+                                "flags argument to " + apiFunction + " must be a table representing function flags");
                     }
                     flags = flags(names);
                 }
-                default -> throw error("unknown argument given to " + FUNCTION);
+                default -> throw error("unknown argument given to " + apiFunction);
             }
         }
         if (name == null) {
-            throw error(FUNCTION + " must get a function name argument");
+            throw error(apiFunction + " must get a function name argument");
         } else if (callback == null) {
-            throw error(FUNCTION + " must get a callback argument");
+            throw error(apiFunction + " must get a callback argument");
         }
         add(name, callback, flags, description);
     }
 
-    private static LuaString string(String argument, @Nullable Object value) {
+    private LuaString string(String argument, @Nullable Object value) {
         LuaString text = text(value);
         if (text == null) {
-            throw error(argument + " argument given to " + FUNCTION + " must be a string");
+            throw error(argument + " argument given to " + apiFunction + " must be a string");
         }
         return text;
     }

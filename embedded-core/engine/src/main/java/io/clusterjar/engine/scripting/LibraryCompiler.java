@@ -51,7 +51,8 @@ final class LibraryCompiler {
     FunctionLibrary compile(byte[] source, boolean trusted) {
         LibraryHeader header = LibraryHeader.of(source);
         byte[] code = Arrays.copyOfRange(source, header.lengthBytes(), source.length);
-        FunctionRegistrar registration = new FunctionRegistrar(header.name(), sandbox);
+        FunctionRegistrar registration = new FunctionRegistrar(
+                header.name(), sandbox, VersionedGlobals.apiName(env.config().profile()));
         sandbox.setGlobals(globals(registration));
         sandbox.lua.setSupervisor(new TimeLimit(env, trusted ? TRUSTED_LIMIT_NS : CLIENT_LIMIT_NS));
         try {
@@ -72,7 +73,7 @@ final class LibraryCompiler {
         LuaTable redis = RedisLibrary.openLoading(env, registration::register);
         LuaSandbox.rejectMissingFields(redis);
         LuaTable globals = new LuaTable(0, 1);
-        globals.set("redis", redis);
+        VersionedGlobals.setApi(env.config().profile(), globals, redis);
         LuaSandbox.rejectMissingFields(globals);
         LuaSandbox.protect(globals);
         return globals;

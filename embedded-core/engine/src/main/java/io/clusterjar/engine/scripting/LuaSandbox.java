@@ -3,6 +3,8 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.NestedCalls;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.profile.ScriptFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.NodeLog;
@@ -63,13 +65,20 @@ final class LuaSandbox {
         globals.set("string", strings);
         globals.set("table", TableLibrary.open());
         globals.set("math", math.open());
-        globals.set("cjson", JsonLibrary.open());
+        globals.set("cjson", JsonLibrary.open(env.config().profile().has(ScriptFeature.JSON_ARRAY_METATABLE)));
         globals.set("cmsgpack", MessagePackLibrary.open());
         globals.set("struct", StructLibrary.open());
         globals.set("bit", BitLibrary.open());
-        globals.set("redis", new RedisLibrary(env, commands, nestedCalls, currentRun).open(forFunctions));
+        ServerProfile profile = env.config().profile();
+        VersionedGlobals.apply(env, globals);
+        VersionedGlobals.setApi(
+                profile, globals, new RedisLibrary(env, commands, nestedCalls, currentRun).open(forFunctions));
         if (!forFunctions) {
-            globals.set("__redis__err__handler", (JavaFunction) call -> call.returns(toErrorTable(call.get(1), null)));
+            JavaFunction handler = call -> call.returns(toErrorTable(call.get(1), null));
+            globals.set("__redis__err__handler", handler);
+            if (profile.has(ScriptFeature.SERVER_API)) {
+                globals.set("__server__err__handler", handler);
+            }
         }
         lua.pcallResults(this::pcallResults);
         LuaTable stringMetatable = new LuaTable(0, 1);

@@ -4,23 +4,30 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The compiled scripts of a node, kept until {@code SCRIPT FLUSH}. Recently used scripts are found without allocation.
+ * The compiled scripts of a node, kept until {@code SCRIPT FLUSH} or eviction. Recently used scripts are found without allocation.
  */
 final class ScriptCache {
     static final int HEX_DIGITS = 40;
     /** Overhead per script, as Redis reports it. */
     private static final int OVERHEAD_BYTES = 112;
 
+    /** Maximum number of evictable scripts. */
+    private static final int MAX_EVICTABLE = 500;
+
     private static final int RECENT_SLOTS = 256;
 
     private final Map<String, CompiledScript> scripts = new HashMap<>(); // Never iterated.
     private final @Nullable CompiledScript[] recentByName = new CompiledScript[RECENT_SLOTS];
     private final @Nullable CompiledScript[] recentBySource = new CompiledScript[RECENT_SLOTS];
+    /** The scripts that can be evicted, least recently used first. */
+    private final Map<String, CompiledScript> evictable = new LinkedHashMap<>(16, 0.75f, true);
+
     private long bytes;
 
     /** Finds a script by the case-insensitive SHA-1 in an argument. */
@@ -80,7 +87,33 @@ final class ScriptCache {
         }
     }
 
+    /** Makes a cached script evictable, and evicts the least recently used one if there are too many. */
+    void makeEvictable(CompiledScript script) {
+        evictable.put(script.name(), script);
+        if (evictable.size() > MAX_EVICTABLE) {
+            CompiledScript oldest = evictable.values().iterator().next();
+            evictable.remove(oldest.name());
+            scripts.remove(oldest.name());
+            bytes -= oldest.source().length + OVERHEAD_BYTES;
+            Arrays.fill(recentByName, null);
+            Arrays.fill(recentBySource, null);
+        }
+    }
+
+    /** Protects a script from eviction. */
+    void pin(CompiledScript script) {
+        evictable.remove(script.name());
+    }
+
+    /** Records an execution for the eviction order. */
+    void touch(CompiledScript script) {
+        if (!evictable.isEmpty()) {
+            evictable.replace(script.name(), script);
+        }
+    }
+
     void clear() {
+        evictable.clear();
         scripts.clear();
         Arrays.fill(recentByName, null);
         Arrays.fill(recentBySource, null);

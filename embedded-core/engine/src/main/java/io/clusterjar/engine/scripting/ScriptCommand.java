@@ -15,7 +15,8 @@ enum ScriptCommand implements CommandDefinition {
     SCRIPT_FLUSH,
     SCRIPT_HELP,
     SCRIPT_KILL,
-    SCRIPT_LOAD;
+    SCRIPT_LOAD,
+    SCRIPT_SHOW;
 
     private final CommandTrait trait;
 

@@ -37,7 +37,9 @@ final class ScriptCommands implements CommandGroup {
             case EVAL, EVALSHA -> scripts.eval(EngineCall.of(call), isEvalSha(definition), false);
             case EVAL_RO, EVALSHA_RO -> scripts.eval(EngineCall.of(call), isEvalSha(definition), true);
             case SCRIPT, SCRIPT_HELP -> Help.reply(call, "SCRIPT");
-            case SCRIPT_LOAD -> call.reply().bulk(scripts.load(call.args(), 2).name());
+            case SCRIPT_LOAD ->
+                call.reply().bulk(scripts.load(call.args(), 2, false).name());
+            case SCRIPT_SHOW -> scripts.show(call);
             case SCRIPT_EXISTS -> exists(call);
             case SCRIPT_FLUSH -> flush(call);
             case SCRIPT_KILL -> kill(call);

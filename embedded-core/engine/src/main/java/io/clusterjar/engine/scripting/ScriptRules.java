@@ -12,6 +12,8 @@ import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.core.NestedCalls;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Rejection;
+import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.slot.Slots;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ScriptRules {
     private static final int NO_SLOT = -1;
 
+    final ServerProfile profile;
     private final CompiledScript script;
     private final Caller caller;
     private final ExecutionState execution;
@@ -41,6 +44,7 @@ final class ScriptRules {
             NestedCalls nestedCalls,
             Command command,
             Args declared) {
+        profile = env.config().profile();
         this.script = script;
         this.caller = caller;
         this.readOnly = readOnly || script.has(ScriptFlag.NO_WRITES);
@@ -72,7 +76,7 @@ final class ScriptRules {
     String check(Command command, Args args) {
         if (command.has(CommandFlag.NOSCRIPT)
                 && !(calls.allowsNoScriptCommands() && NoScriptOverride.allows(command, args))) {
-            return "ERR This Redis command is not allowed from script";
+            return profile.text(VersionedError.NOT_ALLOWED_IN_SCRIPT);
         }
         boolean isChecked = calls.needsChecks(caller, command);
         String forbidden = isChecked ? checkCaller(command, args) : null;

@@ -3,6 +3,7 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.profile.ScriptFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.lua.LuaExecution;
@@ -105,7 +106,8 @@ final class ScriptRun {
         String line = text(error.get(ErrorTables.LINE));
         String message = text == null ? "ERR unknown error" : text;
         if (source != null && line != null) {
-            message += " script: " + script.name() + ", on " + source + ":" + line + ".";
+            String name = rules.profile.has(ScriptFeature.ANONYMOUS_ERRORS) ? "" : script.name() + ", ";
+            message += " script: " + name + "on " + source + ":" + line + ".";
         }
         out.error(message);
     }

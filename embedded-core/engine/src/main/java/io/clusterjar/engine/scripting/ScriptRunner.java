@@ -15,6 +15,7 @@ import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.lua.LuaExecution;
 import io.clusterjar.lua.ScriptAbortedException;
@@ -38,7 +39,6 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
     /** Time limit of {@link #drain}. */
     private static final long DRAIN_LIMIT_NS = 2_000_000_000;
 
-    private static final String KILLED = "Script killed by user with SCRIPT KILL...";
     /** Time after which a debugged script is stopped if {@code busy-reply-threshold} is 0. */
     private static final long DEFAULT_THRESHOLD_MS = 5000;
 
@@ -198,7 +198,7 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
         boolean ended = true;
         try {
             if (run.killed) {
-                throw new ScriptAbortedException(KILLED);
+                throw new ScriptAbortedException(run.rules.profile.text(VersionedError.SCRIPT_KILLED));
             }
             ended = run.execution().resume();
             run.result = LuaCall.first(run.execution().results());
@@ -403,7 +403,7 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
         if (run == null) {
             return false;
         } else if (run.killed) {
-            throw new ScriptAbortedException(KILLED);
+            throw new ScriptAbortedException(run.rules.profile.text(VersionedError.SCRIPT_KILLED));
         }
         run.pacing.countSteps();
         refreshTimeIfBusy(run);

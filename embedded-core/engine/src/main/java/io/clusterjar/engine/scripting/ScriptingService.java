@@ -1,5 +1,6 @@
 package io.clusterjar.engine.scripting;
 
+import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
@@ -12,6 +13,8 @@ import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.core.NestedCalls;
 import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.profile.ScriptFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.lua.library.MathLibrary;
@@ -153,14 +156,23 @@ public final class ScriptingService {
             if (bySha) {
                 throw noScript(call);
             }
-            script = load(call.args(), 1);
+            script = load(call.args(), 1, true);
         }
+        cache.touch(script);
         LuaSandbox vm = sandbox();
         setKeysAndArgv(vm, call.args());
         return runner.run(call, vm, script, true, readOnly);
     }
 
-    private static CommandError noScript(EngineCall call) {
+    CallOutcome show(Call call) {
+        CompiledScript script = cache.findBySha(call.args(), 2);
+        if (script == null) {
+            throw noScript(call);
+        }
+        return call.reply().bulk(script.source());
+    }
+
+    private static CommandError noScript(Call call) {
         return new CommandError(call.profile().text(VersionedError.NO_SCRIPT));
     }
 
@@ -192,13 +204,19 @@ public final class ScriptingService {
     }
 
     /** Compiles and caches the script in an argument, unless it is already cached. */
-    CompiledScript load(Args args, int argIndex) {
+    CompiledScript load(Args args, int argIndex, boolean byEval) {
+        ServerProfile profile = env.config().profile();
         byte[] source = args.copy(argIndex);
         CompiledScript script = cache.findBySha(Sha1.hex(source, 0, source.length));
         if (script == null) {
             script = compile(env, sandbox(), source);
             cache.add(script);
+            if (byEval && profile.has(ScriptFeature.EVAL_CACHE_LIMIT)) {
+                cache.makeEvictable(script);
+            }
             updateStats();
+        } else if (!byEval && profile.has(ScriptFeature.LOAD_PINS_CACHED_SCRIPT)) {
+            cache.pin(script);
         }
         cache.markUsed(script);
         return script;

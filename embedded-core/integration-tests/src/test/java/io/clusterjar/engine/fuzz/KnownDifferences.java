@@ -15,6 +15,12 @@ import java.util.regex.Pattern;
 final class KnownDifferences {
     /** Requests that are not sent, because the data would diverge. */
     private static final List<Skipped> SKIPPED = List.of(
+            skipped(
+                    "ZR.* LIMIT -[0-9].*",
+                    "a negative offset counts from the end of a skip list by mistake",
+                    RealServer.REDIS_7_4,
+                    RealServer.VALKEY_8_1,
+                    RealServer.VALKEY_9_1),
             skipped("LSET \\S+ -?[0-9]{10,} .*", "7.2 truncates the index to 32 bits (redis/redis#11303)", REDIS_7_0),
             skipped(".*\\bENTRIESREAD\\b.*", "7.2.6 corrects too large values (redis/redis#13338)", REDIS_7_0));
 

@@ -14,13 +14,22 @@ public final class JsonLibrary {
     private JsonLibrary() {}
 
     public static LuaTable open() {
+        return open(false);
+    }
+
+    /** Opens the library, optionally with {@code decode_array_with_array_mt}, which keeps empty arrays as arrays. */
+    public static LuaTable open(boolean arrayMetatables) {
         JsonLibrary library = new JsonLibrary();
+        library.settings.encodeMarkedArrays = arrayMetatables;
         LuaTable table = new LuaTable();
         LazyFunction.add(
                 table,
                 library::function,
                 "encode decode encode_sparse_array encode_max_depth decode_max_depth encode_number_precision "
                         + "encode_keep_buffer encode_invalid_numbers decode_invalid_numbers new");
+        if (arrayMetatables) {
+            table.set("decode_array_with_array_mt", (JavaFunction) library.settings::decodeArrayWithArrayMt);
+        }
         table.set("null", LuaPointer.NULL);
         table.set("_NAME", LuaString.of("cjson"));
         table.set("_VERSION", LuaString.of("2.1.0"));
@@ -38,7 +47,7 @@ public final class JsonLibrary {
             case "encode_keep_buffer" -> settings::encodeKeepBuffer;
             case "encode_invalid_numbers" -> settings::encodeInvalidNumbers;
             case "decode_invalid_numbers" -> settings::decodeInvalidNumbers;
-            case "new" -> call -> call.returns(open());
+            case "new" -> call -> call.returns(open(settings.encodeMarkedArrays));
             default -> throw new IllegalArgumentException(name);
         };
     }

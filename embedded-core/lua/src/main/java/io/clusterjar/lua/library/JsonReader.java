@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonReader {
     private final LuaCall call;
     private final int maxDepth;
+    private final boolean marksArrays;
     private final JsonTokenizer tokens;
     /** The innermost open table, or null at the top level. */
     private @Nullable OpenTable inner;
@@ -21,6 +22,7 @@ final class JsonReader {
     JsonReader(LuaCall call, JsonSettings settings, byte[] text) {
         this.call = call;
         maxDepth = settings.decodeMaxDepth;
+        marksArrays = settings.markDecodedArrays;
         if (text.length >= 2 && (text[0] == 0 || text[1] == 0)) {
             throw call.error("JSON parser does not support UTF-16 or UTF-32");
         }
@@ -86,6 +88,12 @@ final class JsonReader {
         if (openTable.depth > maxDepth || !CStack.fits(openTable.stackSlots, isObject ? 3 : 2)) {
             throw call.error("Found too many nested data structures (" + openTable.depth + ") at character "
                     + tokens.position());
+        }
+        if (marksArrays && !isObject) {
+            LuaTable metatable = new LuaTable(0, 1);
+            metatable.set(JsonSettings.ARRAY_MARK, true);
+            metatable.readOnly(true);
+            openTable.table.metatable(metatable);
         }
         return openTable;
     }

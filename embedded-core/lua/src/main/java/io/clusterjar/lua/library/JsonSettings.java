@@ -24,6 +24,11 @@ final class JsonSettings {
     /** The precision of Lua's own number format. */
     static final int MAX_PRECISION = 14;
 
+    /** The metatable field that marks a table as an array. */
+    static final String ARRAY_MARK = "__is_cjson_array";
+
+    boolean encodeMarkedArrays;
+    boolean markDecodedArrays;
     boolean sparseAsObject;
     int sparseRatio = 2;
     int sparseSafe = 10;
@@ -80,6 +85,12 @@ final class JsonSettings {
         checkArgumentCount(call, 1);
         decodeInvalid = booleanOption(call, decodeInvalid);
         call.returns((Object) decodeInvalid);
+    }
+
+    void decodeArrayWithArrayMt(LuaCall call) {
+        checkArgumentCount(call, 1);
+        markDecodedArrays = booleanOption(call, markDecodedArrays);
+        call.returns((Object) markDecodedArrays);
     }
 
     private static void checkArgumentCount(LuaCall call, int max) {

@@ -79,6 +79,7 @@ final class JsonWriter {
         /** The C stack slots that cjson would use at this point. */
         final int stackSlots;
 
+        /** The length of an array, or -1 for an object. */
         final int length;
         /** The number of entries written. */
         int index;
@@ -91,7 +92,7 @@ final class JsonWriter {
             this.length = length;
             depth = outer == null ? 1 : outer.depth + 1;
             stackSlots = outer == null ? 1 : outer.stackSlots + (outer.isArray() ? 1 : 2);
-            slot = length > 0 ? -1 : slotFrom(0);
+            slot = length >= 0 ? -1 : slotFrom(0);
         }
 
         private int slotFrom(int first) {
@@ -112,7 +113,7 @@ final class JsonWriter {
         }
 
         boolean isArray() {
-            return length > 0;
+            return length >= 0;
         }
 
         boolean isAtEnd() {
@@ -126,7 +127,11 @@ final class JsonWriter {
         if (depth > settings.encodeMaxDepth || !CStack.fits(stackSlots, 3)) {
             throw call.error("Cannot serialise, excessive nesting (" + depth + ")");
         }
-        inner = new OpenTable(table, inner, Math.max(0, arrayLength(table)));
+        LuaTable metatable = settings.encodeMarkedArrays ? table.metatable() : null;
+        Object mark = metatable == null ? null : metatable.get(JsonSettings.ARRAY_MARK);
+        boolean marked = mark != null && !Boolean.FALSE.equals(mark);
+        int length = marked ? table.length() : arrayLength(table);
+        inner = new OpenTable(table, inner, marked || length > 0 ? length : -1);
         out.add(inner.isArray() ? '[' : '{');
     }
 

@@ -9,6 +9,7 @@ import io.clusterjar.engine.command.MemoryBudget;
 import io.clusterjar.engine.command.PartialSort;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.ListValue;
 import io.clusterjar.engine.store.SetValue;
@@ -141,7 +142,7 @@ final class SortCommand {
                 continue;
             }
             try {
-                items.add(new SortItem(element, weight == null ? 0 : parseScore(weight), null));
+                items.add(new SortItem(element, weight == null ? 0 : parseScore(call, weight), null));
             } catch (InvalidNumberException e) {
                 numeric = false; // Continue, because the remaining lookups count as key accesses.
             }
@@ -186,7 +187,15 @@ final class SortCommand {
     }
 
     /** Parses like {@code strtod}: skips leading whitespace, stops at a NUL byte and reads an empty string as 0. */
-    private static double parseScore(byte[] text) {
+    private static double parseScore(Call call, byte[] text) {
+        if (call.has(KeyFeature.STRICT_SORT_WEIGHTS)) {
+            for (int i = 0; i < text.length && call.has(KeyFeature.DECIMAL_SCORES); i++) {
+                if (text[i] == 'x' || text[i] == 'X') {
+                    throw InvalidNumberException.INSTANCE;
+                }
+            }
+            return Numbers.parseDouble(text, 0, text.length);
+        }
         int end = 0;
         while (end < text.length && text[end] != 0) {
             end++;

@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.Encodings;
 import io.clusterjar.engine.command.KeyEvent;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.SortedSetValue;
@@ -105,7 +106,7 @@ final class GeoAdd {
 
     private byte[][] asZadd(long[] scores) {
         byte[][] argv = new byte[first + 2 * scores.length][];
-        argv[0] = latin1("zadd");
+        argv[0] = latin1(call.has(KeyFeature.UPPER_CASE_ZADD) ? "ZADD" : "zadd");
         for (int argIndex = 1; argIndex < first; argIndex++) {
             argv[argIndex] = args.copy(argIndex);
         }
