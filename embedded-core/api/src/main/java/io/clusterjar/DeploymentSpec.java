@@ -195,8 +195,9 @@ public final class DeploymentSpec {
         NodeEngine selectedEngine = engine();
         RedisServerSpecs.requireSupported(selectedEngine, launch, shape, sentinels != null);
         boolean external = selectedEngine == NodeEngine.EXTERNAL;
-        LaunchSpec servers =
-                external ? RedisServerSpecs.forExternal(launch, shape, engine) : RedisServerSpecs.forProcesses(launch);
+        LaunchSpec servers = external
+                ? RedisServerSpecs.forExternal(launch, shape, engine)
+                : RedisServerSpecs.forProcesses(launch, engine);
         if (external) {
             StartChecks.requirePorts(launch, servers);
         }

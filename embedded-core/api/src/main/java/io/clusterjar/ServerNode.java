@@ -97,13 +97,17 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
     }
 
     /**
-     * Returns the server version that this node or sentinel runs, or last ran if it is down.
+     * Returns the server version that this node or sentinel runs, or last ran if it is down. A real server is asked
+     * for its version, so it must be running.
      *
      * @throws UnsupportedOperationException if this is a proxy
+     * @throws IllegalStateException if a real server is down or has a version that {@link ServerVersion} does not list
      */
     public ServerVersion version() {
         requireServer("version()");
-        return Versions.of(managedNode.profile());
+        return deployment.usesRedisServer()
+                ? Versions.ofInfo(name(), String.valueOf(deployment.execute(this, "INFO", "server")))
+                : Versions.of(managedNode.profile());
     }
 
     private void requireServer(String operation) {

@@ -25,7 +25,14 @@ final class DeploymentAnnotations {
         }
     }
 
+    /** Returns the nearest declaration. Each test of {@link ForEachServerVersion} declares its own copy of it. */
     static Optional<Declaration> find(ExtensionContext context) {
+        return findNearest(context).map(nearest -> ServerVersionTemplate.versionOf(context)
+                .map(version -> new Declaration(nearest.request().withVersion(version), context))
+                .orElse(nearest));
+    }
+
+    private static Optional<Declaration> findNearest(ExtensionContext context) {
         for (Optional<ExtensionContext> current =
                         context.getParent().isPresent() ? Optional.of(context) : Optional.empty();
                 current.isPresent();

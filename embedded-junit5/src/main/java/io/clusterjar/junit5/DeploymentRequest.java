@@ -2,6 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.internal.integration.DeclaredDeployment;
 import io.clusterjar.internal.integration.DeclaredNodes;
 import io.clusterjar.internal.integration.DeclaredSentinels;
@@ -99,6 +100,7 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
+                                .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls())
                                 .engine(annotation.engine()),
@@ -118,6 +120,7 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
+                                .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls())
                                 .engine(annotation.engine()),
@@ -150,9 +153,26 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
+                                .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls()),
                         annotation.customizer()));
+    }
+
+    /** Returns an annotation's request with another version, which its customizers must not change. */
+    DeploymentRequest withVersion(ServerVersion version) {
+        Supplier<DeclaredDeployment> changed = () -> declared().withVersion(version);
+        Supplier<RedisDeployment> checkedStarter = () -> {
+            RedisDeployment deployment = changed.get().start(ReflectiveFactory::newInstance);
+            ServerVersion actual = deployment.node(0).version();
+            if (actual != version) {
+                deployment.close();
+                throw new IllegalArgumentException("a customizer sets version=" + actual.id()
+                        + ", but @ForEachServerVersion requires " + version.id());
+            }
+            return deployment;
+        };
+        return new DeploymentRequest(name, lifecycle, ports, checkedStarter, beforeClose, changed, isolated);
     }
 
     DeploymentLifecycle lifecycle() {

@@ -3,6 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.ServerVersion;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -57,6 +58,12 @@ public @interface RedisCluster {
      * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
+
+    /**
+     * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
+     * or to Redis 7.2.
+     */
+    ServerVersion[] version() default {};
 
     /** Sets the password of every Redis node. Injected clients use it automatically. The default is none. */
     String password() default "";

@@ -2,6 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedSentinelBuilder;
+import io.clusterjar.ServerVersion;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -62,6 +63,12 @@ public @interface RedisSentinel {
      * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
+
+    /**
+     * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
+     * or to Redis 7.2.
+     */
+    ServerVersion[] version() default {};
 
     /**
      * Options for every sentinel, each as {@code "name=value"}, such as {@code "parallel-syncs=2"}.

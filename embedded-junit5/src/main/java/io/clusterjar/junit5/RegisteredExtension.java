@@ -3,6 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import io.clusterjar.junit5.Registrations.Registration;
 import java.lang.reflect.Field;
@@ -118,10 +119,10 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     }
 
     private boolean isAssignedTo(Field field, ExtensionContext context) {
-        Object instance = context.getTestInstance().orElse(null);
-        if (instance == null && !ModifierSupport.isStatic(field)) {
+        if (context.getTestInstance().isEmpty() && !ModifierSupport.isStatic(field)) {
             return false;
         }
+        Object instance = context.getTestInstance().orElse(field.getDeclaringClass()); // ignored for a static field
         return ReflectionSupport.tryToReadFieldValue(field, instance)
                 .toOptional()
                 .filter(value -> value == this)
@@ -150,6 +151,14 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         final S with(DeploymentCustomizer<B> setting) {
             setting.customize(factory.get());
             return customize(setting);
+        }
+
+        /**
+         * Sets the server that the nodes emulate. The default is the system property {@value ServerVersion#PROPERTY},
+         * or else Redis 7.2.
+         */
+        public S version(ServerVersion version) {
+            return with(builder -> builder.version(version));
         }
 
         /** Sets a configuration parameter on every Redis node, using its {@code CONFIG GET} name. */

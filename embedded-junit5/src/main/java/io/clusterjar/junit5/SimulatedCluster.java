@@ -2,6 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.check.Invariant;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -72,6 +73,12 @@ public @interface SimulatedCluster {
      * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
+
+    /**
+     * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
+     * or to Redis 7.2.
+     */
+    ServerVersion[] version() default {};
 
     /**
      * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class

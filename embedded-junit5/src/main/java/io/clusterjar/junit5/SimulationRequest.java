@@ -58,7 +58,8 @@ final class SimulationRequest {
                 annotation.masters(),
                 annotation.replicas(),
                 annotation.nodeTimeout(),
-                DeclaredNodes.of(annotation.minReplicasToWrite(), annotation.config(), "", new int[0]),
+                DeclaredNodes.of(annotation.minReplicasToWrite(), annotation.config(), "", new int[0])
+                        .version(annotation.version()),
                 annotation.customizer());
     }
 

@@ -10,6 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The {@code clusterjar.*} properties for an embedded Redis outside tests.
  *
  * @param enabled whether to start Redis
+ * @param version the server version, such as {@code valkey-9.1}, or null for the default
  * @param masters the number of cluster masters, or null for standalone
  * @param replicas the number of replicas per master
  * @param port the first of consecutive ports, or null for free ports
@@ -20,6 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("clusterjar")
 record ClusterjarProperties(
         @DefaultValue("false") boolean enabled,
+        @Nullable String version,
         @Nullable Integer masters,
         @DefaultValue("0") int replicas,
         @Nullable Integer port,

@@ -55,6 +55,7 @@ final class DeploymentContextCustomizerFactory implements ContextCustomizerFacto
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
+                        .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls())
                         .engine(annotation.engine()),
@@ -69,6 +70,7 @@ final class DeploymentContextCustomizerFactory implements ContextCustomizerFacto
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
+                        .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls())
                         .engine(annotation.engine()),
@@ -90,6 +92,7 @@ final class DeploymentContextCustomizerFactory implements ContextCustomizerFacto
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
+                        .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls()),
                 annotation.customizer());

@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.ServerVersion;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -64,6 +65,12 @@ public @interface EmbeddedRedisCluster {
      * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
+
+    /**
+     * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
+     * or to Redis 7.2.
+     */
+    ServerVersion[] version() default {};
 
     /** The password of every Redis node, or empty for none. The application is configured with it. */
     String password() default "";

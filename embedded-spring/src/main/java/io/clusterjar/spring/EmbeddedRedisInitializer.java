@@ -5,6 +5,7 @@ import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerVersion;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
@@ -66,6 +67,10 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
 
     private static <B extends DeploymentBuilder<B>> B configure(B builder, ClusterjarProperties settings) {
         settings.config().forEach((name, value) -> builder.config(name, toRedisBoolean(value)));
+        String version = settings.version();
+        if (version != null && !version.isBlank()) {
+            builder.version(ServerVersion.parse(version));
+        }
         if (settings.port() != null) {
             builder.port(settings.port());
         }

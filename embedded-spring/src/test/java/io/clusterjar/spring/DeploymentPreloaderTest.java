@@ -21,7 +21,7 @@ class DeploymentPreloaderTest {
     }
 
     private static DeclaredNodes with(String name, String value) {
-        return new DeclaredNodes(0, Map.of(name, value), "", List.of(), false, false, null);
+        return new DeclaredNodes(0, Map.of(name, value), "", List.of(), false, false, null, null);
     }
 
     @Test
@@ -69,12 +69,12 @@ class DeploymentPreloaderTest {
     void shouldNotPreloadWithFixedPortsOrExternalServers() {
         DeploymentPreloader preloader = new DeploymentPreloader(LONG);
         DeclaredDeployment atFixedPort =
-                standalone(new DeclaredNodes(0, Map.of(), "", List.of(6379), false, false, null));
+                standalone(new DeclaredNodes(0, Map.of(), "", List.of(6379), false, false, null, null));
         preloader.preload(atFixedPort);
         assertThat(preloader.claim(atFixedPort)).isNull();
 
         DeclaredDeployment external =
-                standalone(new DeclaredNodes(0, Map.of(), "", List.of(), false, false, NodeEngine.EXTERNAL));
+                standalone(new DeclaredNodes(0, Map.of(), "", List.of(), false, false, NodeEngine.EXTERNAL, null));
         assertThat(external.isIndependent()).isFalse();
     }
 }

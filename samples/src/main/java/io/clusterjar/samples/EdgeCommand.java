@@ -1,6 +1,7 @@
 package io.clusterjar.samples;
 
 import io.clusterjar.DeploymentClosedException;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.StartFailedException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.HostAndPort;
 
 /** The {@code edge} command: runs an {@link EdgeStore} and reports the state of its replication link. */
@@ -21,10 +23,16 @@ final class EdgeCommand {
      * exits.
      *
      * @param directory the data directory; its last element identifies this store
+     * @param version the version of {@code server}, or null for the default
      */
-    static void serve(Path directory, HostAndPort server, PrintStream out, CountDownLatch interrupted) {
+    static void serve(
+            Path directory,
+            HostAndPort server,
+            @Nullable ServerVersion version,
+            PrintStream out,
+            CountDownLatch interrupted) {
         String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
-        try (EdgeStore store = start(directory, name, server)) {
+        try (EdgeStore store = start(directory, name, server, version)) {
             Thread closer = new Thread(() -> stop(store, out), "clusterjar-shutdown");
             Runtime.getRuntime().addShutdownHook(closer);
             out.printf(
@@ -103,10 +111,10 @@ final class EdgeCommand {
         out.flush();
     }
 
-    private static EdgeStore start(Path directory, String name, HostAndPort server) {
+    private static EdgeStore start(Path directory, String name, HostAndPort server, @Nullable ServerVersion version) {
         try {
-            return new EdgeStore(directory, name, server);
-        } catch (StartFailedException e) {
+            return new EdgeStore(directory, name, server, version);
+        } catch (StartFailedException | IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
     }

@@ -2,6 +2,8 @@ package io.clusterjar.samples;
 
 import io.clusterjar.ChronicleStorage;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedRedisBuilder;
+import io.clusterjar.ServerVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,19 +29,25 @@ final class EdgeStore implements AutoCloseable {
     private final EmbeddedRedis outbox;
     private final OutboxForwarder forwarder;
 
+    /** Opens a store with the default server version. */
+    EdgeStore(Path directory, String name, HostAndPort server) {
+        this(directory, name, server, null);
+    }
+
     /**
      * Opens the data in {@code directory} and starts replicating from {@code server}.
      *
      * @param name a name that is unique among all edge stores
+     * @param version a version that can replicate from {@code server}, or null for the default
      */
-    EdgeStore(Path directory, String name, HostAndPort server) {
-        replica = EmbeddedRedis.builder()
+    EdgeStore(Path directory, String name, HostAndPort server, @Nullable ServerVersion version) {
+        replica = builder(version)
                 .name("copy")
                 .storage(ChronicleStorage.at(directory.resolve("copy")).expecting(1_000_000, 200))
                 .start();
         try {
             replica.initialMaster().execute("REPLICAOF", server.getHost(), Integer.toString(server.getPort()));
-            outbox = EmbeddedRedis.builder()
+            outbox = builder(version)
                     .name("box")
                     .storage(ChronicleStorage.at(directory.resolve("box")).expecting(100_000, 200))
                     .config("appendfsync", "always")
@@ -50,6 +58,12 @@ final class EdgeStore implements AutoCloseable {
         }
         forwarder = new OutboxForwarder(outbox.initialMaster().client(), server, EVENTS + ":" + name);
         forwarder.start();
+    }
+
+    private static EmbeddedRedisBuilder builder(@Nullable ServerVersion version) {
+        return version == null
+                ? EmbeddedRedis.builder()
+                : EmbeddedRedis.builder().version(version);
     }
 
     /** Returns the last replicated value of {@code key}, or null. */

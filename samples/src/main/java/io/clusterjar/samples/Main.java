@@ -1,5 +1,6 @@
 package io.clusterjar.samples;
 
+import io.clusterjar.ServerVersion;
 import io.clusterjar.Timeline;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -37,6 +38,9 @@ public final class Main {
               timeline FILE       Simulate a split brain in virtual time and write its timeline page
               edge DIR HOST:PORT  Replicate the server at HOST:PORT into DIR, and queue events for it while offline
               serve               Run a deployment for redis-cli and other clients until interrupted
+
+            Option of serve and edge:
+              --server-version V  Emulate redis-7.2 (default), redis-7.4, redis-8.8, valkey-8.1 or valkey-9.1
 
             Options of serve:
               --port N            First of the consecutive node ports (default: 7000); bus ports are 10000 higher
@@ -140,11 +144,7 @@ public final class Main {
                 yield status(TimelineDemo.run(Path.of(options.get(0)), out));
             }
             case "edge" -> {
-                if (options.size() != 2 || !isHostAndPort(options.get(1))) {
-                    throw new UsageException(
-                            "edge requires a directory and HOST:PORT, for example: edge box-1 127.0.0.1:6379");
-                }
-                EdgeCommand.serve(Path.of(options.get(0)), HostAndPort.from(options.get(1)), out, interrupted);
+                edge(options, out, interrupted);
                 yield OK;
             }
             case "serve" -> {
@@ -153,6 +153,20 @@ public final class Main {
             }
             default -> throw new UsageException("unknown command " + command + "; use one of " + COMMANDS);
         };
+    }
+
+    private static void edge(List<String> options, PrintStream out, CountDownLatch interrupted) {
+        List<String> args = new ArrayList<>(ServeOptions.split(options));
+        ServerVersion version = null;
+        int at = args.indexOf(ServeOptions.VERSION_OPTION);
+        if (at >= 0) {
+            args.remove(at);
+            version = ServeOptions.version(at < args.size() ? args.remove(at) : "");
+        }
+        if (args.size() != 2 || !isHostAndPort(args.get(1))) {
+            throw new UsageException("edge requires a directory and HOST:PORT, for example: edge box-1 127.0.0.1:6379");
+        }
+        EdgeCommand.serve(Path.of(args.get(0)), HostAndPort.from(args.get(1)), version, out, interrupted);
     }
 
     private static boolean isHostAndPort(String text) {

@@ -10,6 +10,7 @@ import io.clusterjar.Predixy;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.SlotRange;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.Twemproxy;
@@ -102,6 +103,10 @@ final class ServeCommand {
 
     private static <B extends DeploymentBuilder<B>> B configured(B builder, ServeOptions options) {
         builder.port(options.port()).config(options.config());
+        ServerVersion version = options.version();
+        if (version != null) {
+            builder.version(version);
+        }
         if (options.tls()) {
             builder.tls();
         }

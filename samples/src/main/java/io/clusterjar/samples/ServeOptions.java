@@ -1,5 +1,6 @@
 package io.clusterjar.samples;
 
+import io.clusterjar.ServerVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param password password for every node, or null
  * @param directory data directory, or null to keep files in memory
  * @param restartSeconds delay before a crashed node is restarted, or null to leave it down
+ * @param version server version, or null for the default
  */
 record ServeOptions(
         int port,
@@ -42,7 +44,9 @@ record ServeOptions(
         Map<String, String> config,
         @Nullable String password,
         @Nullable Path directory,
-        @Nullable Integer restartSeconds) {
+        @Nullable Integer restartSeconds,
+        @Nullable ServerVersion version) {
+    static final String VERSION_OPTION = "--server-version";
     static final int DEFAULT_PORT = 7000;
     private static final int DEFAULT_SENTINEL_PORT = 26379;
     private static final int DEFAULT_SENTINELS = 3;
@@ -71,7 +75,8 @@ record ServeOptions(
             "--config",
             "--password",
             "--directory",
-            "--restart");
+            "--restart",
+            VERSION_OPTION);
 
     /**
      * Parses the arguments. Accepts both {@code --name value} and {@code --name=value}. The builder validates ports and
@@ -94,6 +99,7 @@ record ServeOptions(
         @Nullable String password = null;
         @Nullable Path directory = null;
         @Nullable Integer restartSeconds = null;
+        @Nullable ServerVersion version = null;
         ListIterator<String> args = split(arguments).listIterator();
         while (args.hasNext()) {
             String option = args.next();
@@ -112,6 +118,7 @@ record ServeOptions(
                 case "--password" -> password = value(option, args);
                 case "--directory" -> directory = Path.of(value(option, args));
                 case "--restart" -> restartSeconds = number(option, args, 1);
+                case VERSION_OPTION -> version = version(value(option, args));
                 default ->
                     throw new UsageException(
                             "serve has no option " + option + "; valid options: " + String.join(", ", OPTIONS));
@@ -144,10 +151,20 @@ record ServeOptions(
                 config,
                 password,
                 directory,
-                restartSeconds);
+                restartSeconds,
+                version);
     }
 
-    private static List<String> split(List<String> arguments) {
+    static ServerVersion version(String name) {
+        try {
+            return ServerVersion.parse(name);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--server-" + e.getMessage());
+        }
+    }
+
+    /** Splits each {@code --name=value} into two arguments. */
+    static List<String> split(List<String> arguments) {
         List<String> args = new ArrayList<>();
         for (String argument : arguments) {
             int equals = argument.indexOf('=');

@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class Main {
-    private static final ServerProfile PROFILE = ServerProfile.REDIS_7_2;
-
     private static final String HELP = """
             Usage: java -jar clusterjar-server.jar [/path/to/redis.conf ...] [options] [-]
                    java -jar clusterjar-server.jar - (read config from stdin)
@@ -44,9 +42,13 @@ public final class Main {
             Sentinel mode:
                    java -jar clusterjar-server.jar /etc/sentinel.conf --sentinel
 
+            Server version (redis-7.2 by default, redis-7.4, redis-8.8, valkey-8.1 or valkey-9.1):
+                   java -jar clusterjar-server.jar /etc/valkey.conf --server-version valkey-9.1
+
             Every redis.conf directive can be passed as an option: --name value.
             """;
 
+    private final ServerProfile profile;
     private final PrintStream out;
     private final PrintStream err;
     private final List<ServerRunner> servers = new ArrayList<>();
@@ -54,7 +56,8 @@ public final class Main {
     /** The content of standard input, which can be read only once. */
     private byte[] stdin = {};
 
-    private Main(PrintStream out, PrintStream err) {
+    private Main(ServerProfile profile, PrintStream out, PrintStream err) {
+        this.profile = profile;
         this.out = out;
         this.err = err;
     }
@@ -68,16 +71,33 @@ public final class Main {
      * @throws InterruptedException if the thread is interrupted while it waits for a daemon to start
      */
     public static void main(String[] args) throws IOException, InterruptedException {
-        int status = new Main(System.out, System.err).run(List.of(args));
+        int status = run(List.of(args), System.out, System.err);
         // Skip shutdown hooks and remaining threads: a crashed server must not clean up.
         Runtime.getRuntime().halt(status);
+    }
+
+    private static int run(List<String> args, PrintStream out, PrintStream err)
+            throws IOException, InterruptedException {
+        VersionOption version;
+        try {
+            version = VersionOption.parse(args);
+        } catch (IllegalArgumentException e) {
+            err.println("Fatal error, " + e.getMessage());
+            return 1;
+        }
+        return new Main(version.profile(), out, err).run(version.otherArgs());
+    }
+
+    private String product() {
+        return profile.isValkey() ? "Valkey" : "Redis";
     }
 
     private int run(List<String> args) throws IOException, InterruptedException {
         if (!args.isEmpty()) {
             switch (args.get(0)) {
                 case "-v", "--version" -> {
-                    out.println("Redis server v=" + PROFILE.version() + " sha=00000000:0 malloc=jvm bits=64 build=0");
+                    out.println(product() + " server v=" + profile.version()
+                            + " sha=00000000:0 malloc=jvm bits=64 build=0");
                     return 0;
                 }
                 case "-h", "--help" -> {
@@ -95,7 +115,7 @@ public final class Main {
         try {
             all.addAll(read(ServerCommandLine.parse(args), args.contains(ServerCommandLine.SENTINEL)));
         } catch (FatalConfigException e) {
-            err.print(e.report(PROFILE.version()));
+            err.print(e.report(profile.version()));
             return 1;
         } catch (IllegalArgumentException e) {
             err.println("Fatal error, " + e.getMessage());
@@ -142,9 +162,9 @@ public final class Main {
         return all;
     }
 
-    private static NodeOptions parseOptions(
+    private NodeOptions parseOptions(
             Path workingDirectory, @Nullable Path file, List<ConfigSource> overrides, boolean sentinel) {
-        ServerConfig config = ServerConfig.redisDefaults(PROFILE);
+        ServerConfig config = ServerConfig.redisDefaults(profile);
         config.setLenient(true);
         if (sentinel) {
             SentinelRunner.applyDefaults(config);
@@ -199,8 +219,8 @@ public final class Main {
             log.setRole('X');
         }
         log.setMinLevel(config.integer(ConfigKey.LOGLEVEL));
-        log.notice("oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
-        log.notice("Redis version=" + PROFILE.version() + ", bits=64, commit=00000000, modified=0, pid="
+        log.notice("oO0OoO0OoO0Oo " + product() + " is starting oO0OoO0OoO0Oo");
+        log.notice(product() + " version=" + profile.version() + ", bits=64, commit=00000000, modified=0, pid="
                 + ProcessHandle.current().pid() + ", just started");
         String path = config.filePath();
         if (path == null && options.sentinel()) {
@@ -222,10 +242,10 @@ public final class Main {
                             : RedisRunner.start(config, options.directory(), log));
         } catch (InvalidRenameException e) {
             int index = config.commandRenames().indexOf(e.renaming());
-            err.print(options.renameLines().get(index).error(e.reason()).report(PROFILE.version()));
+            err.print(options.renameLines().get(index).error(e.reason()).report(profile.version()));
             throw e;
         } catch (FatalConfigException e) {
-            err.print(e.report(PROFILE.version()));
+            err.print(e.report(profile.version()));
             throw e;
         }
     }

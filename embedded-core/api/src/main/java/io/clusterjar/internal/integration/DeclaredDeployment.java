@@ -9,6 +9,7 @@ import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerVersion;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ public sealed interface DeclaredDeployment {
     void validate();
 
     DeclaredNodes nodes();
+
+    /** Returns a copy with another server version. */
+    DeclaredDeployment withVersion(ServerVersion version);
 
     List<? extends Class<?>> customizers();
 
@@ -80,6 +84,11 @@ public sealed interface DeclaredDeployment {
             return new Cluster(masters, replicas, timeout, nodes, List.of(customizers));
         }
 
+        @Override
+        public DeclaredDeployment withVersion(ServerVersion version) {
+            return new Cluster(masters, replicas, nodeTimeout, nodes.version(version), customizers);
+        }
+
         /** Returns the builder before customizers are applied. */
         private EmbeddedClusterBuilder baseBuilder() {
             checkReplicas(replicas);
@@ -118,6 +127,11 @@ public sealed interface DeclaredDeployment {
             return new Standalone(replicas, nodes, List.of(customizers));
         }
 
+        @Override
+        public DeclaredDeployment withVersion(ServerVersion version) {
+            return new Standalone(replicas, nodes.version(version), customizers);
+        }
+
         private EmbeddedRedisBuilder baseBuilder() {
             checkReplicas(replicas);
             EmbeddedRedisBuilder builder = EmbeddedRedis.builder().replicas(replicas);
@@ -154,6 +168,11 @@ public sealed interface DeclaredDeployment {
             return sentinels.port() == 0 && DeclaredDeployment.super.isIndependent();
         }
 
+        @Override
+        public DeclaredDeployment withVersion(ServerVersion version) {
+            return new Sentinels(sentinels, nodes.version(version), customizers);
+        }
+
         private EmbeddedSentinelBuilder baseBuilder() {
             EmbeddedSentinelBuilder builder = EmbeddedSentinel.builder();
             sentinels.applyTo(builder);
@@ -163,7 +182,10 @@ public sealed interface DeclaredDeployment {
 
         @Override
         public void validate() {
-            baseBuilder().spec();
+            EmbeddedSentinelBuilder builder = baseBuilder();
+            if (customizers.isEmpty() || nodes.config().isEmpty()) { // a customizer may select the version for config
+                builder.spec();
+            }
         }
 
         @Override

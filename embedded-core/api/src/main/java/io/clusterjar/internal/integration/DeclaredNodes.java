@@ -2,6 +2,7 @@ package io.clusterjar.internal.integration;
 
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.internal.settings.EngineOptions;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ports empty, the first port, or one port per node
  * @param journal true to record requests from the start
  * @param engine null to use the system property
+ * @param version null to use the system property
  */
 public record DeclaredNodes(
         int minReplicasToWrite,
@@ -24,10 +26,12 @@ public record DeclaredNodes(
         List<Integer> ports,
         boolean journal,
         boolean tls,
-        @Nullable NodeEngine engine) {
+        @Nullable NodeEngine engine,
+        @Nullable ServerVersion version) {
     private static final String PASSWORD = "requirepass";
 
-    public static final DeclaredNodes DEFAULTS = new DeclaredNodes(0, Map.of(), "", List.of(), false, false, null);
+    public static final DeclaredNodes DEFAULTS =
+            new DeclaredNodes(0, Map.of(), "", List.of(), false, false, null, null);
 
     /**
      * Parses annotation attributes.
@@ -46,15 +50,16 @@ public record DeclaredNodes(
                 Arrays.stream(ports).boxed().toList(),
                 false,
                 false,
+                null,
                 null);
     }
 
     public DeclaredNodes journal(boolean enabled) {
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, enabled, tls, engine);
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, enabled, tls, engine, version);
     }
 
     public DeclaredNodes tls(boolean enabled) {
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, enabled, engine);
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, enabled, engine, version);
     }
 
     /**
@@ -68,7 +73,21 @@ public record DeclaredNodes(
                     "engine=" + Arrays.toString(engines) + " must contain at most one engine");
         }
         NodeEngine selected = engines.length == 0 ? null : engines[0];
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, selected);
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, selected, version);
+    }
+
+    /**
+     * Returns a copy with the given version, or with the default if there is none.
+     *
+     * @throws IllegalArgumentException if several are given
+     */
+    public DeclaredNodes version(ServerVersion... versions) {
+        if (versions.length > 1) {
+            throw new IllegalArgumentException(
+                    "version=" + Arrays.toString(versions) + " must contain at most one version");
+        }
+        ServerVersion selected = versions.length == 0 ? null : versions[0];
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, engine, selected);
     }
 
     boolean areExternal() {
@@ -90,6 +109,9 @@ public record DeclaredNodes(
         }
         if (engine != null) {
             builder.engine(engine);
+        }
+        if (version != null) {
+            builder.version(version);
         }
         builder.config(config).journal(journal);
         if (ports.size() == 1) {

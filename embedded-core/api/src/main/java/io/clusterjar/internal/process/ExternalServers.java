@@ -38,6 +38,7 @@ public final class ExternalServers {
     private final List<Address> seeds;
     private final ServerConfig required;
     private final DataPolicy policy;
+    private final boolean versionRequired;
 
     /** The policy for existing data and settings. */
     public enum DataPolicy {
@@ -54,8 +55,10 @@ public final class ExternalServers {
      *
      * @param seeds the seed addresses
      * @param required the configuration that the test requires; its {@code requirepass} is the servers' password
+     * @param versionRequired true if the servers must have the version of {@code required}
      */
-    public ExternalServers(List<Address> seeds, ServerConfig required, DataPolicy policy) {
+    public ExternalServers(List<Address> seeds, ServerConfig required, DataPolicy policy, boolean versionRequired) {
+        this.versionRequired = versionRequired;
         this.seeds = seeds;
         this.required = required;
         this.policy = policy;
@@ -101,6 +104,7 @@ public final class ExternalServers {
             ServerController controller = newController(server, true);
             try {
                 controller.open();
+                checkVersion(controller, server);
                 checkSettings(controller, server);
                 checkData(controller, server);
             } catch (IOException e) {
@@ -229,6 +233,19 @@ public final class ExternalServers {
     }
 
     /** Rejects differing parameters and additional users if the server may not be changed. */
+    private void checkVersion(ServerController controller, Address server) {
+        if (!versionRequired) {
+            return;
+        }
+        Optional<ServerIdentity> actual = ServerIdentity.ofInfo(String.valueOf(controller.call("INFO", "server")));
+        if (actual.filter(identity -> identity.is(required.profile())).isEmpty()) {
+            throw new ExternalServerException(
+                    Reason.UNFIT,
+                    "The test needs version=" + required.profile().id() + ", but " + server + " is "
+                            + ServerIdentity.describe(actual));
+        }
+    }
+
     private void checkSettings(ServerController controller, Address server) {
         if (canModify()) {
             return;
@@ -277,7 +294,7 @@ public final class ExternalServers {
     /** Returns the required parameters that differ from the embedded defaults. */
     private Map<String, String> requiredParameters() {
         Map<String, String> defaults = new TreeMap<>();
-        new ServerConfig().get(List.of("*"), defaults::put);
+        new ServerConfig(required.profile()).get(List.of("*"), defaults::put);
         Map<String, String> different = new TreeMap<>();
         required.get(List.of("*"), (name, value) -> {
             if (!value.equals(defaults.get(name)) && !EXCLUDED_PARAMETERS.contains(name)) {

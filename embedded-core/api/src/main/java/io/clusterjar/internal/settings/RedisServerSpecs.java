@@ -5,6 +5,7 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.ClusterLayout;
@@ -12,12 +13,15 @@ import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ExternalServers;
 import io.clusterjar.internal.process.ProcessServers;
+import io.clusterjar.internal.process.ServerIdentity;
 import io.clusterjar.runtime.DiskFactory;
 import java.io.File;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,13 +37,14 @@ public final class RedisServerSpecs {
 
     private RedisServerSpecs() {}
 
-    /** Locates the server executable. */
-    private static Path findExecutable() {
+    /** Locates the server executable. For a Valkey version, {@code valkey-server} takes precedence. */
+    private static Path findExecutable(ServerProfile profile) {
+        Stream<String> names =
+                profile.isValkey() ? EXECUTABLES.stream().sorted(Comparator.reverseOrder()) : EXECUTABLES.stream();
         String configured = SystemSettings.find(NodeEngine.BINARY_PROPERTY);
         Optional<Path> found = configured != null
                 ? Optional.of(Path.of(configured)).filter(Files::isExecutable)
-                : EXECUTABLES.stream()
-                        .flatMap(executable -> Stream.of(
+                : names.flatMap(executable -> Stream.of(
                                         System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                                 .map(directory -> Path.of(directory, executable)))
                         .filter(Files::isExecutable)
@@ -52,9 +57,30 @@ public final class RedisServerSpecs {
                 null));
     }
 
-    /** Returns a specification that runs each node as a child process. */
-    public static LaunchSpec forProcesses(LaunchSpec planned) {
-        ProcessServers processes = new ProcessServers(findExecutable());
+    private static void requireVersion(Path executable, ServerProfile requested) {
+        Optional<ServerIdentity> actual;
+        try {
+            actual = ServerIdentity.ofExecutable(executable);
+        } catch (IOException e) {
+            throw InternalCalls.startFailure("engine PROCESS: " + e.getMessage(), e);
+        }
+        if (actual.filter(identity -> identity.is(requested)).isEmpty()) {
+            throw InternalCalls.startFailure(
+                    "engine PROCESS: version=" + requested.id() + " was requested, but " + executable + " is "
+                            + ServerIdentity.describe(actual) + ". Set " + NodeEngine.BINARY_PROPERTY
+                            + " to an executable of that version, or do not request a version",
+                    null);
+        }
+    }
+
+    /** Returns a specification that runs each node as a child process. The executable must have a requested version. */
+    public static LaunchSpec forProcesses(LaunchSpec planned, EngineOptions options) {
+        ServerProfile profile = Versions.profileOf(options.version());
+        Path executable = findExecutable(profile);
+        if (options.version() != null) {
+            requireVersion(executable, profile);
+        }
+        ProcessServers processes = new ProcessServers(executable);
         return new LaunchSpec(
                 planned.name(),
                 planned.definitions().stream().map(processes::asProcess).toList(),
@@ -95,7 +121,11 @@ public final class RedisServerSpecs {
         try {
             return new LaunchSpec(
                     planned.name(),
-                    new ExternalServers(parseAddresses(NodeEngine.EXTERNAL_PROPERTY, seeds), config, policy)
+                    new ExternalServers(
+                                    parseAddresses(NodeEngine.EXTERNAL_PROPERTY, seeds),
+                                    config,
+                                    policy,
+                                    options.version() != null)
                             .discover(shape.masters(), shape.replicasPerMaster()),
                     DiskFactory.memory(),
                     planned.seed(),

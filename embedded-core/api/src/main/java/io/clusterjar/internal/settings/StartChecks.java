@@ -114,7 +114,7 @@ public final class StartChecks {
 
     /** Rejects parameters that engine PROCESS would override. */
     public static void requireNoAddressParameters(ServerConfig config) {
-        ServerConfig defaults = new ServerConfig();
+        ServerConfig defaults = new ServerConfig(config.profile());
         for (ConfigKey key : SET_FOR_PROCESSES) {
             String value = config.text(key);
             if (!value.equals(defaults.text(key)) && !value.equals("127.0.0.1")) {

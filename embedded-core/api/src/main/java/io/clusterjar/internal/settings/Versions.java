@@ -2,6 +2,9 @@ package io.clusterjar.internal.settings;
 
 import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.process.ServerIdentity;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between public versions and the engine's profiles, and reads the default version of a build. */
@@ -15,6 +18,17 @@ public final class Versions {
 
     public static ServerVersion of(ServerProfile profile) {
         return ServerVersion.valueOf(profile.name());
+    }
+
+    /** Returns the version in a real server's reply to {@code INFO server}. */
+    public static ServerVersion ofInfo(String node, String info) {
+        Optional<ServerIdentity> actual = ServerIdentity.ofInfo(info);
+        for (ServerProfile profile : ServerProfile.values()) {
+            if (actual.isPresent() && actual.get().is(profile)) {
+                return of(profile);
+            }
+        }
+        throw InternalCalls.failure(node + " is " + ServerIdentity.describe(actual) + ", which is not a ServerVersion");
     }
 
     /** Returns the version in the system property or environment variable, or null if neither is set. */

@@ -4,6 +4,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.reshard.SlotMigration;
@@ -12,6 +13,7 @@ import io.clusterjar.internal.simulation.plan.FaultCombinators;
 import io.clusterjar.internal.simulation.plan.FaultSelectors;
 import io.clusterjar.internal.simulation.plan.ReplicaReplacement;
 import io.clusterjar.internal.simulation.plan.RetryingRepair;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -101,9 +103,14 @@ public sealed interface Order extends FaultSpec {
                 throw new IllegalArgumentException("value=" + value + " must not contain whitespace, ; or (");
             }
             String error = new ServerConfig().setAll(List.of(name, value), false);
-            if (error != null) {
+            if (error != null && !isSettableInAnyVersion(name, value)) {
                 throw new IllegalArgumentException(name + "=" + value + ": " + error);
             }
+        }
+
+        private static boolean isSettableInAnyVersion(String name, String value) {
+            return Arrays.stream(ServerProfile.values())
+                    .anyMatch(profile -> new ServerConfig(profile).setAll(List.of(name, value), false) == null);
         }
 
         @Override
