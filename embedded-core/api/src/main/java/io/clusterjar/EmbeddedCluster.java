@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Redis 7.2 cluster in this JVM. Ordinary clients connect over TCP, while the test controls the network, the clock
+ * A Redis cluster in this JVM. Ordinary clients connect over TCP, while the test controls the network, the clock
  * and node failures.
  *
  * <pre>{@code
@@ -266,6 +266,29 @@ public final class EmbeddedCluster extends RedisDeployment {
         ClusterNode.requireIn(this, "node", node);
         EngineLimits.requireEmbedded(this, "removeNode(..)");
         operator().remove(node);
+    }
+
+    /**
+     * Moves all nodes to another version while clients keep running, and without losing an acknowledged write. It
+     * restarts the replicas one at a time, promotes one per shard with {@code CLUSTER FAILOVER}, and then restarts the
+     * former masters, which remain replicas. In a simulation, call it from a simulated thread.
+     *
+     * @throws IllegalStateException if a node is not running, a master has no replica, slots are migrating, the clock
+     *     is frozen, or a step times out. Also if the version cannot read a node's files or replicate from its master;
+     *     that node then runs its old version again. Repeating the call resumes the upgrade
+     * @throws IllegalArgumentException if the version lacks a configured parameter or value
+     */
+    public void rollingUpgrade(ServerVersion version) {
+        rollingUpgrade(version, UpgradeStep.REPLICAS_UPGRADED).close();
+    }
+
+    /** Starts a {@link #rollingUpgrade(ServerVersion)} and holds it at {@code step}. Closing the result completes it. */
+    public RollingUpgrade rollingUpgrade(ServerVersion version, UpgradeStep step) {
+        Objects.requireNonNull(version, "version");
+        Objects.requireNonNull(step, "step");
+        checkOpen();
+        EngineLimits.requireEmbedded(this, "rollingUpgrade(..)");
+        return RollingUpgrade.start(this, version, step);
     }
 
     /** Returns the paused migrations to {@code target}. */

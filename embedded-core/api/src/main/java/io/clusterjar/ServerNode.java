@@ -193,6 +193,26 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         deployment.nodeController().restartManaged(this, false);
     }
 
+    /**
+     * Restarts the node or sentinel as another server version, like {@link #restart()} after replacing the executable.
+     * Parameters that the builder has set keep their values, and all others get the defaults of the new version. The
+     * version lasts until {@link RedisDeployment#reset}.
+     *
+     * <p>As with any restart, the node keeps only persisted data. Use
+     * {@link EmbeddedCluster#rollingUpgrade(ServerVersion)} to upgrade a cluster without persistence or downtime.
+     *
+     * @throws IllegalArgumentException if the version lacks a configured parameter or value; the node is not stopped
+     * @throws StartFailedException if the version cannot read the node's files. The files are unchanged, the node is
+     *     down, and {@link #restart()} starts it with its old version
+     * @throws EngineLimitException unless the engine is {@link NodeEngine#EMBEDDED}
+     * @throws UnsupportedOperationException if this is a proxy
+     */
+    public void restartAs(ServerVersion version) {
+        Objects.requireNonNull(version, "version");
+        requireServer("restartAs(..)");
+        deployment.nodeController().restartAs(this, Versions.profileOf(version));
+    }
+
     /** Restarts the node with an empty disk. A cluster node gets a new ID and knows no other nodes. */
     public void restartWithoutData() {
         deployment.nodeController().restartManaged(this, true);

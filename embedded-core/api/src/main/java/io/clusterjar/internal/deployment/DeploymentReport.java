@@ -10,6 +10,7 @@ import io.clusterjar.SentinelNode;
 import io.clusterjar.ServerNode;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
@@ -17,6 +18,7 @@ import io.clusterjar.internal.fault.NodeFault;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats the state of a deployment and its faults, for failure messages. */
 public final class DeploymentReport {
     private static final int MAX_REQUESTS = 20;
+    private static final int MAX_HINTS = 10;
 
     private DeploymentReport() {}
 
@@ -32,6 +35,10 @@ public final class DeploymentReport {
         StringBuilder out = new StringBuilder(1024);
         if (Internals.launcher(deployment).isClosed()) {
             out.append("closed; final state:\n");
+        }
+        List<String> hints = versionHints(deployment);
+        if (!hints.isEmpty()) {
+            appendSection(out, "unsupported requests", hints);
         }
         out.append("nodes:\n");
         Internals.launcher(deployment).query(() -> {
@@ -62,6 +69,22 @@ public final class DeploymentReport {
             appendSection(out, "last requests", lastRequests(journal));
         }
         return out.toString();
+    }
+
+    /** Explains the failed requests that need another server version or a module. */
+    private static List<String> versionHints(RedisDeployment deployment) {
+        List<Map<ServerProfile, List<List<String>>>> failed = Internals.launcher(deployment)
+                .query(() -> deployment.nodes().stream()
+                        .map(node -> Internals.managedNode(node).failedRequests())
+                        .toList());
+        VersionHints hints = new VersionHints();
+        return failed.stream()
+                .flatMap(byProfile -> byProfile.entrySet().stream())
+                .flatMap(entry ->
+                        entry.getValue().stream().flatMap(request -> hints.explain(entry.getKey(), request).stream()))
+                .distinct()
+                .limit(MAX_HINTS)
+                .toList();
     }
 
     /** Describes the active faults, and the nodes that are not running for another reason. */
@@ -98,6 +121,10 @@ public final class DeploymentReport {
         out.append(" offset ").append(status.offset());
         out.append(" keys ").append(status.keys());
         out.append(status.clusterOk() ? " state ok" : " state fail");
+        ServerProfile profile = Internals.managedNode(node).profile();
+        if (profile != ServerProfile.REDIS_7_2) {
+            out.append(" version ").append(profile.id());
+        }
         if (!status.slots().isEmpty()) {
             out.append(" slots ").append(String.join(",", status.slots()));
         }

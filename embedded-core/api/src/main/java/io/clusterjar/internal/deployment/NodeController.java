@@ -7,14 +7,17 @@ import io.clusterjar.NodeState;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,6 +129,33 @@ public final class NodeController {
     public void restartManaged(ServerNode node, boolean withoutData) {
         requireManaged(node, withoutData ? "restartWithoutData()" : "restart()");
         restart(node, withoutData);
+    }
+
+    /** Restarts a node as another version. If it cannot start, it stays down and keeps its old version. */
+    public void restartAs(ServerNode node, ServerProfile profile) {
+        Internals.checkOpen(deployment);
+        EngineLimits.requireEmbedded(deployment, "restartAs(..)");
+        ManagedNode managedNode = Internals.managedNode(node);
+        managedNode.checkProfile(profile);
+        ServerProfile old = managedNode.profile();
+        try {
+            InternalCalls.atSafepoint(launcher, () -> {
+                stop(node);
+                managedNode.setProfile(profile);
+                deployment.timeline().note(node.name() + " restarts as " + profile.id());
+                start(node, false);
+            });
+            if (!awaitLoaded(node)) {
+                Internals.checkOpen(deployment);
+            }
+        } catch (StartFailedException e) {
+            launcher.ifOpen(() -> {
+                if (node.state() == NodeState.DOWN) {
+                    managedNode.setProfile(old);
+                }
+            });
+            throw e;
+        }
     }
 
     private void restart(ServerNode node, boolean withoutData) {

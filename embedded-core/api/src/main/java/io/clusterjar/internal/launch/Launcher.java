@@ -7,6 +7,7 @@ import io.clusterjar.internal.timeline.TimelineRecorder;
 import io.clusterjar.runtime.NodeRuntime;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class Launcher implements AutoCloseable {
     private final DelayedStarts delayedStarts;
     private volatile boolean complete = true;
     private volatile boolean replayable;
+    private final AtomicInteger resets = new AtomicInteger();
 
     private Launcher(LaunchSpec spec, NodeRuntime runtime, DeploymentLayout layout) {
         this.spec = spec;
@@ -187,6 +189,11 @@ public final class Launcher implements AutoCloseable {
         return complete;
     }
 
+    /** Returns the number of resets so far. */
+    public int resets() {
+        return resets.get();
+    }
+
     public boolean isClosed() {
         return runtime.isClosed();
     }
@@ -248,7 +255,8 @@ public final class Launcher implements AutoCloseable {
     }
 
     /**
-     * Adds a node on a free port, configured like the first node.
+     * Adds a node on a free port, configured like the first node. It runs the version of its master, or else the
+     * current version of the first node.
      *
      * @param master the node to replicate from, or null for a master
      * @throws IllegalStateException if there is no running node to join
@@ -258,6 +266,7 @@ public final class Launcher implements AutoCloseable {
         runtime.atSafepoint(() -> {
             ManagedNode node = createAddedNode(roster.nextIndex());
             try {
+                node.setProfile((master == null ? nodes().get(0) : master).profile());
                 node.deleteFiles(); // a previous deployment may have left files under this name
                 lifecycle.launch(node);
                 if (master != null) {
@@ -319,8 +328,8 @@ public final class Launcher implements AutoCloseable {
     }
 
     /**
-     * Restores the initial membership, configuration and topology, starts stopped nodes and deletes all keys. Clients
-     * of running nodes stay connected, except to masters that sentinels had promoted.
+     * Restores the initial membership, versions, configuration and topology, starts stopped nodes and deletes all keys.
+     * Clients of running nodes stay connected, except to masters that sentinels had promoted.
      */
     public void reset() {
         runtime.atSafepoint(() -> {
@@ -335,16 +344,19 @@ public final class Launcher implements AutoCloseable {
             nodes().stream().filter(node -> !node.isDown()).forEach(node -> node.instance()
                     .releaseMovedPorts());
             for (ManagedNode node : nodes()) {
-                if (node.isAsleep()) {
-                    lifecycle.crash(node); // a sleeping node would not process the reset
+                if (node.isAsleep() || node.profile() != node.initialProfile()) {
+                    lifecycle.crash(node); // a sleeping node would not process the reset, and a version needs a restart
+                    node.setProfile(node.initialProfile());
                 }
                 node.clock().resetDrift();
                 if (node.isDown()) {
                     lifecycle.launch(node);
                 }
                 node.instance().reset(node.definition().config());
+                node.clearFailedRequests();
                 lifecycle.recordMove(node);
             }
+            resets.incrementAndGet();
             layout.form(nodes());
             complete = layout.isComplete();
             nodes().forEach(ManagedNode::start);

@@ -20,6 +20,7 @@ import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.disk.FaultyDisk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -57,7 +58,12 @@ public final class ManagedNode {
     static final int NO_INDEX = -1;
 
     private final int index;
-    private final NodeDefinition definition;
+    private final NodeDefinition initialDefinition;
+    /** The initial definition, or a copy for another server version. */
+    private volatile NodeDefinition definition;
+    /** Null until a request has failed. */
+    private @Nullable FailedRequestLog failedRequests;
+
     private final FaultyDisk disk;
     /** The address for the next start. A chosen port is kept. */
     private Address startAddress;
@@ -89,6 +95,7 @@ public final class ManagedNode {
 
     ManagedNode(int index, NodeDefinition definition, Disk disk) {
         this.index = index;
+        this.initialDefinition = definition;
         this.definition = definition;
         this.disk = new FaultyDisk(disk);
         this.startAddress = definition.address();
@@ -111,6 +118,57 @@ public final class ManagedNode {
     /** Returns the profile of the current incarnation, or of the next one if the node is down. */
     public ServerProfile profile() {
         return definition.config().profile();
+    }
+
+    /** Throws {@link IllegalArgumentException} if the profile lacks one of this node's parameters or values. */
+    public void checkProfile(ServerProfile profile) {
+        var unused = definitionFor(profile);
+    }
+
+    /** Sets the profile of the next incarnation. The node must be down. */
+    public void setProfile(ServerProfile profile) {
+        definition = definitionFor(profile);
+    }
+
+    private NodeDefinition definitionFor(ServerProfile profile) {
+        if (profile == initialProfile()) {
+            return initialDefinition;
+        }
+        try {
+            return initialDefinition.with(initialDefinition.config().withProfile(profile));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "version=" + profile.id() + " does not accept the configuration of " + name() + ": "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    ServerProfile initialProfile() {
+        return initialDefinition.config().profile();
+    }
+
+    /** Returns the latest requests that failed with {@code ERR}, by the version that rejected them. */
+    public Map<ServerProfile, List<List<String>>> failedRequests() {
+        collectFailedRequests();
+        return failedRequests == null ? Map.of() : failedRequests.all();
+    }
+
+    private void collectFailedRequests() {
+        if (redisInstance instanceof RedisNode embedded
+                && !embedded.inspector().failedRequests().isEmpty()) {
+            if (failedRequests == null) {
+                failedRequests = new FailedRequestLog();
+            }
+            failedRequests.collect(embedded);
+        }
+    }
+
+    void clearFailedRequests() {
+        failedRequests = null;
+        if (redisInstance instanceof RedisNode embedded) {
+            embedded.inspector().clearFailedRequests();
+        }
     }
 
     /** Returns the address that clients connect to. */
@@ -375,6 +433,7 @@ public final class ManagedNode {
         try {
             if (redisInstance != null) {
                 lastStatus = redisInstance.status();
+                collectFailedRequests();
             }
         } catch (OutOfMemoryError e) {
             lastStatus = NodeStatus.NONE; // the node must stop regardless

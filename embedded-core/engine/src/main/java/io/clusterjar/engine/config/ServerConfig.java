@@ -6,6 +6,7 @@ import io.clusterjar.engine.util.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,9 @@ public final class ServerConfig {
     private final ParameterSet parameters;
     private final long[] numbers;
     private final @Nullable String[] texts;
+    /** The ordinals of the parameters that were set, even if to their default. */
+    private final BitSet explicit = new BitSet();
+
     private final List<Listener> listeners = new ArrayList<>(8);
     private List<String> users = List.of();
     private List<CommandRename> commandRenames = List.of();
@@ -72,6 +76,7 @@ public final class ServerConfig {
         parameters = other.parameters;
         numbers = other.numbers.clone();
         texts = other.texts.clone();
+        explicit.or(other.explicit);
         users = other.users;
         commandRenames = other.commandRenames;
         filePath = other.filePath;
@@ -108,6 +113,33 @@ public final class ServerConfig {
     /** Returns a copy without listeners. */
     public ServerConfig copy() {
         return new ServerConfig(this);
+    }
+
+    /**
+     * Returns the configuration that another version reads from the same file: its own defaults, and the parameters
+     * that were set explicitly.
+     *
+     * @throws IllegalArgumentException if that version lacks one of these parameters or values
+     */
+    public ServerConfig withProfile(ServerProfile profile) {
+        ServerConfig converted = redisDefaults(profile);
+        converted.lenient = lenient;
+        for (ConfigKey key : parameters.keys()) {
+            if (!explicit.get(key.ordinal())) {
+                continue;
+            }
+            if (converted.find(key.configName()) == null) {
+                throw new IllegalArgumentException(key.configName() + " is not a parameter of that version");
+            }
+            converted.set(key, BINARY_VALUES.contains(key) ? text(key) : decodedText(key));
+        }
+        converted.users = users;
+        converted.commandRenames = commandRenames;
+        converted.filePath = filePath;
+        converted.workingDirectory = workingDirectory;
+        converted.latin1Values = latin1Values;
+        converted.injectedBug = injectedBug;
+        return converted;
     }
 
     /** Returns true if all values equal those of {@code other}. */
@@ -378,6 +410,7 @@ public final class ServerConfig {
     public void set(ConfigKey key, String value) {
         try {
             change(new ConfigKey[] {key}, new String[] {value});
+            explicit.set(key.ordinal());
         } catch (InvalidConfigException e) {
             throw new IllegalArgumentException(key.configName() + "=" + value + ": " + e.reason());
         }

@@ -176,6 +176,7 @@ public final class Dispatcher {
             client.lastCommand = null;
             boolean container = commands.find(args.buffer(), args.offset(0), args.length(0)) != null;
             reject(client, null, Rejection.unknown(args, container));
+            env.recordFailedRequest(args);
         } else {
             if (client.lastCommand != command) {
                 client.lastCommand = command;
@@ -211,6 +212,9 @@ public final class Dispatcher {
         }
         if (rejection != null) {
             reject(client, command, rejection);
+            if (!command.acceptsArgCount(args.count())) {
+                env.recordFailedRequest(args);
+            }
             if (command.trait == CommandTrait.EXEC && !rejection.isRedirect()) {
                 feedMonitors(call.request()); // monitors that saw MULTI must see the transaction end
             }
@@ -428,6 +432,9 @@ public final class Dispatcher {
         BlockingState state = request.client().blocking;
         if (outcome != Outcomes.WAITING) { // a blocked command is counted when it gets its reply
             boolean failed = recordStats(request.command(), out, start, spentNs, call.isErrorCounted());
+            if (failed && isGenericError(out, start)) {
+                env.recordFailedRequest(request.args());
+            }
             if (failed
                     && request.caller().kind() == Caller.Kind.MASTER
                     && !request.caller().isNested()) {
@@ -480,6 +487,15 @@ public final class Dispatcher {
             }
         }
         return failed;
+    }
+
+    /** Returns true if the error reply at {@code start} has the code {@code ERR}, as all syntax errors do. */
+    private static boolean isGenericError(RespWriter out, int start) {
+        byte[] buffer = out.buffer();
+        return out.length() > start + 3
+                && buffer[start + 1] == 'E'
+                && buffer[start + 2] == 'R'
+                && buffer[start + 3] == 'R';
     }
 
     /** Returns the text of the error reply at {@code start}, which is the last reply in {@code out}. */

@@ -70,6 +70,20 @@ public final class NodeInspector {
         return replication.unflushedBytes();
     }
 
+    /** Returns the number of full synchronisations that replicas have requested. */
+    public long fullSyncs() {
+        return env.stats().syncFull;
+    }
+
+    /** See {@link io.clusterjar.engine.core.FailedRequests#all}. */
+    public List<List<String>> failedRequests() {
+        return env.failedRequests();
+    }
+
+    public void clearFailedRequests() {
+        env.clearFailedRequests();
+    }
+
     public long expiredKeys() {
         return env.stats().expiredKeys;
     }
@@ -81,6 +95,12 @@ public final class NodeInspector {
     /** Returns true if the node table contains that ID. */
     public boolean knowsNode(String id) {
         return cluster != null && cluster.state().lookup(id) != null;
+    }
+
+    /** Returns true if this is the node with that ID, or has an outbound bus link to it. */
+    public boolean hasBusLinkTo(String id) {
+        KnownNode node = cluster == null ? null : cluster.state().lookup(id);
+        return node != null && (node.isMyself() || node.link() != null);
     }
 
     /** Returns false if this node has an outdated role or master for {@code other}. */

@@ -171,6 +171,9 @@ final class RedisLibrary {
             String error = checkCommand(run, command);
             if (error != null || command == null) {
                 nestedCalls.countRejection(command, String.valueOf(error));
+                if (command == null || !command.spec().acceptsArgCount(args.count())) {
+                    env.recordFailedRequest(args);
+                }
                 if (session != null) {
                     session.onRejected(String.valueOf(error));
                 }

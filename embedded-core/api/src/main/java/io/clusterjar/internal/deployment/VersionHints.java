@@ -1,0 +1,177 @@
+package io.clusterjar.internal.deployment;
+
+import io.clusterjar.ServerVersion;
+import io.clusterjar.engine.command.CommandCatalogue;
+import io.clusterjar.engine.command.CommandSpec;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains which versions have a command, option or parameter that a node has rejected. An instance serves one report
+ * and is not thread-safe.
+ */
+final class VersionHints {
+    /** The tokens in the {@code arguments} field of a catalogue entry. */
+    private static final Pattern TOKEN = Pattern.compile(",=([^ ,()]+)");
+
+    private static final Map<String, String> MODULE_PREFIXES = Map.of(
+            "json", "JSON",
+            "ft", "Search",
+            "bf", "Bloom",
+            "cf", "Bloom",
+            "cms", "Bloom",
+            "topk", "Bloom",
+            "tdigest", "Bloom",
+            "ts", "TimeSeries");
+    private static final Set<String> VECTOR_SET_COMMANDS = Set.of(
+            "vadd",
+            "vcard",
+            "vdim",
+            "vemb",
+            "vgetattr",
+            "vinfo",
+            "vismember",
+            "vlinks",
+            "vrandmember",
+            "vrange",
+            "vrem",
+            "vsetattr",
+            "vsim");
+
+    private final Map<ServerProfile, Map<String, CommandSpec>> commands = new EnumMap<>(ServerProfile.class);
+    private final Map<ServerProfile, ServerConfig> configs = new EnumMap<>(ServerProfile.class);
+
+    /** Returns the name of the module that has this lower-case command, or null. */
+    static @Nullable String moduleOf(String command) {
+        int dot = command.indexOf('.');
+        return dot > 0
+                ? MODULE_PREFIXES.get(command.substring(0, dot))
+                : VECTOR_SET_COMMANDS.contains(command) ? "vector set" : null;
+    }
+
+    /** Returns a hint if the request failed because the profile lacks a part of it. */
+    Optional<String> explain(ServerProfile profile, List<String> request) {
+        List<String> words =
+                request.stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
+        String module = moduleOf(words.get(0));
+        if (module != null) {
+            return Optional.of(display(words.get(0)) + " belongs to the " + module
+                    + " module. Modules are not supported in any version");
+        }
+        String name = commandName(words);
+        CommandSpec spec = find(profile, name);
+        if (spec == null) {
+            return hint(display(name), profile, other -> find(other, name) != null);
+        }
+        if (name.equals("config|set")) {
+            return explainParameters(profile, words);
+        }
+        return explainOptions(profile, spec, words).or(() -> explainSyntax(profile, words));
+    }
+
+    /** Returns {@code container|sub} if any version has that subcommand, otherwise the first word. */
+    private String commandName(List<String> words) {
+        String subcommand = words.size() > 1 ? words.get(0) + "|" + words.get(1) : "";
+        return Stream.of(ServerProfile.values()).anyMatch(profile -> find(profile, subcommand) != null)
+                ? subcommand
+                : words.get(0);
+    }
+
+    private Optional<String> explainParameters(ServerProfile profile, List<String> words) {
+        for (int i = 2; i < words.size(); i += 2) {
+            String name = words.get(i);
+            Optional<String> hint = hint(
+                    "The parameter " + name,
+                    profile,
+                    other -> configs.computeIfAbsent(other, ServerConfig::redisDefaults)
+                                    .find(name)
+                            != null);
+            if (hint.isPresent()) {
+                return hint;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> explainOptions(ServerProfile profile, CommandSpec spec, List<String> words) {
+        for (int i = spec.name().contains("|") ? 2 : spec.singleKeyIndex() + 1; i < words.size(); i++) {
+            String option = display(words.get(i));
+            Optional<String> hint = hint(
+                    "The option " + option + " of " + display(spec.name()),
+                    profile,
+                    other -> hasOption(find(other, spec.name()), option));
+            if (hint.isPresent()) {
+                return hint;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Covers the new forms that have no token in the catalogues. */
+    private static Optional<String> explainSyntax(ServerProfile profile, List<String> words) {
+        if (words.get(0).equals("xread") && words.contains("+")) {
+            return hint("The ID + of XREAD", profile, other -> other != ServerProfile.REDIS_7_2);
+        }
+        if (words.get(0).equals("bitcount") && words.size() == 3) {
+            return hint("BITCOUNT with a start and no end", profile, ServerProfile::isValkey);
+        }
+        return Optional.empty();
+    }
+
+    private static boolean hasOption(@Nullable CommandSpec spec, String option) {
+        return spec != null
+                && spec.documentation().stream()
+                        .filter(line -> line.startsWith("arguments:"))
+                        .flatMap(line -> TOKEN.matcher(line).results())
+                        .anyMatch(token -> token.group(1).equals(option));
+    }
+
+    private @Nullable CommandSpec find(ServerProfile profile, String name) {
+        return commands.computeIfAbsent(profile, VersionHints::commandsByName).get(name);
+    }
+
+    private static Map<String, CommandSpec> commandsByName(ServerProfile profile) {
+        Map<String, CommandSpec> byName = new LinkedHashMap<>();
+        CommandCatalogue.of(profile).specs().forEach(spec -> byName.putIfAbsent(spec.name(), spec));
+        return byName;
+    }
+
+    /** Names the first Redis and the first Valkey version that have the subject, the node's own product first. */
+    private static Optional<String> hint(String subject, ServerProfile current, Predicate<ServerProfile> has) {
+        if (has.test(current)) {
+            return Optional.empty();
+        }
+        List<ServerProfile> first = new ArrayList<>();
+        for (boolean valkey : new boolean[] {current.isValkey(), !current.isValkey()}) {
+            Stream.of(ServerProfile.values())
+                    .filter(profile -> profile.isValkey() == valkey && has.test(profile))
+                    .findFirst()
+                    .ifPresent(first::add);
+        }
+        return first.stream()
+                .findFirst()
+                .map(suggested -> subject + " is not in " + current.id()
+                        + ". It is first available in "
+                        + first.stream().map(ServerProfile::id).collect(Collectors.joining(" and "))
+                        + ". Set the version to ServerVersion." + suggested.name() + ", or run with -D"
+                        + ServerVersion.PROPERTY + "=" + suggested.id());
+    }
+
+    /** Returns a command or option name as clients write it. */
+    static String display(String name) {
+        return name.replace('|', ' ').toUpperCase(Locale.ROOT);
+    }
+}

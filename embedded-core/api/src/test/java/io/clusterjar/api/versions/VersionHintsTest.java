@@ -1,0 +1,89 @@
+package io.clusterjar.api.versions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.LocalClient;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.engine.core.FailedRequests;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The section of a failure report that names the version which a rejected request needs. */
+class VersionHintsTest {
+    private static final String HEADING = "unsupported requests";
+
+    private static EmbeddedRedis start(ServerVersion version) {
+        return EmbeddedRedis.builder().version(version).startStepped(1);
+    }
+
+    private static void sendRejected(EmbeddedRedis redis, String request) {
+        try (LocalClient client = redis.node(0).client()) {
+            assertThatThrownBy(() -> client.execute(request.split(" "))).isInstanceOf(RedisErrorException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            REDIS_7_2  | hexpire h 1 FIELDS 1 f | HEXPIRE is not in redis-7.2. It is first available in redis-7.4 and valkey-9.1. Set the version to ServerVersion.REDIS_7_4, or run with -Dclusterjar.version=redis-7.4
+            VALKEY_8_1 | HTTL h FIELDS 1 f      | HTTL is not in valkey-8.1. It is first available in valkey-9.1 and redis-7.4
+            REDIS_8_8  | DELIFEQ k v            | DELIFEQ is not in redis-8.8. It is first available in valkey-9.1.
+            REDIS_7_2  | CLIENT CAPA redirect   | CLIENT CAPA is not in redis-7.2. It is first available in valkey-8.1.
+            REDIS_7_4  | SET k v IFEQ old       | The option IFEQ of SET is not in redis-7.4. It is first available in redis-8.8 and valkey-8.1
+            REDIS_7_2  | BITOP DIFF1 a b c      | The option DIFF1 of BITOP is not in redis-7.2
+            REDIS_7_2  | XREAD STREAMS s +      | The ID + of XREAD is not in redis-7.2
+            REDIS_7_2  | CONFIG SET availability-zone a | The parameter availability-zone is not in redis-7.2
+            REDIS_7_2  | EVAL redis.call('HGETDEL','h') 0 | HGETDEL is not in redis-7.2. It is first available in redis-8.8
+            REDIS_7_2  | EVAL redis.call('SET','k','v','IFNE','x') 0 | The option IFNE of SET
+            REDIS_8_8  | JSON.SET k $ 1         | JSON.SET belongs to the JSON module. Modules are not supported in any version
+            REDIS_8_8  | VADD k                 | VADD belongs to the vector set module
+            """)
+    void shouldExplainWhenTheVersionLacksPartOfARequest(ServerVersion version, String request, String hint) {
+        try (EmbeddedRedis redis = start(version)) {
+            sendRejected(redis, request);
+
+            assertThat(redis.describe()).startsWith(HEADING + ":\n  " + hint);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GETT k", "GET", "SET ifeq v EX soon", "CLIENT NOTHING", "CONFIG SET nothing 1"})
+    void shouldNotExplainWhenNoVersionAcceptsARequest(String request) {
+        try (EmbeddedRedis redis = start(ServerVersion.REDIS_7_2)) {
+            sendRejected(redis, request);
+
+            assertThat(redis.describe()).doesNotContain(HEADING);
+        }
+    }
+
+    @Test
+    void shouldKeepHintsAcrossRestartsUntilAReset() {
+        try (EmbeddedRedis redis = start(ServerVersion.REDIS_7_2)) {
+            sendRejected(redis, "HTTL h FIELDS 1 f");
+            redis.node(0).restartAs(ServerVersion.REDIS_7_4);
+            assertThat(redis.describe()).contains("HTTL is not in redis-7.2", "version redis-7.4");
+
+            redis.reset();
+
+            assertThat(redis.describe()).doesNotContain(HEADING);
+        }
+    }
+
+    @Test
+    void shouldForgetTheOldestRequestAtTheLimit() {
+        try (EmbeddedRedis redis = start(ServerVersion.REDIS_7_2)) {
+            sendRejected(redis, "HTTL h FIELDS 1 f");
+            for (int i = 1; i < FailedRequests.MAX_REQUESTS; i++) {
+                sendRejected(redis, "x".repeat(i));
+            }
+
+            sendRejected(redis, "y");
+
+            assertThat(redis.describe()).doesNotContain(HEADING);
+        }
+    }
+}
