@@ -7,6 +7,7 @@ import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandTrait;
 import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.intercept.RequestRules;
+import io.clusterjar.engine.profile.AdminFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
@@ -175,7 +176,7 @@ public final class Dispatcher {
         } else if (command == null) {
             client.lastCommand = null;
             boolean container = commands.find(args.buffer(), args.offset(0), args.length(0)) != null;
-            reject(client, null, Rejection.unknown(args, container));
+            reject(client, null, deniesEarly(client) ? CallerChecks.NOAUTH : Rejection.unknown(args, container));
             env.recordFailedRequest(args);
         } else {
             if (client.lastCommand != command) {
@@ -203,8 +204,9 @@ public final class Dispatcher {
     /** Returns true if the client is now blocked. */
     private boolean checkAndRun(Connection client, Command command, Args args, boolean retry) {
         EngineCall call = nextCall(client.caller, command, args, retry);
-        Rejection rejection =
-                retry || command.acceptsArgCount(args.count()) ? checks.run(call.request()) : Rejection.arity(command);
+        Rejection rejection = retry || command.acceptsArgCount(args.count())
+                ? checks.run(call.request())
+                : arityRejection(client, command);
         if (rejection == Rejection.POSTPONED) {
             boolean unread = (!retry || client.unread) && execution.blocksRequests();
             blockedClients.postpone(client, command, retry ? args : args.detach(), unread);
@@ -226,6 +228,16 @@ public final class Dispatcher {
             return false;
         }
         return run(call, client.caller.canBlock()) == Outcomes.WAITING;
+    }
+
+    private Rejection arityRejection(Connection client, Command command) {
+        return deniesEarly(client) && !command.has(CommandFlag.NO_AUTH)
+                ? CallerChecks.NOAUTH
+                : Rejection.arity(command);
+    }
+
+    private boolean deniesEarly(Connection client) {
+        return client.requiresAuth() && env.config().profile().has(AdminFeature.EARLY_NOAUTH);
     }
 
     /** Returns true if a transaction queues such a command. */
