@@ -176,7 +176,12 @@ public final class Dispatcher {
         } else if (command == null) {
             client.lastCommand = null;
             boolean container = commands.find(args.buffer(), args.offset(0), args.length(0)) != null;
-            reject(client, null, deniesEarly(client) ? CallerChecks.NOAUTH : Rejection.unknown(args, container));
+            reject(
+                    client,
+                    null,
+                    deniesEarly(client)
+                            ? CallerChecks.NOAUTH
+                            : Rejection.unknown(args, container, env.config().profile()));
             env.recordFailedRequest(args);
         } else {
             if (client.lastCommand != command) {

@@ -2,6 +2,8 @@ package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.profile.KeyFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -81,10 +83,13 @@ public final class Rejection {
     }
 
     /** Rejects an unknown command, or an unknown subcommand if {@code container} is set. */
-    static Rejection unknown(Args args, boolean container) {
+    static Rejection unknown(Args args, boolean container, ServerProfile profile) {
         if (container) {
             return of("ERR unknown subcommand '" + truncate(args.text(1), SHOWN_NAME_LIMIT) + "'. Try "
                     + args.text(0).toUpperCase(Locale.ROOT) + " HELP.");
+        }
+        if (args.count() == 1 && profile.has(KeyFeature.SHORT_UNKNOWN_COMMAND_ERROR)) {
+            return of("ERR unknown command '" + truncate(args.text(0), SHOWN_NAME_LIMIT) + "'");
         }
         StringBuilder shown = new StringBuilder();
         for (int i = 1; i < args.count() && shown.length() < SHOWN_ARGS_LIMIT; i++) {

@@ -55,6 +55,8 @@ public enum KeyFeature implements Feature {
     EXPIRY_IN_OBJECT(VALKEY_8_1, VALKEY_9_1),
     /** An object with an {@code embstr} value can have 128 bytes instead of 64. */
     LARGE_EMBEDDED_STRINGS(VALKEY_9_1),
+    /** The error for an unknown command does not mention arguments if there are none. */
+    SHORT_UNKNOWN_COMMAND_ERROR(REDIS_8_8),
     /** The error for a command that is not allowed in a transaction contains its name. */
     TRANSACTION_ERROR_NAMES_COMMAND(VALKEY_9_1);
 

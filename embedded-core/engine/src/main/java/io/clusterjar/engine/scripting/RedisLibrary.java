@@ -5,6 +5,7 @@ import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.NestedCalls;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.profile.ScriptFeature;
 import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
@@ -94,13 +95,6 @@ final class RedisLibrary {
         for (int i = 0; i < levels.length; i++) {
             table.set(levels[i], (double) i);
         }
-        String version = env.config().profile().version();
-        table.set("REDIS_VERSION", LuaString.of(version));
-        int number = 0;
-        for (String part : version.split("\\.")) {
-            number = number << 8 | Integer.parseInt(part);
-        }
-        table.set("REDIS_VERSION_NUM", (double) number);
     }
 
     private JavaFunction function(String name) {
@@ -220,7 +214,7 @@ final class RedisLibrary {
     private @Nullable String readArgs(LuaCall call) {
         int count = call.count();
         if (count == 0) {
-            return "Please specify at least one argument for this redis lib call";
+            return env.config().profile().text(VersionedError.NO_COMMAND_IN_SCRIPT);
         }
         end = 0;
         args.reset(buffer);
@@ -231,7 +225,7 @@ final class RedisLibrary {
             } else if (value instanceof Double number) {
                 add(call, Bytes.latin1(text(number)));
             } else {
-                return "Lua redis lib command arguments must be strings or integers";
+                return env.config().profile().text(VersionedError.ARGUMENT_TYPE_IN_SCRIPT);
             }
         }
         return null;
@@ -287,7 +281,11 @@ final class RedisLibrary {
         }
         Command command = commands.find(args);
         if (command == null) {
-            throw error("Invalid command passed to redis.acl_check_cmd()");
+            throw error("Invalid command passed to "
+                    + VersionedGlobals.apiName(env.config().profile()) + ".acl_check_cmd()");
+        } else if (env.config().profile().has(ScriptFeature.ACL_CHECK_VALIDATES_ARITY)
+                && !command.spec().acceptsArgCount(args.count())) {
+            throw error("Wrong number of args for redis.acl_check_cmd()");
         }
         call.returns(!caller.isRestricted() || caller.session().user().checkPermissions(command, args) == null);
     }
@@ -296,7 +294,7 @@ final class RedisLibrary {
 
     private void setResp(LuaCall call) {
         if (call.count() != 1) {
-            throw error("redis.setresp() requires one argument.");
+            throw error(VersionedGlobals.apiName(env.config().profile()) + ".setresp() requires one argument.");
         }
         long version = number(call.get(1));
         if (version != 2 && version != 3) {
@@ -320,7 +318,7 @@ final class RedisLibrary {
 
     private void setReplication(LuaCall call) {
         if (call.count() != 1) {
-            throw error("redis.set_repl() requires one argument.");
+            throw error(VersionedGlobals.apiName(env.config().profile()) + ".set_repl() requires one argument.");
         }
         long flags = number(call.get(1));
         if ((flags & ~REPL_ALL) != 0) {
@@ -331,7 +329,7 @@ final class RedisLibrary {
 
     private static void log(NodeEnvironment env, LuaCall call) {
         if (call.count() < 2) {
-            throw error("redis.log() requires two arguments or more.");
+            throw error(VersionedGlobals.apiName(env.config().profile()) + ".log() requires two arguments or more.");
         }
         Double levelArg = numberOrNull(call.get(1));
         if (levelArg == null) {

@@ -66,7 +66,10 @@ final class KeyRequests {
             limit: 0 1 2 -1 5 100 -100 9223372036854775807
             """;
 
-    /** SCAN runs first, because SORT in Redis mistakes an earlier numeric overflow for one in its own weights. */
+    /**
+     * SCAN runs first, because SORT in Redis mistakes an earlier numeric overflow for one in its own weights. In Redis
+     * 7.4, only a cursor that is not a canonical integer clears that state.
+     */
     static final String SORTS = """
             x3 RPUSH ( l1 | l2 ) ( $element )+
             x3 RPUSH ( l1 | l2 ) ( $number )+
@@ -76,16 +79,16 @@ final class KeyRequests {
             x3 SET $weight $number
             SET $weight $element
             x2 HSET ( h1 | h2 | h3 | ha ) ( f | g ) $number
-            x3 ? SCAN 0 COUNT 1 ; SORT $list ( ASC | DESC )? ( LIMIT $limit $limit )? ( STORE $target )?
-            x3 ? SCAN 0 COUNT 1 ; SORT $list ALPHA ( ASC | DESC )? ( LIMIT $limit $limit )? ( STORE $target )?
-            x3 ? SCAN 0 COUNT 1 ; SORT $list BY ( w* | h*->f ) ( GET $get )? ( GET $get )? ( DESC )? ( LIMIT $limit $limit )? ( STORE $target )?
+            x3 ? SCAN 00 COUNT 1 ; SORT $list ( ASC | DESC )? ( LIMIT $limit $limit )? ( STORE $target )?
+            x3 ? SCAN 00 COUNT 1 ; SORT $list ALPHA ( ASC | DESC )? ( LIMIT $limit $limit )? ( STORE $target )?
+            x3 ? SCAN 00 COUNT 1 ; SORT $list BY ( w* | h*->f ) ( GET $get )? ( GET $get )? ( DESC )? ( LIMIT $limit $limit )? ( STORE $target )?
             x3 SORT ( l1 | l2 ) BY ( w* | h*->f ) ALPHA ( DESC )? ( LIMIT $limit $limit )? ( STORE $target )?
-            ? SCAN 0 COUNT 1 ; ~ SORT $list BY $by ( ALPHA )? ( GET $get )? ( DESC )?
+            ? SCAN 00 COUNT 1 ; ~ SORT $list BY $by ( ALPHA )? ( GET $get )? ( DESC )?
             SORT ( l1 | l2 | z1 ) BY nosort ( GET $get )? ( DESC )? ( LIMIT $limit $limit )? ( STORE $target )?
             SORT ( s1 | s2 ) BY nosort ( DESC )? ( LIMIT $limit $limit )? STORE $target
-            ? SCAN 0 COUNT 1 ; SORT_RO $list ( BY w* )? ( GET $get )? ( STORE $target )?
-            ? SCAN 0 COUNT 1 ; SORT_RO $list ALPHA ( LIMIT $limit $limit )?
-            ? SCAN 0 COUNT 1 ; SORT $list ( BY w* | GET $get | ASC | DESC | FOO | LIMIT 1 | LIMIT a b )+
+            ? SCAN 00 COUNT 1 ; SORT_RO $list ( BY w* )? ( GET $get )? ( STORE $target )?
+            ? SCAN 00 COUNT 1 ; SORT_RO $list ALPHA ( LIMIT $limit $limit )?
+            ? SCAN 00 COUNT 1 ; SORT $list ( BY w* | GET $get | ASC | DESC | FOO | LIMIT 1 | LIMIT a b )+
             LRANGE $target 0 -1
             OBJECT ENCODING z1
             DEL ( l1 | l2 | s1 | s2 | z1 )

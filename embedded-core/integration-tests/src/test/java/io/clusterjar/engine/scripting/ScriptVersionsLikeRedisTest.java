@@ -39,6 +39,13 @@ class ScriptVersionsLikeRedisTest {
             return redis.pcall('xread', 'block', 0, 'streams', 's', '$')
             return redis.pcall('waitaof', 0, 1, 0)
             redis.log(9, 'a')
+            redis.log(1)
+            redis.call()
+            redis.call('get', {})
+            redis.setresp()
+            redis.set_repl()
+            redis.acl_check_cmd('foo')
+            return redis.acl_check_cmd('get')
             return cjson.encode(setmetatable({}, {__is_cjson_array = true}))
             local j = cjson.new() j.decode_array_with_array_mt(true) return j.encode(j.decode('[[],{},[1]]'))
             """;
