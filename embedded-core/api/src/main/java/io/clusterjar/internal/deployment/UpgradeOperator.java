@@ -153,8 +153,12 @@ public final class UpgradeOperator {
             await(successor::isMaster, FAILOVER_TIMEOUT);
         }
         require(
+                master.name() + " is a replica of " + successor.name(),
+                () -> master.master().orElse(null) == successor);
+        InternalCalls.run(launcher::announce); // gossip can take half of the node timeout
+        require(
                 "all nodes know that " + successor.name() + " has replaced " + master.name(),
-                () -> master.master().orElse(null) == successor && allKnowRoleOf(successor) && allKnowRoleOf(master));
+                () -> allKnowRoleOf(successor) && allKnowRoleOf(master));
     }
 
     /** A vote is lost if the voter has no link to the candidate yet, and the next election is a minute later. */
