@@ -140,7 +140,8 @@ public final class SlotMigrationFault implements Fault {
         }
         boolean closed = true;
         for (ClusterNode node : deployment.nodes()) {
-            closed &= node.isRunning() && (!migration.isOpen(node) || migration.stabilise(node));
+            // A Valkey replica follows the state of its master.
+            closed &= node.isRunning() && (!node.isMaster() || !migration.isOpen(node) || migration.stabilise(node));
         }
         return closed;
     }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.cluster.gossip.ClientDetails;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
@@ -29,7 +30,7 @@ record AdvertisedAddress(String ip, int port, String hostname, Preference prefer
     static AdvertisedAddress of(KnownNode node, Connection client, ServerConfig config) {
         Stream stream = client.stream();
         boolean tls = stream == null ? config.flag(ConfigKey.TLS_CLUSTER) : client.usesTls();
-        Address address = translated(node, node.port(tls), stream);
+        Address address = translated(node, clientPort(node, tls), stream);
         Preference preference = PREFERENCES[config.integer(ConfigKey.CLUSTER_PREFERRED_ENDPOINT_TYPE)];
         return new AdvertisedAddress(address.host(), address.port(), node.hostname(), preference);
     }
@@ -37,11 +38,29 @@ record AdvertisedAddress(String ip, int port, String hostname, Preference prefer
     /** Returns a port of {@code node} as {@code client} sees it, or 0. */
     static int port(KnownNode node, boolean tls, Connection client) {
         int port = node.port(tls);
-        return port == 0 ? 0 : translated(node, port, client.stream()).port();
+        return port == 0
+                ? 0
+                : translated(node, clientPort(node, tls), client.stream()).port();
+    }
+
+    private static int clientPort(KnownNode node, boolean tls) {
+        int announced =
+                tls ? node.clientDetails().tlsPort() : node.clientDetails().port();
+        return announced != 0 ? announced : node.port(tls);
+    }
+
+    /** Returns the IP address that the node announces to clients of this address family, or else its own. */
+    private static String clientIp(KnownNode node, @Nullable Stream stream) {
+        ClientDetails details = node.clientDetails();
+        if (details.isEmpty()) {
+            return node.ip();
+        }
+        String announced = stream != null && stream.remote().host().contains(":") ? details.ipv6() : details.ipv4();
+        return announced.isEmpty() ? node.ip() : announced;
     }
 
     private static Address translated(KnownNode node, int port, @Nullable Stream stream) {
-        Address actual = new Address(node.ip(), port);
+        Address actual = new Address(clientIp(node, stream), port);
         return stream == null || node.ip().isEmpty() ? actual : stream.translate(actual);
     }
 

@@ -8,15 +8,18 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.profile.ClusterFeature;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.slot.Slots;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatcher for {@code CLUSTER}, {@code READONLY}, {@code READWRITE} and {@code ASKING}. */
 final class ClusterCommands implements CommandGroup {
-    private static final String DISABLED = "ERR This instance has cluster support disabled";
+    static final String DISABLED = "ERR This instance has cluster support disabled";
 
     private final @Nullable ClusterAgent agent;
 
-    /** Creates the commands. If {@code agent} is null, cluster mode is off and all of them are rejected. */
+    /** Creates the commands. If {@code agent} is null, cluster mode is off and most of them are rejected. */
     ClusterCommands(@Nullable ClusterAgent agent) {
         this.agent = agent;
     }
@@ -30,7 +33,7 @@ final class ClusterCommands implements CommandGroup {
     public CallOutcome run(CommandDefinition definition, Call call) {
         ClusterAgent cluster = agent;
         if (cluster == null) {
-            throw new CommandError(DISABLED);
+            return runWithoutCluster((ClusterCommand) definition, call);
         }
         ClusterCommand command = (ClusterCommand) definition;
         Reply reply = call.reply();
@@ -63,10 +66,10 @@ final class ClusterCommands implements CommandGroup {
                     CLUSTER_DELSLOTS,
                     CLUSTER_DELSLOTSRANGE,
                     CLUSTER_FLUSHSLOTS,
-                    CLUSTER_SETSLOT,
                     CLUSTER_COUNTKEYSINSLOT,
-                    CLUSTER_GETKEYSINSLOT,
-                    CLUSTER_KEYSLOT -> new ClusterSlotCommands(cluster, call).run(command);
+                    CLUSTER_GETKEYSINSLOT -> new ClusterSlotCommands(cluster, call).run(command);
+            case CLUSTER_SETSLOT -> SetSlotCommand.run(cluster, call);
+            case CLUSTER_KEYSLOT -> keySlot(call);
             case CLUSTER_BUMPEPOCH,
                     CLUSTER_FAILOVER,
                     CLUSTER_FORGET,
@@ -76,5 +79,22 @@ final class ClusterCommands implements CommandGroup {
                     CLUSTER_SAVECONFIG,
                     CLUSTER_SET_CONFIG_EPOCH -> new ClusterNodeCommands(cluster, call).run(command);
         };
+    }
+
+    private static CallOutcome runWithoutCluster(ClusterCommand command, Call call) {
+        boolean setsMode = command == ClusterCommand.READONLY || command == ClusterCommand.READWRITE;
+        if (setsMode && call.profile().has(ClusterFeature.STANDALONE_REDIRECTS)) {
+            EngineCall.of(call).session().setReadOnly(command == ClusterCommand.READONLY);
+            return call.reply().ok();
+        }
+        if (command == ClusterCommand.CLUSTER_KEYSLOT && call.profile().has(ClusterFeature.STANDALONE_KEYSLOT)) {
+            return keySlot(call);
+        }
+        throw new CommandError(DISABLED);
+    }
+
+    private static CallOutcome keySlot(Call call) {
+        Args args = call.args();
+        return call.reply().integer(Slots.slotOf(args.buffer(), args.offset(2), args.length(2)));
     }
 }

@@ -5,6 +5,7 @@ import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.profile.ClusterFeature;
 
 /** {@link ElectionContext} backed by the cluster state. */
 final class ClusterElectionContext implements ElectionContext {
@@ -63,7 +64,12 @@ final class ClusterElectionContext implements ElectionContext {
         if (master != null && !has(InjectedBug.IGNORES_ITS_RANK)) {
             long offset = offset();
             for (KnownNode sibling : master.replicas()) {
-                if (sibling != myself && !sibling.hasFlag(NodeFlag.NOFAILOVER) && sibling.offset() > offset) {
+                boolean winsTie = sibling.offset() == offset
+                        && has(ClusterFeature.ORDERED_ELECTIONS)
+                        && sibling.id().compareTo(myself.id()) < 0;
+                if (sibling != myself
+                        && !sibling.hasFlag(NodeFlag.NOFAILOVER)
+                        && (sibling.offset() > offset || winsTie)) {
                     rank++;
                 }
             }
@@ -115,5 +121,39 @@ final class ClusterElectionContext implements ElectionContext {
     @Override
     public boolean noFailover() {
         return settings.replicaNoFailover();
+    }
+
+    @Override
+    public boolean has(ClusterFeature feature) {
+        return settings.profile().has(feature);
+    }
+
+    @Override
+    public int shardRank() {
+        if (!has(ClusterFeature.ORDERED_ELECTIONS)) {
+            return 0;
+        }
+        int rank = 0;
+        for (KnownNode node : state.nodes()) {
+            if (node.isFailed()
+                    && !node.slots().isEmpty()
+                    && !node.replicas().isEmpty()
+                    && node != state.myself().master()
+                    && node.shardId().compareTo(state.myself().shardId()) < 0) {
+                rank++;
+            }
+        }
+        return rank;
+    }
+
+    @Override
+    public boolean hasCompetitor() {
+        KnownNode master = state.myself().master();
+        return master != null && master.okReplicas() > 1;
+    }
+
+    @Override
+    public long manualTimeoutMs() {
+        return settings.manualFailoverTimeoutMs();
     }
 }

@@ -15,9 +15,13 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.pubsub.PubSub;
+import io.clusterjar.engine.replication.ReplicaCommands;
 import io.clusterjar.engine.replication.Replication;
+import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.store.Database;
 import java.util.function.LongConsumer;
 
 /** Executes the actions of the cluster state machine against the network, disk, engine and replication. */
@@ -34,6 +38,7 @@ final class ClusterHost implements ClusterPorts {
     private final BusLinks links;
     private final KeyMigrator migrations;
     private final ClusterTrace trace;
+    private long knownFullSyncs;
 
     ClusterHost(
             Net net,
@@ -140,12 +145,64 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public int keysInSlot(int slot) {
-        return dataset.database(0).countInSlot(slot);
+        int keys = 0;
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            keys += dataset.database(i).countInSlot(slot);
+        }
+        return keys;
     }
 
     @Override
     public void deleteKeysInSlot(int slot) {
-        dataset.deleteMovedKeys(0, dataset.database(0).keysInSlot(slot, Integer.MAX_VALUE));
+        for (Database db : dataset.databases().all()) {
+            dataset.deleteMovedKeys(db.index(), db.keysInSlot(slot, Integer.MAX_VALUE));
+        }
+    }
+
+    boolean hasKeys() {
+        return dataset.databases().size() > 0;
+    }
+
+    ReplicaCommands replicaCommands() {
+        return replication.commands();
+    }
+
+    /** Keeps the migrating and importing slots of a Valkey shard equal across resyncs. A snapshot does not hold them. */
+    @Override
+    public void shareMigrations(ClusterState state) {
+        if (!env.config().profile().has(ClusterFeature.REPLICATED_SETSLOT)) {
+            return;
+        }
+        dropStaleMigrations(state);
+        boolean streamFrozen = isBusy() || execution.pauses().isActive(Pauses.Purpose.FAILOVER);
+        if (isReplicating() || streamFrozen || !replicaCommands().pollNewReplicas()) {
+            return;
+        }
+        SlotSet open = state.openSlots();
+        for (int slot = open.next(0); slot >= 0; slot = open.next(slot + 1)) {
+            KnownNode target = state.migratingTo(slot);
+            KnownNode peer = target != null ? target : state.importingFrom(slot);
+            if (peer != null) {
+                replicaCommands()
+                        .send(
+                                "CLUSTER",
+                                "SETSLOT",
+                                Integer.toString(slot),
+                                target != null ? "MIGRATING" : "IMPORTING",
+                                peer.id());
+            }
+        }
+    }
+
+    /** Clears a replica's migrating and importing slots after a full resync, which may have skipped their end. */
+    void dropStaleMigrations(ClusterState state) {
+        if (knownFullSyncs != replication.fullSyncs()) {
+            knownFullSyncs = replication.fullSyncs();
+            if (state.myself().isReplica() && !state.openSlots().isEmpty()) {
+                state.closeAllSlots();
+                state.defer(ClusterTodo.SAVE);
+            }
+        }
     }
 
     @Override
@@ -200,19 +257,13 @@ final class ClusterHost implements ClusterPorts {
      * ({@code verifyClusterConfigWithData}).
      */
     void reconcileSlotsWithData(ClusterState state) {
-        for (int i = 1; i < dataset.databases().count(); i++) {
-            if (dataset.database(i).size() > 0) {
-                throw new IllegalStateException(
-                        "You can't have keys in a DB different than DB 0 when in Cluster mode. Exiting.");
-            }
-        }
         KnownNode myself = state.myself();
-        if (!myself.isMaster() || dataset.database(0).size() == 0) {
+        if (!myself.isMaster() || !hasKeys()) {
             return;
         }
         for (int slot = 0; slot < Slots.COUNT; slot++) {
             KnownNode current = state.owner(slot);
-            if (dataset.database(0).countInSlot(slot) == 0 || current == myself || state.importingFrom(slot) != null) {
+            if (keysInSlot(slot) == 0 || current == myself || state.importingFrom(slot) != null) {
                 continue;
             }
             if (current == null) {

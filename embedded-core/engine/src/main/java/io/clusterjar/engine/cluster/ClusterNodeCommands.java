@@ -9,6 +9,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.IpLiterals;
@@ -127,6 +128,15 @@ final class ClusterNodeCommands {
     }
 
     private CallOutcome replicate() {
+        if (args.count() > 3) { // only the arity of Valkey 9 allows this
+            if (args.count() > 4 || !args.is(2, "no") || !args.is(3, "one")) {
+                throw CommandError.wrongSubcommand(args);
+            }
+            if (state.myself().isReplica()) {
+                agent.stateMachine().leaveShard();
+            }
+            return applyAndReply();
+        }
         KnownNode node = node();
         KnownNode myself = state.myself();
         if (node == myself) {
@@ -135,7 +145,7 @@ final class ClusterNodeCommands {
         if (node.isReplica()) {
             throw new CommandError("ERR I can only replicate a master, not a replica.");
         }
-        if (myself.isMaster() && (!myself.slots().isEmpty() || call.db(0).size() > 0)) {
+        if (myself.isMaster() && (!myself.slots().isEmpty() || agent.host().hasKeys())) {
             throw new CommandError("ERR To set a master the node must be empty and without assigned slots.");
         }
         agent.stateMachine().membership().replicate(node);
@@ -151,6 +161,14 @@ final class ClusterNodeCommands {
             if (!force && !takeOver) {
                 throw CommandError.syntax();
             }
+        } else if (args.count() > 3 && call.profile().has(ClusterFeature.SHUTDOWN_FAILOVER)) {
+            // A master that shuts down sends FORCE REPLICAID to all of its replicas.
+            if (!call.mustObey() || args.count() != 5 || !args.is(2, "force") || !args.is(3, "replicaid")) {
+                throw CommandError.syntax();
+            } else if (!args.text(4).equals(agent.id())) {
+                return reply.ok();
+            }
+            force = true;
         } else if (args.count() > 3) {
             throw CommandError.wrongSubcommand(args);
         }
@@ -183,7 +201,7 @@ final class ClusterNodeCommands {
         } else if (args.count() > 3) {
             throw CommandError.wrongSubcommand(args);
         }
-        if (state.myself().isMaster() && call.db().size() > 0) {
+        if (state.myself().isMaster() && agent.host().hasKeys()) {
             throw new CommandError("ERR CLUSTER RESET can't be called with master nodes containing keys");
         }
         agent.stateMachine().reset(hard, call.nowMs());

@@ -49,6 +49,14 @@ public record ClusterPlan(List<Member> members, int masters) {
             return identity.id();
         }
 
+        /** Gives {@code agent} the client details that it would learn from this member's next ping. */
+        void applyDetails(ClusterAgent agent) {
+            KnownNode node = agent.state().lookup(id());
+            if (node != null) {
+                node.setClientDetails(announced.details().knownTo(agent.config().profile()));
+            }
+        }
+
         /** Appends the {@code nodes.conf} line without slots. {@code master} is null for a master. */
         void appendLine(StringBuilder text, boolean myself, @Nullable Member master, long epoch) {
             text.append(id()).append(' ').append(address).append('@').append(busPort);

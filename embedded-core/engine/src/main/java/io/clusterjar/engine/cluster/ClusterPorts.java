@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster;
 
 import io.clusterjar.engine.cluster.gossip.BusLink;
+import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import java.util.function.LongConsumer;
 
@@ -35,6 +36,9 @@ public interface ClusterPorts {
 
     /** Returns the time since this replica's last interaction with its master. */
     long masterIdleMs();
+
+    /** Called on each cron tick, to keep the open slot migrations of a master and its replicas equal. */
+    default void shareMigrations(ClusterState state) {}
 
     int keysInSlot(int slot);
 

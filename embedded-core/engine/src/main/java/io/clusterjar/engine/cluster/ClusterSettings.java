@@ -1,5 +1,6 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.cluster.election.ManualFailover;
 import io.clusterjar.engine.cluster.gossip.GossipSettings;
 
 /** The configuration of the cluster state machine. Values may change at any time. */
@@ -14,4 +15,9 @@ public interface ClusterSettings extends GossipSettings {
 
     /** {@code repl-ping-replica-period} in milliseconds. */
     long replicaPingPeriodMs();
+
+    /** {@code cluster-manual-failover-timeout} in milliseconds. */
+    default long manualFailoverTimeoutMs() {
+        return ManualFailover.TIMEOUT_MS;
+    }
 }

@@ -76,7 +76,8 @@ public final class ClusterStateMachine {
             ClusterTrace trace,
             RandomSource random,
             long nowMs) {
-        ClusterState state = NodesFile.read(nodesFile, file, nowMs, (slot, owner) -> ports.dropShardChannels(slot));
+        ClusterState state = NodesFile.read(
+                nodesFile, file, settings.profile(), nowMs, (slot, owner) -> ports.dropShardChannels(slot));
         return new ClusterStateMachine(state, settings, ports, trace, random);
     }
 
@@ -103,6 +104,7 @@ public final class ClusterStateMachine {
     // ---- events
 
     public void onCron(long nowMs) {
+        ports.shareMigrations(state);
         membership.onCron(nowMs);
         manual.onCron(nowMs);
         advanceElection(nowMs);
@@ -206,6 +208,7 @@ public final class ClusterStateMachine {
 
     /** Starts a manual failover on this replica. */
     public void startManualFailover(boolean force, long nowMs) {
+        candidate.onManualFailover();
         manual.onCommand(force, nowMs);
     }
 
@@ -214,6 +217,17 @@ public final class ClusterStateMachine {
         manual.onTakeover();
         state.bumpEpochWithoutConsensus();
         promote(state.myself().configEpoch(), nowMs);
+    }
+
+    /** Turns this replica into an empty master of a new shard, for {@code CLUSTER REPLICATE NO ONE}. */
+    void leaveShard() {
+        state.makeMaster(state.myself());
+        ports.stopReplicating();
+        ports.deleteAllData();
+        state.closeAllSlots();
+        manual.reset();
+        state.resetIds(state.myself().id(), NodeIds.random(random));
+        state.defer(ClusterTodo.SAVE | ClusterTodo.STATE | ClusterTodo.BROADCAST);
     }
 
     /** Implements {@code CLUSTER RESET}. */

@@ -1,11 +1,16 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.cluster.gossip.ClientDetails;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
 
 /** {@link ClusterSettings} backed by the node's configuration. */
 final class ConfiguredClusterSettings implements ClusterSettings {
+    /** A century, which keeps deadlines far from overflow. Negative values are large unsigned numbers. */
+    private static final long MAX_BLACKLIST_TTL_S = 100L * 365 * 24 * 3600;
+
     private final ServerConfig config;
     private int busPort;
 
@@ -105,5 +110,26 @@ final class ConfiguredClusterSettings implements ClusterSettings {
     @Override
     public long replicaPingPeriodMs() {
         return config.number(ConfigKey.REPL_PING_REPLICA_PERIOD) * 1000;
+    }
+
+    @Override
+    public ServerProfile profile() {
+        return config.profile();
+    }
+
+    @Override
+    public long manualFailoverTimeoutMs() {
+        return config.number(ConfigKey.CLUSTER_MANUAL_FAILOVER_TIMEOUT);
+    }
+
+    @Override
+    public long blacklistTtlMs() {
+        long ttlS = config.number(ConfigKey.CLUSTER_BLACKLIST_TTL);
+        return (ttlS < 0 ? MAX_BLACKLIST_TTL_S : Math.min(ttlS, MAX_BLACKLIST_TTL_S)) * 1000;
+    }
+
+    @Override
+    public ClientDetails clientDetails() {
+        return ClientDetails.of(config);
     }
 }

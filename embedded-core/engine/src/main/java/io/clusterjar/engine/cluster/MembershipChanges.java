@@ -43,10 +43,12 @@ public final class MembershipChanges {
                 known.setAddress(member.address().host(), member.address().port(), member.tlsPort(), member.busPort());
             }
         }
+        members.forEach(member -> member.applyDetails(newNode));
         newNode.stateMachine().save(true);
         StringBuilder line = new StringBuilder(200);
         self.appendLine(line, false, master, 0);
         running.forEach(agent -> agent.addNode(line.toString()));
+        running.forEach(self::applyDetails);
     }
 
     /** Opens the bus links to a new node now instead of at the next cron run, so that it misses no broadcast. */

@@ -17,6 +17,7 @@ import io.clusterjar.engine.core.Rejection;
 import io.clusterjar.engine.core.Request;
 import io.clusterjar.engine.core.Session;
 import io.clusterjar.engine.core.Transaction;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.store.KeyEntry;
@@ -42,6 +43,8 @@ final class SlotRouter implements Redirects {
     private final BlockedClients blockedClients;
     private final ServerConfig config;
     private final KeyFinder keys = new KeyFinder();
+    private final boolean hasDatabases;
+    private final boolean localUnsubscribe;
 
     // results of scanning one request's keys; valid during one check
     private int slot;
@@ -54,6 +57,8 @@ final class SlotRouter implements Redirects {
     private byte[] firstKeyBuffer = Bytes.EMPTY;
     private int missing;
     private int existing;
+    private int database;
+    private boolean readOnly;
 
     SlotRouter(ClusterAgent agent, NodeEnvironment env, Dataset dataset, BlockedClients blockedClients) {
         this.agent = agent;
@@ -61,6 +66,13 @@ final class SlotRouter implements Redirects {
         this.dataset = dataset;
         this.blockedClients = blockedClients;
         this.config = env.config();
+        hasDatabases = config.profile().has(ClusterFeature.DATABASES);
+        localUnsubscribe = config.profile().has(ClusterFeature.LOCAL_SUNSUBSCRIBE);
+    }
+
+    /** Returns the slot of the request that was checked last, or a negative number if it had no keys. */
+    int lastSlot() {
+        return slot;
     }
 
     @Override
@@ -68,10 +80,12 @@ final class SlotRouter implements Redirects {
         Command command = request.command();
         boolean exec = command.trait() == CommandTrait.EXEC;
         Transaction transaction = request.session().transaction();
+        slot = NO_SLOT;
         if (exec && !transaction.isActive()) {
             return null;
         }
-        slot = NO_SLOT;
+        database = request.session().database();
+        readOnly = request.session().readOnly();
         String error = null;
         boolean shardMessages = false;
         if (exec) {
@@ -81,6 +95,9 @@ final class SlotRouter implements Redirects {
                 boolean shard = isShardMessage(queued);
                 shardMessages |= shard;
                 error = scanKeys(queued, queue.get(i).args(), shard);
+                if (hasDatabases && queued.name().equals("select")) {
+                    select(queue.get(i).args());
+                }
             }
         } else {
             shardMessages = isShardMessage(command);
@@ -95,12 +112,33 @@ final class SlotRouter implements Redirects {
         return error == null ? null : Rejection.redirect(error);
     }
 
+    /** Follows a queued {@code SELECT}, so that later keys are looked up in the right database. */
+    private void select(Args args) {
+        for (int index = 0; index < dataset.databases().count(); index++) {
+            if (args.is(1, Integer.toString(index))) {
+                database = index;
+            }
+        }
+    }
+
+    /** Returns true for {@code MOVE} and {@code COPY .. DB}, which could put a key into a database already migrated. */
+    private boolean changesDatabase(Command command, Args args) {
+        if (command.name().equals("copy")) {
+            for (int i = 3; i + 1 < args.count(); i++) {
+                if (args.is(i, "db") && !args.is(i + 1, Integer.toString(database))) {
+                    return true;
+                }
+            }
+        }
+        return command.name().equals("move");
+    }
+
     private static boolean isShardMessage(Command command) {
         return command.has(CommandFlag.SHARD_CHANNELS);
     }
 
     private @Nullable String scanKeys(Command command, Args args, boolean shard) {
-        if (!command.hasKeys()) {
+        if (!command.hasKeys() || shard && localUnsubscribe && command.name().equals("sunsubscribe")) {
             return null;
         }
         int count = keys.findEffective(command.spec(), args);
@@ -125,7 +163,11 @@ final class SlotRouter implements Redirects {
                 multipleKeys = !isFirstKey(args.buffer(), offset, length);
             }
             if ((migrating || importing) && !shard) {
-                countKey(args.buffer(), offset, length);
+                if (hasDatabases && changesDatabase(command, args)) {
+                    return TRY_AGAIN;
+                } else if (!hasDatabases || !command.name().equals("clusterscan")) { // a cursor is not a missing key
+                    countKey(args.buffer(), offset, length);
+                }
             }
         }
         return null;
@@ -138,8 +180,10 @@ final class SlotRouter implements Redirects {
         }
         slot = keySlot;
         owner = slotOwner;
-        migrating = slotOwner == state.myself() && state.migratingTo(keySlot) != null;
-        importing = !migrating && state.importingFrom(keySlot) != null;
+        KnownNode myself = state.myself(); // a Valkey replica knows of migrations, and applies them after READONLY
+        migrating =
+                state.migratingTo(keySlot) != null && (slotOwner == myself || readOnly && slotOwner == myself.master());
+        importing = !migrating && state.importingFrom(keySlot) != null && (readOnly || myself.isMaster());
         multipleKeys = false;
         missing = 0;
         existing = 0;
@@ -152,7 +196,7 @@ final class SlotRouter implements Redirects {
     }
 
     private void countKey(byte[] buffer, int offset, int length) {
-        KeyEntry entry = dataset.database(0).find(buffer, offset, length);
+        KeyEntry entry = dataset.database(database).find(buffer, offset, length);
         if (entry == null || entry.isExpired(env.nowMs())) {
             missing++;
         } else {
@@ -228,7 +272,7 @@ final class SlotRouter implements Redirects {
         slot = Slots.slotOf(keys.get(0));
         KnownNode slotOwner = state.owner(slot);
         KnownNode myself = state.myself();
-        if (slotOwner == myself || state.importingFrom(slot) != null) {
+        if (slotOwner == myself || myself.isMaster() && state.importingFrom(slot) != null) {
             return null;
         }
         if (slotOwner == null) {

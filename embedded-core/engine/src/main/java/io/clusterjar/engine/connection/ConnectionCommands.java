@@ -19,6 +19,7 @@ import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.ServerMode;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.util.Bytes;
@@ -92,7 +93,7 @@ public final class ConnectionCommands implements CommandGroup {
     private static CallOutcome select(Call call) {
         EngineCall engineCall = EngineCall.of(call);
         int index = NumericArgs.parseInt(call.args(), 1);
-        if (call.clusterEnabled() && index != 0) {
+        if (call.clusterEnabled() && index != 0 && !call.profile().has(ClusterFeature.DATABASES)) {
             throw new CommandError("ERR SELECT is not allowed in cluster mode");
         }
         call.db(index);

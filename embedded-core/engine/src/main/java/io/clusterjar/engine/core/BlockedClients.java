@@ -1,5 +1,6 @@
 package io.clusterjar.engine.core;
 
+import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.intercept.RequestRule;
 import io.clusterjar.engine.notification.KeyEvents;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -452,14 +454,26 @@ public final class BlockedClients implements KeyListener {
     /**
      * Unblocks clients with an error and closes them after a role change. Postponed clients and the client of a
      * suspended script are exempt.
+     *
+     * @param redirect if not null, returns the error for a client that is blocked on keys and accepts redirects. Such a
+     *     client stays open, and stays blocked if it only reads and has sent {@code READONLY}.
      */
-    public void onRoleChanged() {
+    public void onRoleChanged(@Nullable Function<Connection, String> redirect) {
         for (BlockingState state : new ArrayList<>(blocked.values())) {
-            if (!state.cause.precedesCommand() && !execution.isSuspendedFor(state.client)) {
+            Session session = state.client.session;
+            if (redirect != null && state.cause == BlockingState.Cause.KEYS && session.followsRedirects()) {
+                if (!session.readOnly() || state.command == null || state.command.has(CommandFlag.WRITE)) {
+                    endWithError(state.client, redirect.apply(state.client));
+                }
+            } else if (!state.cause.precedesCommand() && !execution.isSuspendedFor(state.client)) {
                 endWithError(state.client, ROLE_CHANGED);
                 state.client.closeAfterReply();
             }
         }
+    }
+
+    public void onRoleChanged() {
+        onRoleChanged(null);
     }
 
     /** Schedules paused clients to retry at the end of the iteration. */

@@ -2,6 +2,7 @@ package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.DatabaseCount;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.store.Keyspace;
@@ -64,10 +65,7 @@ public final class Engine {
         connections = new Connections(env);
 
         Keyspace keyspace = new Keyspace(
-                config.integer(ConfigKey.DATABASES),
-                ports.random().nextLong(),
-                settings.clusterEnabled,
-                ports.memory());
+                DatabaseCount.of(config), ports.random().nextLong(), settings.clusterEnabled, ports.memory());
         RandomSource expiryRandom = ports.random().fork("expire");
         KeyUsageTracker keyUsage =
                 new KeyUsageTracker(env.time(), settings, ports.random().fork("lfu"));

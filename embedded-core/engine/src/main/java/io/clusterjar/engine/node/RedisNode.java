@@ -7,7 +7,9 @@ import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.ClusterPlan;
 import io.clusterjar.engine.cluster.ClusterTrace;
 import io.clusterjar.engine.cluster.KeyMigrator;
+import io.clusterjar.engine.cluster.SlotDataCommands;
 import io.clusterjar.engine.cluster.gossip.Announcement;
+import io.clusterjar.engine.cluster.gossip.ClientDetails;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
@@ -28,6 +30,7 @@ import io.clusterjar.engine.command.zset.SortedSetCommands;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.BlockedClients;
+import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
@@ -46,7 +49,10 @@ import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.OffHeapConfig;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.profile.ClusterFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.replication.MasterRedirects;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationCommands;
 import io.clusterjar.engine.scripting.ScriptingService;
@@ -206,6 +212,7 @@ public final class RedisNode implements RedisInstance {
             cluster = null;
             ClusterAgent.commandsWithoutCluster(migrations, env).forEach(table::add);
         }
+        installLaterClusterFeatures();
         table.rename(config.commandRenames());
         commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
         commands.users().load();
@@ -213,10 +220,27 @@ public final class RedisNode implements RedisInstance {
                 StartupLoader.PENDING); // until the data is loaded, serve no client and do not overwrite the files
     }
 
+    private void installLaterClusterFeatures() {
+        ServerProfile profile = config.profile();
+        ClusterAgent agent = cluster;
+        if (profile.has(ClusterFeature.SLOT_STATS)) {
+            SlotDataCommands.install(engine, replication, agent);
+        }
+        if (agent == null && profile.has(ClusterFeature.STANDALONE_REDIRECTS)) {
+            engine.conditions().setCheck(CommandCheck.Stage.SLOTS, new MasterRedirects(replication));
+        }
+        if (agent != null && profile.has(ClusterFeature.SHUTDOWN_FAILOVER)) {
+            replication
+                    .commands()
+                    .exchangeNodeIds(agent::id, id -> agent.state().lookup(id) != null);
+            shutdown.setVotingMasterCheck(() -> !agent.state().myself().slots().isEmpty());
+        }
+    }
+
     /** Overrides {@code databases} in cluster mode. */
     private void limitDatabasesInClusterMode() {
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
-            config.set(ConfigKey.DATABASES, 1);
+            config.set(ConfigKey.DATABASES, config.integer(ConfigKey.CLUSTER_DATABASES));
         }
     }
 
@@ -417,7 +441,8 @@ public final class RedisNode implements RedisInstance {
                 new Announcement(
                         config.text(ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME),
                         config.text(ConfigKey.CLUSTER_ANNOUNCE_HUMAN_NODENAME),
-                        config.flag(ConfigKey.CLUSTER_REPLICA_NO_FAILOVER)));
+                        config.flag(ConfigKey.CLUSTER_REPLICA_NO_FAILOVER),
+                        ClientDetails.of(config)));
     }
 
     @Override
@@ -662,7 +687,7 @@ public final class RedisNode implements RedisInstance {
 
     @Override
     public boolean hasOpenSlots() {
-        return cluster != null && !cluster.state().openSlots().isEmpty();
+        return cluster != null && isMaster() && !cluster.state().openSlots().isEmpty();
     }
 
     @Override

@@ -16,10 +16,12 @@ import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.replication.Replication;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,9 @@ final class Shutdown implements CommandGroup {
     private final List<Connection> waiting = new ArrayList<>();
     private SaveMode save = SaveMode.AS_CONFIGURED;
     private boolean forced;
+    private boolean safe;
+    private boolean failsOver;
+    private BooleanSupplier isVotingMaster = () -> false;
     private long deadlineMs;
     private Timers.@Nullable Timer check;
 
@@ -75,6 +80,11 @@ final class Shutdown implements CommandGroup {
         this.process = process;
     }
 
+    /** Sets the condition under which {@code SAFE} refuses to exit and {@code FAILOVER} promotes a replica. */
+    void setVotingMasterCheck(BooleanSupplier check) {
+        isVotingMaster = check;
+    }
+
     @Override
     public CommandDefinition[] definitions() {
         return Handler.values();
@@ -89,6 +99,8 @@ final class Shutdown implements CommandGroup {
         boolean now = false;
         boolean force = false;
         boolean abort = false;
+        List<String> clusterOptions = new ArrayList<>();
+        boolean hasClusterOptions = call.profile().has(ClusterFeature.SHUTDOWN_FAILOVER);
         for (int index = 1; index < args.count(); index++) {
             if (args.is(index, "nosave")) {
                 noSaveFlag = true;
@@ -100,11 +112,13 @@ final class Shutdown implements CommandGroup {
                 force = true;
             } else if (args.is(index, "abort")) {
                 abort = true;
+            } else if (hasClusterOptions && (args.is(index, "safe") || args.is(index, "failover"))) {
+                clusterOptions.add(args.is(index, "safe") ? "safe" : "failover");
             } else {
                 throw CommandError.syntax();
             }
         }
-        if (saveFlag && noSaveFlag || abort && (saveFlag || noSaveFlag || now || force)) {
+        if (saveFlag && noSaveFlag || abort && (saveFlag || noSaveFlag || now || force || !clusterOptions.isEmpty())) {
             throw CommandError.syntax();
         }
         if (abort) {
@@ -122,11 +136,19 @@ final class Shutdown implements CommandGroup {
             throw new CommandError(
                     "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.");
         }
+        setClusterOptions(clusterOptions);
         return start(
                 engineCall,
                 saveFlag ? SaveMode.ALWAYS : noSaveFlag ? SaveMode.NEVER : SaveMode.AS_CONFIGURED,
                 now,
                 force);
+    }
+
+    private void setClusterOptions(List<String> options) {
+        if (check == null) { // a shutdown in progress keeps its options
+            safe = options.contains("safe");
+            failsOver = options.contains("failover");
+        }
     }
 
     private CallOutcome start(EngineCall call, SaveMode mode, boolean now, boolean force) {
@@ -182,6 +204,7 @@ final class Shutdown implements CommandGroup {
         SaveMode mode = options.contains("save")
                 ? SaveMode.ALWAYS
                 : options.contains("nosave") ? SaveMode.NEVER : SaveMode.AS_CONFIGURED;
+        setClusterOptions(options);
         return start(mode, options.contains("now"), options.contains("force")) != ShutdownState.FAILED;
     }
 
@@ -195,6 +218,13 @@ final class Shutdown implements CommandGroup {
         } else if (!flags.contains("nosave")) {
             saving.saveIfConfigured();
         }
+        if (flags.contains("failover") && requestFailover(false)) {
+            replication.flushAndCloseReplicas();
+        }
+    }
+
+    private boolean requestFailover(boolean inSync) {
+        return isVotingMaster.getAsBoolean() && replication.commands().requestFailover(inSync, env.log()::notice);
     }
 
     private void check() {
@@ -207,6 +237,12 @@ final class Shutdown implements CommandGroup {
 
     /** Saves and exits after this iteration. Returns false if saving fails and the shutdown is not forced. */
     private boolean finish() {
+        if (safe
+                && isVotingMaster.getAsBoolean()
+                && !canForceExit("This is a voting primary. Shutting down may cause the cluster to go down")) {
+            process.onShutdownAborted();
+            return false;
+        }
         saving.cancel();
         boolean shouldSave = !role.isLoading() // partly loaded data must not replace the saved file
                 && (save == SaveMode.ALWAYS
@@ -217,6 +253,9 @@ final class Shutdown implements CommandGroup {
             return false;
         }
         aof.flushAndSync(replication.rdbInfo());
+        if (failsOver) {
+            requestFailover(true);
+        }
         replication.flushAndCloseReplicas(); // the usual flush at the end of the iteration will not run
         process.exit();
         return true;

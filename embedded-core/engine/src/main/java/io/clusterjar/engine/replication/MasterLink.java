@@ -14,6 +14,7 @@ import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.net.Transport;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.profile.PersistenceFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.RespProtocolException;
@@ -68,6 +69,11 @@ final class MasterLink implements StreamHandler {
         /** Returns true if {@code PSYNC} should include {@code FAILOVER}. */
         default boolean isFailoverInProgress() {
             return false;
+        }
+
+        /** Returns the cluster node ID to announce to the master, or null. */
+        default @Nullable String clusterNodeId() {
+            return null;
         }
 
         /** Returns the replication ID for {@code PSYNC}, or {@code ?}. */
@@ -382,6 +388,10 @@ final class MasterLink implements StreamHandler {
             request(option -> {}, "REPLCONF", "ip-address", ip);
         }
         ServerProfile profile = owner.config().profile();
+        String nodeId = profile.has(ClusterFeature.SHUTDOWN_FAILOVER) ? owner.clusterNodeId() : null;
+        if (nodeId != null) {
+            request(option -> {}, "REPLCONF", "SET-CLUSTER-NODE-ID", nodeId);
+        }
         Consumer<RespValue> sendPsync = option -> request(this::onPsyncReply, psync());
         boolean sendsVersion = profile.has(PersistenceFeature.REPLICA_VERSION);
         request(sendsVersion ? option -> {} : sendPsync, "REPLCONF", "capa", "eof", "capa", "psync2");

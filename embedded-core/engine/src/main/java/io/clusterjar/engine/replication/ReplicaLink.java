@@ -43,6 +43,8 @@ final class ReplicaLink {
     private boolean supportsEof;
     private boolean supportsPsync2;
     private int majorVersion;
+    private boolean informed;
+    private String nodeId = "";
     private boolean rdbOnly;
     private boolean functionsOnly;
     private boolean usesPsync;
@@ -98,6 +100,22 @@ final class ReplicaLink {
 
     void ip(String ip) {
         this.ip = ip;
+    }
+
+    /** Returns the ID from {@code REPLCONF SET-CLUSTER-NODE-ID}, or an empty string. */
+    String nodeId() {
+        return nodeId;
+    }
+
+    void nodeId(String nodeId) {
+        this.nodeId = nodeId;
+    }
+
+    /** Records that the replica has been sent the open slot migrations. Returns false if it already was. */
+    boolean markInformed() {
+        boolean first = !informed;
+        informed = true;
+        return first;
     }
 
     boolean supportsEof() {

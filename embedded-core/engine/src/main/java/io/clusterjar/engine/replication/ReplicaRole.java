@@ -445,4 +445,9 @@ final class ReplicaRole implements MasterLink.Owner {
     public long nowMs() {
         return replication.nowMs();
     }
+
+    @Override
+    public @Nullable String clusterNodeId() {
+        return replication.commands().ownNodeId();
+    }
 }

@@ -12,6 +12,7 @@ import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.profile.PersistenceFeature;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.protocol.Args;
@@ -72,7 +73,7 @@ final class Replicas {
             if (link.transferStarted() && link.usesPsync() && !link.rdbOnly()) {
                 versionFallback.onDisconnected(link.address(), link.ackedAfterTransfer());
             }
-            replication.waiters().unblockReady();
+            replication.onAck();
         });
         return link;
     }
@@ -303,7 +304,10 @@ final class Replicas {
                 link.functionsOnly(true);
             }
             default -> {
-                if (!VersionedReplconf.apply(replication.config().profile(), link, args, index)) {
+                if (option.equalsIgnoreCase("set-cluster-node-id")
+                        && replication.config().profile().has(ClusterFeature.SHUTDOWN_FAILOVER)) {
+                    replication.commands().setNodeId(link, value);
+                } else if (!VersionedReplconf.apply(replication.config().profile(), link, args, index)) {
                     throw new CommandError("ERR Unrecognized REPLCONF option: " + option);
                 }
             }
@@ -324,7 +328,7 @@ final class Replicas {
         if (link.state() == ReplicaLink.State.TRANSFER && link.transfer() == null) {
             finishFullResync(link);
         }
-        replication.waiters().unblockReady();
+        replication.onAck();
     }
 
     // ---- cron

@@ -23,6 +23,7 @@ import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.time.Clock;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.SafeLog;
@@ -54,6 +55,7 @@ public final class Replication implements Replicator, PropagationSink {
     private final Replicas replicas;
     private final ReplicaRole replicaRole;
     private final AckWaiters waiters;
+    private @Nullable ReplicaCommands commands;
     private final CoordinatedFailover failover;
     private final RespWriter pending = new RespWriter();
     private final Runnable cronTick = this::cron;
@@ -165,6 +167,22 @@ public final class Replication implements Replicator, PropagationSink {
 
     AckWaiters waiters() {
         return waiters;
+    }
+
+    /** Returns the sender of cluster commands, which only the Valkey profiles create. */
+    public ReplicaCommands commands() {
+        if (commands == null) {
+            commands = new ReplicaCommands(this, blockedClients);
+        }
+        return commands;
+    }
+
+    /** Re-evaluates the blocked clients after a replica has acknowledged. */
+    void onAck() {
+        waiters.unblockReady();
+        if (commands != null) {
+            commands.onAck();
+        }
     }
 
     CoordinatedFailover failover() {
@@ -300,7 +318,8 @@ public final class Replication implements Replicator, PropagationSink {
         replicaRole.replicateFrom(master);
         conditions.refresh();
         execution.pauses().end(Pauses.Purpose.MIGRATE); // the keys now belong to the master
-        blockedClients.onRoleChanged();
+        boolean redirects = config.profile().has(ClusterFeature.BLOCKED_CLIENT_REDIRECTS) && !env.clusterEnabled();
+        blockedClients.onRoleChanged(redirects ? client -> MasterRedirects.error(client, master) : null);
     }
 
     /** Promotes a replica. The replication ID changes, so its own replicas are disconnected to resync partially. */

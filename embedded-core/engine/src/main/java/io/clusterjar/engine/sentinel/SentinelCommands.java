@@ -57,14 +57,15 @@ final class SentinelCommands implements CommandGroup {
             case SENTINEL_CKQUORUM -> checkQuorum(reply, master(args));
             case SENTINEL_CONFIG -> settings.config(call);
             case SENTINEL_DEBUG -> settings.debug(call);
-            case SENTINEL_FAILOVER -> failOver(reply, master(args));
+            case SENTINEL_FAILOVER -> failOver(reply, args);
             case SENTINEL_FLUSHCONFIG -> saveAndReply(reply);
-            case SENTINEL_GET_MASTER_ADDR_BY_NAME ->
+            case SENTINEL_GET_MASTER_ADDR_BY_NAME, SENTINEL_GET_PRIMARY_ADDR_BY_NAME ->
                 replyAddress(call, server.stateMachine().master(args.text(2)));
             case SENTINEL_INFO_CACHE -> reports.infoCache(call);
-            case SENTINEL_IS_MASTER_DOWN_BY_ADDR -> isMasterDownByAddr(call);
-            case SENTINEL_MASTER -> describe(call, master(args));
-            case SENTINEL_MASTERS -> describe(call, server.stateMachine().masters());
+            case SENTINEL_IS_MASTER_DOWN_BY_ADDR, SENTINEL_IS_PRIMARY_DOWN_BY_ADDR -> isMasterDownByAddr(call);
+            case SENTINEL_MASTER, SENTINEL_PRIMARY -> describe(call, master(args));
+            case SENTINEL_MASTERS, SENTINEL_PRIMARIES ->
+                describe(call, server.stateMachine().masters());
             case SENTINEL_MONITOR -> monitor(call);
             case SENTINEL_MYID -> reply.bulk(server.stateMachine().id());
             case SENTINEL_PENDING_SCRIPTS -> reports.pendingScripts(call);
@@ -211,11 +212,19 @@ final class SentinelCommands implements CommandGroup {
         return reply.ok();
     }
 
-    private CallOutcome failOver(Reply reply, MonitoredMaster master) {
+    private CallOutcome failOver(Reply reply, Args args) {
+        if (args.count() > 4) {
+            throw new CommandError("ERR wrong number of arguments for 'sentinel|failover' command");
+        }
+        MonitoredMaster master = master(args);
+        boolean coordinated = args.count() == 4; // only the arity of Valkey 9 allows an option
+        if (coordinated && !args.is(3, "coordinated")) {
+            throw new CommandError("ERR Unknown failover option specified");
+        }
         if (master.isFailingOver()) {
             throw new CommandError("INPROG Failover already in progress");
         }
-        if (!server.stateMachine().failOver(master)) {
+        if (!server.stateMachine().failOver(master, coordinated)) {
             throw new CommandError("NOGOODSLAVE No suitable replica to promote");
         }
         return reply.ok();

@@ -2,6 +2,7 @@ package io.clusterjar.engine.cluster;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RedisCli;
@@ -110,8 +111,9 @@ final class MixedCluster implements AutoCloseable {
         }
     }
 
-    static MixedCluster start(RealServer server) throws IOException, InterruptedException {
+    static MixedCluster start(RealServer server, ServerVersion version) throws IOException, InterruptedException {
         MixedCluster cluster = new MixedCluster(EmbeddedCluster.builder()
+                .version(version)
                 .unformed(3)
                 .openBus()
                 .nodeTimeout(FIRST_NODE_TIMEOUT)

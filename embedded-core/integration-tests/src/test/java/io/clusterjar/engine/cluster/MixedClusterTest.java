@@ -3,6 +3,7 @@ package io.clusterjar.engine.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.cluster.MixedCluster.Peer;
 import io.clusterjar.engine.cluster.gossip.BusCodec;
 import io.clusterjar.engine.cluster.gossip.BusPacket;
@@ -17,9 +18,11 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
@@ -58,14 +61,26 @@ class MixedClusterTest {
         return keys.toArray(String[]::new);
     }
 
+    /** {@code -Dclusterjar.test.mixed=true} adds each later server among nodes of its own version. */
+    static Stream<Arguments> pairs() {
+        Stream<Arguments> later = Stream.of(
+                        RealServer.REDIS_7_4, RealServer.REDIS_8_8, RealServer.VALKEY_8_1, RealServer.VALKEY_9_1)
+                .filter(server -> Boolean.getBoolean("clusterjar.test.mixed"))
+                .map(server -> Arguments.of(server, ServerVersion.valueOf(server.name())));
+        return Stream.concat(
+                Stream.of(
+                        Arguments.of(RealServer.REDIS_7_0, ServerVersion.REDIS_7_2),
+                        Arguments.of(RealServer.VALKEY_8_1, ServerVersion.REDIS_7_2)),
+                later);
+    }
+
     @ParameterizedTest
-    @EnumSource(
-            value = RealServer.class,
-            names = {"REDIS_7_0", "VALKEY_8_1"})
-    void shouldLoseNothingWhenEachMasterCrashesAndSlotsMoveBothWays(RealServer server) throws Exception {
+    @MethodSource("pairs")
+    void shouldLoseNothingWhenEachMasterCrashesAndSlotsMoveBothWays(RealServer server, ServerVersion version)
+            throws Exception {
         RealRedis.require(server);
         RedisCli.binary(); // Skips the test if redis-cli is missing.
-        try (MixedCluster cluster = MixedCluster.start(server);
+        try (MixedCluster cluster = MixedCluster.start(server, version);
                 RedisClusterClient jedis = client(cluster)) {
             List<Peer> masters = cluster.masters();
             int written = 0;
@@ -88,7 +103,9 @@ class MixedClusterTest {
             }
             assertThat(cluster.cli("check", "127.0.0.1:" + masters.get(0).port()))
                     .contains("[OK] All 16384 slots covered.");
-            assertPacketsRoundTrip(cluster);
+            if (version != ServerVersion.REDIS_8_8) { // its nodes exchange an extension that the codec skips
+                assertPacketsRoundTrip(cluster);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.internal.launch.ClusterLayout;
@@ -38,7 +39,11 @@ final class VirtualTimeNodes implements AutoCloseable {
     private final Launcher launcher;
 
     private VirtualTimeNodes(int count, DeploymentLayout layout, String... settings) {
-        ServerConfig config = new ServerConfig();
+        this(ServerProfile.REDIS_7_2, count, layout, settings);
+    }
+
+    private VirtualTimeNodes(ServerProfile profile, int count, DeploymentLayout layout, String... settings) {
+        ServerConfig config = new ServerConfig(profile);
         config.set("cluster-enabled", "yes");
         config.set("cluster-node-timeout", "2000");
         config.set("protected-mode", "no");
@@ -63,6 +68,16 @@ final class VirtualTimeNodes implements AutoCloseable {
     static VirtualTimeNodes cluster(int masters, int replicasEach, String... settings) {
         ClusterLayout shape = new ClusterLayout(masters, replicasEach);
         return new VirtualTimeNodes(shape.nodes(), shape, settings);
+    }
+
+    static VirtualTimeNodes cluster(ServerProfile profile, int masters, int replicasEach, String... settings) {
+        ClusterLayout shape = new ClusterLayout(masters, replicasEach);
+        return new VirtualTimeNodes(profile, shape.nodes(), shape, settings);
+    }
+
+    /** Starts masters without cluster mode. */
+    static VirtualTimeNodes standalone(ServerProfile profile, int count) {
+        return new VirtualTimeNodes(profile, count, members -> {}, "cluster-enabled=no", "repl-diskless-sync-delay=0");
     }
 
     /** Starts nodes that have not met. */

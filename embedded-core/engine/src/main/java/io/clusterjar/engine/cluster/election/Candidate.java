@@ -2,16 +2,20 @@ package io.clusterjar.engine.cluster.election;
 
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.profile.ClusterFeature;
 
 /**
  * The replica's side of an election ({@code clusterHandleSlaveFailover}). After its master fails, the replica waits a
  * fixed time for the FAIL to propagate, a random time to desynchronise siblings, and one second per sibling with more
  * data. It then requests votes once, in a new epoch.
+ *
+ * <p>Valkey also staggers the elections of shards that fail together. Valkey 9 scales all delays with the node timeout
+ * and omits them if no other election can interfere.
  */
 public final class Candidate {
-    private static final long FIXED_DELAY_MS = 500;
-    private static final int RANDOM_DELAY_MS = 500;
-    private static final long RANK_DELAY_MS = 1000;
+    private static final int DELAY_UNIT_MS = 500;
+    private static final int UNITS_PER_RANK = 2;
+    private static final int UNITS_PER_NODE_TIMEOUT = 30;
     private static final long NEVER = Long.MIN_VALUE / 4;
     private static final long MIN_AUTH_TIMEOUT_MS = 2000;
 
@@ -24,6 +28,7 @@ public final class Candidate {
     private boolean votesRequested;
     private long epoch;
     private int rank;
+    private int shardRank;
     private int votes;
     private String blockedReason = "";
 
@@ -112,19 +117,35 @@ public final class Candidate {
             actions.scheduleAdvance();
         } else {
             rank = context.rank();
-            startMs = nowMs + FIXED_DELAY_MS + random.nextInt(RANDOM_DELAY_MS) + rank * RANK_DELAY_MS;
+            shardRank = context.shardRank();
+            if (context.has(ClusterFeature.FAST_ELECTIONS) && rank + shardRank == 0 && !context.hasCompetitor()) {
+                startMs = nowMs;
+                actions.scheduleAdvance();
+            } else {
+                int unitMs = delayUnitMs();
+                startMs = nowMs + random.nextInt(unitMs) + (1L + (long) rank * UNITS_PER_RANK + shardRank) * unitMs;
+            }
         }
         trace.onElectionScheduled(startMs - nowMs, rank, context.offset());
         actions.pongSiblings(nowMs);
     }
 
-    /** Extends the delay if this replica's rank has worsened since the election was scheduled. */
+    private int delayUnitMs() {
+        return context.has(ClusterFeature.FAST_ELECTIONS)
+                ? (int) Math.max(1, Math.min(DELAY_UNIT_MS, context.nodeTimeoutMs() / UNITS_PER_NODE_TIMEOUT))
+                : DELAY_UNIT_MS;
+    }
+
+    /** Extends the delay if this replica's rank has worsened, and adjusts it to the current rank of the shard. */
     private void updateRank() {
         int newRank = context.rank();
         if (newRank > rank) {
-            startMs += (newRank - rank) * RANK_DELAY_MS;
+            startMs += (long) (newRank - rank) * UNITS_PER_RANK * delayUnitMs();
             rank = newRank;
         }
+        int newShardRank = context.shardRank();
+        startMs += (long) (newShardRank - shardRank) * delayUnitMs();
+        shardRank = newShardRank;
     }
 
     private void requestVotes(boolean isManual) {
@@ -134,6 +155,13 @@ public final class Candidate {
         trace.onElectionStarted(epoch, rank, context.offset());
         actions.saveConfig();
         actions.requestVotes(isManual);
+    }
+
+    /** Lets a new manual failover start its election at once, if the emulated version allows that. */
+    public void onManualFailover() {
+        if (context.has(ClusterFeature.REPEATED_MANUAL_FAILOVER)) {
+            reset();
+        }
     }
 
     /** Discards the votes. A winner that is demoted immediately could otherwise reuse them against its new master. */

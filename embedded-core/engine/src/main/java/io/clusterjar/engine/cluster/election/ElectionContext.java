@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster.election;
 
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.profile.ClusterFeature;
 
 /** The state and configuration that an election reads. */
 public interface ElectionContext {
@@ -48,5 +49,25 @@ public interface ElectionContext {
     /** Returns true if a test has injected this bug. */
     default boolean has(InjectedBug bug) {
         return false;
+    }
+
+    /** Returns true if the emulated version has this feature. */
+    default boolean has(ClusterFeature feature) {
+        return false;
+    }
+
+    /** Returns the number of other failed shards that hold their election before this one. */
+    default int shardRank() {
+        return 0;
+    }
+
+    /** Returns true if another replica of the master may stand for election. */
+    default boolean hasCompetitor() {
+        return true;
+    }
+
+    /** {@code cluster-manual-failover-timeout} in milliseconds. */
+    default long manualTimeoutMs() {
+        return ManualFailover.TIMEOUT_MS;
     }
 }

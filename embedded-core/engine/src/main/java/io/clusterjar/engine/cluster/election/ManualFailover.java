@@ -44,7 +44,7 @@ public final class ManualFailover {
     /** Starts a failover on a replica. With {@code force}, the master is not contacted. */
     public void onCommand(boolean force, long nowMs) {
         reset();
-        deadlineMs = nowMs + TIMEOUT_MS;
+        deadlineMs = nowMs + context.manualTimeoutMs();
         trace.onManualFailover(force ? "forced" : "requested");
         if (force) {
             ready = true;
@@ -63,9 +63,9 @@ public final class ManualFailover {
     /** Handles a replica's request that this master pause. */
     public void onPauseRequest(String from, long nowMs) {
         reset();
-        deadlineMs = nowMs + TIMEOUT_MS;
+        deadlineMs = nowMs + context.manualTimeoutMs();
         replica = from;
-        actions.pauseWrites(nowMs + TIMEOUT_MS * PAUSE_FACTOR);
+        actions.pauseWrites(nowMs + context.manualTimeoutMs() * PAUSE_FACTOR);
         trace.onManualFailover("paused for " + from);
     }
 

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster.election;
 
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.slot.Slots;
 
 /**
@@ -47,7 +48,8 @@ public final class Voter {
         if (!request.masterFailed() && !request.force()) {
             return VoteDecision.MASTER_UP;
         }
-        if (nowMs - request.masterVotedMs() < context.nodeTimeoutMs() * 2) {
+        boolean repeatable = request.force() && context.has(ClusterFeature.REPEATED_MANUAL_FAILOVER);
+        if (!repeatable && nowMs - request.masterVotedMs() < context.nodeTimeoutMs() * 2) {
             return VoteDecision.TOO_SOON;
         }
         for (int slot = 0; slot < Slots.COUNT; slot++) {

@@ -7,9 +7,9 @@ package io.clusterjar.engine.cluster.gossip;
  * @param nodename {@code cluster-announce-human-nodename}, or empty
  * @param noFailover {@code cluster-replica-no-failover}
  */
-public record Announcement(String hostname, String nodename, boolean noFailover) {
+public record Announcement(String hostname, String nodename, boolean noFailover, ClientDetails details) {
     /** The announcement of a node with default settings. */
-    public static final Announcement NONE = new Announcement("", "", false);
+    public static final Announcement NONE = new Announcement("", "", false, ClientDetails.NONE);
 
     /** Drops a node name that peers would ignore in a bus packet. */
     public Announcement {

@@ -30,7 +30,7 @@ public final class BusCodec {
     private static final int EXT_NODENAME = 1;
     private static final int EXT_FORGOTTEN = 2;
     private static final int EXT_SHARD_ID = 3;
-    private static final int EXT_HEADER_BYTES = 8;
+    static final int EXT_HEADER_BYTES = 8;
 
     private BusCodec() {}
 
@@ -99,6 +99,7 @@ public final class BusCodec {
 
     private static int extensionBytes(BusPacket packet) {
         int bytes = packet.forgotten.size() * (EXT_HEADER_BYTES + ID_BYTES + 8);
+        bytes += packet.clientDetails.extensionBytes();
         if (packet.hostname != null) {
             bytes += EXT_HEADER_BYTES + padded(packet.hostname.length() + 1);
         }
@@ -111,7 +112,7 @@ public final class BusCodec {
         return bytes;
     }
 
-    private static int padded(int bytes) {
+    static int padded(int bytes) {
         return bytes + 7 & ~7;
     }
 
@@ -145,6 +146,8 @@ public final class BusCodec {
             at += padded(packet.nodename.length() + 1);
             extensions++;
         }
+        at = packet.clientDetails.writeExtensions(out, at);
+        extensions += packet.clientDetails.extensionCount();
         for (BusPacket.Forgotten node : packet.forgotten) {
             at = extension(out, at, EXT_FORGOTTEN, ID_BYTES + 8);
             putText(out, at, node.id(), ID_BYTES);
@@ -160,7 +163,7 @@ public final class BusCodec {
         putShort(out, 2214, extensions);
     }
 
-    private static int extension(byte[] out, int at, int type, int bytes) {
+    static int extension(byte[] out, int at, int type, int bytes) {
         putInt(out, at, EXT_HEADER_BYTES + bytes);
         putShort(out, at + 4, type);
         return at + EXT_HEADER_BYTES;
@@ -357,7 +360,7 @@ public final class BusCodec {
                 }
                 packet.shardId = getText(in, at, ID_BYTES, packet.expectedShardId);
             }
-            default -> {} // unknown extensions are skipped
+            default -> packet.clientDetails = packet.clientDetails.withExtension(type, in, at, bytes);
         }
         return true;
     }
@@ -378,7 +381,7 @@ public final class BusCodec {
     }
 
     @SuppressWarnings("deprecation") // copies the low byte of each character without allocating
-    private static void putText(byte[] out, int at, String text, int limit) {
+    static void putText(byte[] out, int at, String text, int limit) {
         text.getBytes(0, Math.min(text.length(), limit), out, at);
     }
 
@@ -408,7 +411,7 @@ public final class BusCodec {
         return expected;
     }
 
-    private static String getText(byte[] in, int at, int limit) {
+    static String getText(byte[] in, int at, int limit) {
         int end = at;
         while (end < at + limit && in[end] != 0) {
             end++;

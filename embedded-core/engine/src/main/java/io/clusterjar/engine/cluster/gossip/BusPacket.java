@@ -61,6 +61,9 @@ public final class BusPacket {
     public @Nullable String shardId;
     /** Ping: the sender's known shard ID, reused to avoid allocating a string. */
     String expectedShardId = "";
+    /** Ping: the extensions of Valkey. */
+    public ClientDetails clientDetails = ClientDetails.NONE;
+
     /** Ping: the sender's blacklist. */
     public final List<Forgotten> forgotten = new ArrayList<>(0);
     /** FAIL and UPDATE: the ID of the node that the packet describes. */

@@ -84,6 +84,7 @@ final class BusSender {
         packet.hostname = settings.announcedHostname().isEmpty() ? null : settings.announcedHostname();
         packet.nodename = settings.announcedNodename().isEmpty() ? null : settings.announcedNodename();
         packet.shardId = state.myself().shardId();
+        packet.clientDetails = state.myself().clientDetails();
         state.blacklist()
                 .remainingTtlsS(nowMs)
                 .forEach((id, ttlS) -> packet.forgotten.add(new BusPacket.Forgotten(id, ttlS)));
@@ -129,8 +130,8 @@ final class BusSender {
 
     void send(BusLink link, BusPacket packet) {
         if (!link.closed()) {
-            counters.countSent(packet.type);
             int length = write(packet);
+            counters.countSent(packet.type, length);
             link.send(bytes, length, packet.type);
             trim();
         }
@@ -158,7 +159,7 @@ final class BusSender {
         for (KnownNode node : state.snapshot()) {
             BusLink link = node.link();
             if (link != null && !node.isMyself() && !node.inHandshake() && filter.test(node)) {
-                counters.countSent(packet.type);
+                counters.countSent(packet.type, length);
                 link.send(bytes, length, packet.type);
             }
         }

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster.gossip;
 
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.profile.ServerProfile;
 
 /** The configuration that {@link Membership} reads. Values may change at any time. */
 public interface GossipSettings {
@@ -49,5 +50,18 @@ public interface GossipSettings {
     /** Returns true if a test has injected this bug. */
     default boolean has(InjectedBug bug) {
         return false;
+    }
+
+    default ServerProfile profile() {
+        return ServerProfile.REDIS_7_2;
+    }
+
+    /** {@code cluster-blacklist-ttl} in milliseconds. */
+    default long blacklistTtlMs() {
+        return NodeBlacklist.TTL_MS;
+    }
+
+    default ClientDetails clientDetails() {
+        return ClientDetails.NONE;
     }
 }

@@ -25,6 +25,7 @@ public final class KnownNode extends PeerState {
     private int busPort;
     private String hostname = "";
     private String nodename = "";
+    private ClientDetails clientDetails = ClientDetails.NONE;
     private long failMs;
     private long votedMs = Long.MIN_VALUE / 4;
     private long orphanedMs;
@@ -306,6 +307,19 @@ public final class KnownNode extends PeerState {
         hostname = newHostname;
         nodename = newNodename;
         return true;
+    }
+
+    public ClientDetails clientDetails() {
+        return clientDetails;
+    }
+
+    /** Returns true if the details changed. */
+    public boolean setClientDetails(ClientDetails details) {
+        boolean changed = !(details.isEmpty() && clientDetails.isEmpty()) && !details.equals(clientDetails);
+        if (changed) {
+            clientDetails = details;
+        }
+        return changed;
     }
 
     // ---- state learned from packets

@@ -177,6 +177,9 @@ public final class Membership {
         if (myself.setNames(settings.announcedHostname(), settings.announcedNodename())) {
             state.defer(ClusterTodo.SAVE);
         }
+        if (myself.setClientDetails(settings.clientDetails())) {
+            state.defer(ClusterTodo.SAVE);
+        }
         myself.setNoFailover(settings.replicaNoFailover());
     }
 
@@ -323,9 +326,9 @@ public final class Membership {
         return true;
     }
 
-    /** Removes a node and blacklists it for a minute. Pings propagate the blacklist. */
+    /** Removes a node and blacklists it temporarily. Pings propagate the blacklist. */
     public void forget(KnownNode node, long nowMs) {
-        state.blacklist().add(node.id(), nowMs, NodeBlacklist.TTL_MS);
+        state.blacklist().add(node.id(), nowMs, settings.blacklistTtlMs());
         state.remove(node);
         state.defer(ClusterTodo.STATE | ClusterTodo.SAVE);
     }

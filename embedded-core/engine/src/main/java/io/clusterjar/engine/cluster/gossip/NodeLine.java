@@ -26,19 +26,20 @@ public final class NodeLine {
 
     /** Appends the {@code nodes.conf} line, without a terminator. */
     static void appendSaved(StringBuilder line, ClusterState state, KnownNode node) {
-        appendAddress(line, node);
+        appendAddress(line, node, node.clientDetails());
         appendState(line, state, node);
     }
 
     /** Appends the line for another node's {@code nodes.conf}, without MYSELF, PFAIL or a pending ping. */
     static void appendSavedForPeer(StringBuilder line, KnownNode node) {
-        appendAddress(line, node);
+        appendAddress(line, node, ClientDetails.NONE); // the peer may not know these fields
         appendState(line, node, node.flags() & ~(NodeFlag.MYSELF | NodeFlag.PFAIL), 0);
     }
 
-    private static void appendAddress(StringBuilder line, KnownNode node) {
+    private static void appendAddress(StringBuilder line, KnownNode node, ClientDetails details) {
         line.append(node.id()).append(' ').append(node.ip()).append(':').append(node.port());
         line.append('@').append(node.busPort()).append(',').append(node.hostname());
+        details.appendFields(line);
         line.append(",tls-port=").append(node.tlsPort());
         if (!node.nodename().isEmpty() && NodeIds.isSafeText(node.nodename())) { // other names could not be parsed back
             line.append(",nodename=").append(node.nodename());

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster.gossip;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.slot.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,13 +17,15 @@ public final class NodesFile {
 
     private final ClusterState state;
     private final String file;
+    private final ServerProfile profile;
     private final long nowMs;
     private int lineNumber;
     private int offsetBytes;
     private @Nullable KnownNode self;
     private final List<KnownNode> withoutShard = new ArrayList<>();
 
-    private NodesFile(ClusterState state, String file, long nowMs) {
+    private NodesFile(ClusterState state, String file, ServerProfile profile, long nowMs) {
+        this.profile = profile;
         this.state = state;
         this.file = file;
         this.nowMs = nowMs;
@@ -63,7 +66,7 @@ public final class NodesFile {
     /** Parses one node line and adds the node to {@code state}. */
     public static KnownNode add(ClusterState state, String line, long nowMs) {
         String[] fields = line.split(" ");
-        new NodesFile(state, "", nowMs).readLine(fields);
+        new NodesFile(state, "", ServerProfile.REDIS_7_2, nowMs).readLine(fields);
         return Objects.requireNonNull(state.lookup(fields[0]));
     }
 
@@ -74,8 +77,14 @@ public final class NodesFile {
      * @throws NodesFileException if the content is invalid; the message gives the file, line and byte offset
      */
     public static ClusterState read(byte[] content, String file, long nowMs, ClusterState.SlotListener listener) {
+        return read(content, file, ServerProfile.REDIS_7_2, nowMs, listener);
+    }
+
+    /** Parses a file that may have the auxiliary fields of a later version. */
+    public static ClusterState read(
+            byte[] content, String file, ServerProfile profile, long nowMs, ClusterState.SlotListener listener) {
         ClusterState state = new ClusterState("?".repeat(NodeIds.LENGTH), "?".repeat(NodeIds.LENGTH), nowMs, listener);
-        new NodesFile(state, file, nowMs).read(content);
+        new NodesFile(state, file, profile, nowMs).read(content);
         return state;
     }
 
@@ -202,6 +211,11 @@ public final class NodesFile {
         int equals = aux.indexOf('=');
         String name = equals < 0 ? aux : aux.substring(0, equals);
         String value = equals < 0 ? "" : aux.substring(equals + 1);
+        ClientDetails details = node.clientDetails().withField(name, value, profile, this::port);
+        if (details != null) {
+            node.setClientDetails(details);
+            return false;
+        }
         for (int i = 0; i < value.length(); i++) {
             if (FORBIDDEN.indexOf(value.charAt(i)) >= 0) {
                 throw parseError("character not allowed in " + aux);

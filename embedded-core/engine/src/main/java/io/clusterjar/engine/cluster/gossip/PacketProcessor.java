@@ -40,7 +40,7 @@ final class PacketProcessor {
     }
 
     void handle(BusLink link, byte[] bytes, int offset, int length, long nowMs) {
-        counters.countReceived(BusCodec.typeOf(bytes, offset));
+        counters.countReceived(BusCodec.typeOf(bytes, offset), length);
         BusPacket packet = BusCodec.decodeInPlace(bytes, offset, length, settings.tlsCluster(), link.node());
         if (packet == null || !isValid(packet, link.node())) {
             return;
@@ -356,6 +356,9 @@ final class PacketProcessor {
         }
         if (from.setNames(safeName(packet.hostname), safeName(packet.nodename))) {
             state.defer(ClusterTodo.SAVE);
+        }
+        if (packet.shardId != null && from.setClientDetails(packet.clientDetails.knownTo(settings.profile()))) {
+            state.defer(ClusterTodo.SAVE); // a packet without a shard ID has no extensions at all
         }
         if (packet.shardId != null) {
             if (packet.shardId.equals(from.shardId()) || NodeIds.isValid(packet.shardId)) {

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster.gossip;
 
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,7 @@ final class SlotClaims {
                 state.setClaimed(slot, true);
                 continue;
             }
-            if (state.importingFrom(slot) != null || (owner == myself && settings.has(InjectedBug.KEEPS_ITS_SLOTS))) {
+            if (ignoresClaims(slot, claimant) || (owner == myself && settings.has(InjectedBug.KEEPS_ITS_SLOTS))) {
                 continue;
             }
             if (!state.isUnclaimed(slot) && owner != null && owner.configEpoch() >= epoch) {
@@ -70,12 +71,58 @@ final class SlotClaims {
             state.unassignSlot(slot);
             state.assignSlot(slot, claimant);
             taken++;
+            updateOpenSlot(slot, claimant);
         }
         if (taken > 0) {
             state.defer(ClusterTodo.SAVE | ClusterTodo.STATE | ClusterTodo.FSYNC);
             trace.onSlots(claimant, taken, epoch);
+            followMigrationTargets(claimant);
         }
         reconfigure(claimant, epoch, claimed, current, replaced, lostSlots, dirty);
+    }
+
+    /** An importing slot ignores claims. In Valkey, that excludes replicas and the successor of the source. */
+    private boolean ignoresClaims(int slot, KnownNode claimant) {
+        KnownNode source = state.importingFrom(slot);
+        return source != null
+                && !(migrationsSurviveFailovers() && (state.myself().isReplica() || isSameShard(source, claimant)));
+    }
+
+    private boolean migrationsSurviveFailovers() {
+        return settings.profile().has(ClusterFeature.REPLICATED_SETSLOT);
+    }
+
+    private static boolean isSameShard(KnownNode one, KnownNode other) {
+        return one.shardId().equals(other.shardId());
+    }
+
+    /** Continues or ends the migration of a slot that has a new owner. */
+    private void updateOpenSlot(int slot, KnownNode owner) {
+        if (!migrationsSurviveFailovers()) {
+            return;
+        }
+        boolean ownShard = isSameShard(owner, state.myself());
+        KnownNode source = state.importingFrom(slot);
+        if (source != null) {
+            state.importingFrom(slot, !ownShard && isSameShard(source, owner) ? owner : null);
+        }
+        if (!ownShard && state.myself().isReplica()) {
+            state.migratingTo(slot, null);
+        }
+    }
+
+    /** Redirects migrations to the new master of their target's shard. */
+    private void followMigrationTargets(KnownNode master) {
+        if (!migrationsSurviveFailovers() || isSameShard(master, state.myself())) {
+            return;
+        }
+        SlotSet open = state.openSlots();
+        for (int slot = open.next(0); slot >= 0; slot = open.next(slot + 1)) {
+            KnownNode target = state.migratingTo(slot);
+            if (target != null && target.slots().isEmpty() && isSameShard(target, master)) {
+                state.migratingTo(slot, master);
+            }
+        }
     }
 
     /** Returns the slots that the claim could change. Every packet repeats a claim until it is resolved. */
@@ -138,6 +185,9 @@ final class SlotClaims {
         actions.replicate(master);
         actions.resetManualFailover();
         state.defer(ClusterTodo.SAVE | ClusterTodo.STATE | ClusterTodo.FSYNC);
+        if (settings.profile().has(ClusterFeature.REPEATED_MANUAL_FAILOVER)) {
+            state.defer(ClusterTodo.BROADCAST); // voters must know the new role before this node stands for election
+        }
         trace.onReplicaOf(master);
     }
 }

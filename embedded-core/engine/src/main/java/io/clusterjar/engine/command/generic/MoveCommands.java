@@ -5,7 +5,8 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.command.NumericArgs;
-import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.DatabaseCount;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
@@ -44,7 +45,7 @@ final class MoveCommands {
     }
 
     static CallOutcome move(Call call) {
-        if (call.clusterEnabled()) {
+        if (call.clusterEnabled() && !call.profile().has(ClusterFeature.DATABASES)) {
             throw new CommandError("ERR MOVE is not allowed in cluster mode");
         }
         Database source = call.db();
@@ -112,7 +113,7 @@ final class MoveCommands {
     /** Parses a database index and checks it against the {@code databases} parameter. */
     private static int databaseIndex(Call call, int argIndex) {
         int index = NumericArgs.parseInt(call.args(), argIndex);
-        if (index < 0 || index >= call.config().number(ConfigKey.DATABASES)) {
+        if (index < 0 || index >= DatabaseCount.of(call.config())) {
             throw new CommandError("ERR DB index is out of range");
         }
         return index;

@@ -3,7 +3,10 @@ package io.clusterjar.engine.command.generic;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.slot.PatternSlot;
+import io.clusterjar.engine.slot.Slots;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -66,13 +69,12 @@ final class SortOptions {
             return argIndex + 2;
         }
         if (args.is(argIndex, "by") && remaining >= 1) {
-            setBy(call, new SortPattern(args.copy(argIndex + 1)));
+            setBy(call, args.copy(argIndex + 1));
             return argIndex + 2;
         }
         if (args.is(argIndex, "get") && remaining >= 1) {
-            if (call.clusterEnabled()) {
-                throw new CommandError("ERR GET option of SORT denied in Cluster mode.");
-            } else if (!call.canReadAllKeys()) {
+            checkSlot(call, "GET", args.copy(argIndex + 1));
+            if (!call.canReadAllKeys()) {
                 throw new CommandError("ERR GET option of SORT denied due to insufficient ACL permissions.");
             }
             gets.add(new SortPattern(args.copy(argIndex + 1)));
@@ -81,14 +83,31 @@ final class SortOptions {
         throw CommandError.syntax();
     }
 
-    private void setBy(Call call, SortPattern pattern) {
+    private void setBy(Call call, byte[] text) {
+        SortPattern pattern = new SortPattern(text);
         by = pattern;
         if (pattern.isConstant()) {
             unsorted = true; // As in Redis, a later BY does not reset this.
-        } else if (call.clusterEnabled()) {
-            throw new CommandError("ERR BY option of SORT denied in Cluster mode.");
-        } else if (!call.canReadAllKeys()) {
+            return;
+        }
+        checkSlot(call, "BY", text);
+        if (!call.canReadAllKeys()) {
             throw new CommandError("ERR BY option of SORT denied due to insufficient ACL permissions.");
+        }
+    }
+
+    /** In cluster mode, rejects a pattern unless it is known to stay in the slot of the sorted key. */
+    private static void checkSlot(Call call, String option, byte[] pattern) {
+        if (!call.clusterEnabled()) {
+            return;
+        }
+        String denied = "ERR " + option + " option of SORT denied in Cluster mode";
+        if (!call.profile().has(ClusterFeature.SORT_PATTERNS)) {
+            throw new CommandError(denied + ".");
+        }
+        boolean element = pattern.length == 1 && pattern[0] == '#';
+        if (!element && PatternSlot.of(pattern) != Slots.slotOf(call.args().copy(1))) {
+            throw new CommandError(denied + " when keys formed by the pattern may be in different slots.");
         }
     }
 }

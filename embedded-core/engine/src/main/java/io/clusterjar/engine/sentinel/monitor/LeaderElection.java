@@ -95,7 +95,7 @@ final class LeaderElection {
                 sentinel.reportsMasterDown = false;
                 sentinel.leader = null;
             }
-            if (master.subjectivelyDown
+            if ((master.subjectivelyDown || master.coordinated)
                     && !sentinel.link.disconnected
                     && (force || ageMs >= state.time(Timing.ASK_PERIOD))) {
                 sentinel.link.send(

@@ -144,7 +144,11 @@ final class LinkManager {
         if (nowMs - link.lastReplyMs > pingPeriodMs && nowMs - link.lastPingMs > pingPeriodMs / 2) {
             ping(instance);
         }
-        if (nowMs - instance.lastPublishMs > state.time(Timing.PUBLISH_PERIOD)) {
+        // A paused master would postpone PUBLISH, and with it the command that ends the pause.
+        boolean paused = instance instanceof MonitoredMaster master
+                && master.coordinated
+                && master.state.compareTo(FailoverState.RECONF_SLAVES) < 0;
+        if (!paused && nowMs - instance.lastPublishMs > state.time(Timing.PUBLISH_PERIOD)) {
             sendHello(instance);
         }
     }
@@ -258,6 +262,30 @@ final class LinkManager {
         link.send(instance, ignored -> {}, group.renamed("CONFIG"), "REWRITE");
         link.send(instance, ignored -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "normal");
         link.send(instance, ignored -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "pubsub");
+        link.send(instance, ignored -> {}, group.renamed("EXEC"));
+    }
+
+    /** Makes a live master pause its writes and swap roles with {@code replica} once that has caught up. */
+    void handOver(MonitoredMaster master, KnownReplica replica, long timeoutMs) {
+        InstanceLink link = master.link;
+        String timeout = Long.toString(timeoutMs);
+        String host = state.announcedHost(replica.address);
+        String port = Integer.toString(replica.address.port());
+        link.send(master, ignored -> {}, master.renamed("MULTI"));
+        link.send(master, ignored -> {}, master.renamed("CLIENT"), "PAUSE", timeout, "WRITE");
+        link.send(master, ignored -> {}, master.renamed("FAILOVER"), "TO", host, port, "TIMEOUT", timeout);
+        link.send(master, ignored -> {}, master.renamed("EXEC"));
+    }
+
+    /** Saves the new role of one side of a handover, disconnects its clients and ends the pause. */
+    void finishHandover(MonitoredServer instance) {
+        MonitoredMaster group = instance.master();
+        InstanceLink link = instance.link;
+        link.send(instance, ignored -> {}, group.renamed("MULTI"));
+        link.send(instance, ignored -> {}, group.renamed("CONFIG"), "REWRITE");
+        link.send(instance, ignored -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "normal");
+        link.send(instance, ignored -> {}, group.renamed("CLIENT"), "KILL", "TYPE", "pubsub");
+        link.send(instance, ignored -> {}, group.renamed("CLIENT"), "UNPAUSE");
         link.send(instance, ignored -> {}, group.renamed("EXEC"));
     }
 }

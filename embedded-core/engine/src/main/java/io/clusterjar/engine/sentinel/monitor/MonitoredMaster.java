@@ -61,6 +61,9 @@ public final class MonitoredMaster extends MonitoredServer {
     /** True after {@code SENTINEL FAILOVER}, which needs no agreement. */
     boolean forced;
 
+    /** True during {@code SENTINEL FAILOVER .. COORDINATED}. */
+    boolean coordinated;
+
     long failoverEpoch;
     /** Start of the last attempt by any sentinel. */
     long failoverStartMs;
@@ -157,6 +160,7 @@ public final class MonitoredMaster extends MonitoredServer {
         rebooted = false;
         failoverInProgress = false;
         forced = false;
+        coordinated = false;
         leader = null;
         state = FailoverState.NONE;
         stateSinceMs = 0;

@@ -91,6 +91,7 @@ final class SentinelFailover {
         events.warn(reason, master);
         master.failoverInProgress = false;
         master.forced = false;
+        master.coordinated = false;
         master.setFailoverState(FailoverState.NONE, state.nowMs());
         if (master.promoted != null) {
             master.promoted.promoted = false;
@@ -165,7 +166,12 @@ final class SentinelFailover {
             }
             return;
         }
-        linkManager.promote(selected);
+        if (master.coordinated) {
+            long elapsedMs = state.nowMs() - master.stateSinceMs;
+            linkManager.handOver(master, selected, Math.max(1, master.failoverTimeoutMs - elapsedMs));
+        } else {
+            linkManager.promote(selected);
+        }
         events.notice("+failover-state-wait-promotion", selected);
         master.setFailoverState(FailoverState.WAIT_PROMOTION, state.nowMs());
     }
@@ -186,6 +192,10 @@ final class SentinelFailover {
         }
         events.warn("+failover-state-reconf-slaves", master);
         HelloHandler.callReconfigScript(state, scripts, master, "leader", master.address, selected.address);
+        if (master.coordinated) {
+            linkManager.finishHandover(selected);
+            linkManager.finishHandover(master);
+        }
         linkManager.forceHello(master);
     }
 

@@ -185,13 +185,21 @@ public final class SentinelStateMachine {
         events.warn("+reset-master", master);
     }
 
-    /** Forces a failover without agreement. Returns false if there is no suitable replica. */
-    public boolean failOver(MonitoredMaster master) {
+    /**
+     * Starts a failover of a master that need not be down. Returns false if there is no suitable replica.
+     *
+     * @param coordinated true to hold an election and let the master hand over; false to promote without agreement
+     */
+    public boolean failOver(MonitoredMaster master, boolean coordinated) {
         if (failover.bestReplica(master) == null) {
             return false;
         }
         failover.start(master);
-        master.forced = true;
+        master.forced = !coordinated;
+        master.coordinated = coordinated;
+        if (coordinated) {
+            election.querySentinels(master, true);
+        }
         return true;
     }
 
