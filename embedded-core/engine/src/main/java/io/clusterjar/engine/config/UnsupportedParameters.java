@@ -96,7 +96,9 @@ final class UnsupportedParameters {
         reject("certificates are reloaded only by CONFIG SET", ConfigKey.TLS_AUTO_RELOAD_INTERVAL);
         reject("memory is not tracked per key", ConfigKey.KEY_MEMORY_HISTOGRAMS);
         reject("commands are not sampled for cluster compatibility", ConfigKey.CLUSTER_COMPATIBILITY_SAMPLE_RATIO);
-        reject("the Lua functions getfenv, setfenv and newproxy are not available", ConfigKey.LUA_ENABLE_DEPRECATED_API);
+        reject(
+                "the Lua functions getfenv, setfenv and newproxy are not available",
+                ConfigKey.LUA_ENABLE_DEPRECATED_API);
         reject("the seed of the hash tables is not configurable", ConfigKey.HASH_SEED);
 
         ignore(DEFRAG, ConfigKey.ACTIVE_DEFRAG_CYCLE_US);

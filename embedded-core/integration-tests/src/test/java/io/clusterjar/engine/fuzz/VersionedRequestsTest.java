@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class VersionedRequestsTest {
     private static final String REQUESTS = """
+            SET a 1 ; RPUSH l 1 ; RENAME l a ; SET b 1 ; COPY b a REPLACE ; RENAME b a
             FOO ; FOO a
             SET a 1 ; SET a 2 ; INCR a ; INCRBYFLOAT a 1 ; MSET a 1 ; RPUSH l 1 ; SORT l ALPHA STORE a ; SET a 1 KEEPTTL
             SET a 1 ; EXPIRE a -1 ; SET a 1 ; GETEX a PXAT 1 ; SET a 1 ; SET a 2 PXAT 1 ; GET a ; GETEX a EX 0

@@ -11,7 +11,9 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Value;
+import io.clusterjar.engine.store.ValueType;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** {@code RENAME}, {@code RENAMENX}, {@code MOVE} and {@code COPY}. */
 final class MoveCommands {
@@ -28,7 +30,9 @@ final class MoveCommands {
             return onlyIfNew ? call.reply().integer(0) : call.reply().ok();
         }
         Database db = call.db();
-        if (call.writeEntry(2) != null) {
+        KeyEntry replaced = call.writeEntry(2);
+        ValueType replacedType = replaced == null ? null : replaced.type();
+        if (replaced != null) {
             if (onlyIfNew) {
                 return call.reply().integer(0);
             }
@@ -41,6 +45,7 @@ final class MoveCommands {
         call.signalModified(db, entry.key());
         call.notify(db, entry.key(), KeyEvent.GENERIC, "rename_from");
         call.changed(2, KeyEvent.GENERIC, "rename_to");
+        notifyReplaced(call, db, target, replacedType, value);
         return onlyIfNew ? call.reply().integer(1) : call.reply().ok();
     }
 
@@ -90,7 +95,9 @@ final class MoveCommands {
         if (entry == null) {
             return call.reply().integer(0);
         }
-        boolean replaces = call.writeEntry(target, key) != null;
+        KeyEntry replaced = call.writeEntry(target, key);
+        ValueType replacedType = replaced == null ? null : replaced.type();
+        boolean replaces = replaced != null;
         if (replaces && !replace) {
             return call.reply().integer(0);
         }
@@ -98,9 +105,20 @@ final class MoveCommands {
         if (replaces) {
             call.remove(target, key);
         }
-        add(call, target, key, entry.value().copy(), entry.expireAtMs());
+        Value value = entry.value().copy();
+        add(call, target, key, value, entry.expireAtMs());
         call.changed(target, key, KeyEvent.GENERIC, "copy_to");
+        notifyReplaced(call, target, key, replacedType, value);
         return call.reply().integer(1);
+    }
+
+    private static void notifyReplaced(Call call, Database db, byte[] key, @Nullable ValueType oldType, Value value) {
+        if (oldType != null) {
+            call.notify(db, key, KeyEvent.OVERWRITTEN, "overwritten");
+            if (oldType != value.type()) {
+                call.notify(db, key, KeyEvent.TYPE_CHANGED, "type_changed");
+            }
+        }
     }
 
     private static void add(Call call, Database db, byte[] key, Value value, long expireAtMs) {
