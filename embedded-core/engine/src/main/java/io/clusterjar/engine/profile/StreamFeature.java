@@ -11,6 +11,8 @@ public enum StreamFeature implements Feature {
     LAST_ENTRY(REDIS_7_4, REDIS_8_8, VALKEY_8_1, VALKEY_9_1),
     /** {@code XREAD +} reads the last existing entry, even if a later one was deleted. */
     LAST_ENTRY_SKIPS_DELETED(REDIS_7_4, REDIS_8_8),
+    /** {@code XREAD +} fails on a stream whose last ID is {@code 0-0}. */
+    LAST_ENTRY_REQUIRES_ID(VALKEY_8_1),
     /** The error for an unbalanced {@code XREAD} mentions {@code +}. */
     LAST_ENTRY_IN_ERROR(REDIS_8_8),
     /** Scripts may pass {@code BLOCK}, which then returns at once. */

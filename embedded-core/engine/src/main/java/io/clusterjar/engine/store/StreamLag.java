@@ -6,8 +6,16 @@ import java.util.OptionalLong;
 public final class StreamLag {
     private StreamLag() {}
 
+    /** Returns the lag as Valkey reports it, which is also unknown behind a deleted entry. */
+    public static OptionalLong ignoringTrimming(StreamValue stream, StreamGroup group) {
+        boolean behindDeleted = stream.length() > 0
+                && !group.lastId().isZero()
+                && group.lastId().isBefore(stream.maxDeletedId());
+        return behindDeleted ? OptionalLong.empty() : fromCounter(stream, group);
+    }
+
     /** Returns the lag from the read counter alone, which trimming does not adjust. Empty if it is not known. */
-    public static OptionalLong fromCounter(StreamValue stream, StreamGroup group) {
+    static OptionalLong fromCounter(StreamValue stream, StreamGroup group) {
         if (stream.entriesAdded() == 0) {
             return OptionalLong.of(0);
         }

@@ -41,6 +41,7 @@ public enum StreamReferences {
             if (limit != 0 && before - stream.length() + node.liveCount() > limit) {
                 break;
             }
+            boolean lastNode = minId == null && stream.length() - node.liveCount() < maxLength;
             long marked = 0;
             for (int at = node.firstEntry(); more && at != Listpack.NONE; at = node.nextEntry(at)) {
                 StreamId id = node.idAt(at);
@@ -51,11 +52,12 @@ public enum StreamReferences {
                 }
             }
             stream.countTrimmed(node, marked);
-            if (node.liveCount() == 0) {
+            if (node.liveCount() == 0 && (more || minId == null)) { // Redis keeps a node that reaches minId.
                 nodes.remove(index);
             } else {
                 index++;
             }
+            more = more && !lastNode; // As in Redis, even if referenced entries leave the stream too long.
         }
         return stream.finishTrim(before);
     }

@@ -27,6 +27,9 @@ public final class CommandInfoComparison {
             client.call("HELLO", "3");
             for (CommandDefinition definition : group.definitions()) {
                 CommandSpec spec = definition.spec(CommandCatalogue.REDIS_7_2);
+                if (spec == null) {
+                    continue; // A command of a later version.
+                }
                 softly.assertThat(describeSpec(spec))
                         .as(spec.name())
                         .isEqualTo(describeReply(client.call("COMMAND", "INFO", spec.name())));

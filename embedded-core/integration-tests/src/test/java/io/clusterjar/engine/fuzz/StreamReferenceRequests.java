@@ -12,10 +12,11 @@ final class StreamReferenceRequests {
             length: 0 1 2 3 5
             """;
 
+    /** Omits {@code MINID ~} with a policy, which Redis propagates with a threshold that makes replicas diverge. */
     static final String REFERENCES = """
             x12 XADD $stream $up f $value
-            x2 XADD $stream $policy ( MAXLEN $length | MINID $id | MAXLEN ~ $length | MINID ~ $id LIMIT $length ) $up f v
-            x2 XTRIM $stream ( MAXLEN $length | MINID $id | MAXLEN ~ $length | MINID ~ $id LIMIT $length ) $policy
+            x2 XADD $stream $policy ( MAXLEN $length | MINID $id | MAXLEN ~ $length ( LIMIT $length )? ) $up f v
+            x2 XTRIM $stream ( MAXLEN $length | MINID $id | MAXLEN ~ $length ( LIMIT $length )? ) $policy
             x4 XGROUP CREATE $stream $group ( 0 | $id ) MKSTREAM ( ENTRIESREAD $length )?
             XGROUP DELCONSUMER $stream $group $consumer
             x5 XREADGROUP GROUP $group $consumer COUNT $length ( NOACK )? STREAMS $stream >

@@ -75,8 +75,9 @@ final class StreamInfo {
         Reply reply = call.reply();
         field(reply, "last-delivered-id", group.lastId());
         optionalField(reply, "entries-read", group.entriesRead(), group.entriesRead() != StreamGroup.UNKNOWN);
-        OptionalLong lag =
-                call.has(StreamFeature.LAG_IGNORES_TRIMMING) ? StreamLag.fromCounter(stream, group) : stream.lag(group);
+        OptionalLong lag = call.has(StreamFeature.LAG_IGNORES_TRIMMING)
+                ? StreamLag.ignoringTrimming(stream, group)
+                : stream.lag(group);
         optionalField(reply, "lag", lag.orElse(0), lag.isPresent());
     }
 

@@ -150,6 +150,12 @@ final class StreamReader {
                         + "read the history of this consumer by specifying a proper ID, or use the > ID to get new "
                         + "messages. The " + id + " ID would just return an empty result set.");
             }
+            if (lastEntry
+                    && stream != null
+                    && stream.lastId().isZero()
+                    && call.has(StreamFeature.LAST_ENTRY_REQUIRES_ID)) {
+                throw new CommandError("ERR the stream last element ID is 0-0");
+            }
             if (!lastEntry || stream == null || stream.length() == 0) {
                 return stream == null || lastEntry ? StreamId.MIN : stream.lastId();
             }
@@ -239,7 +245,7 @@ final class StreamReader {
             writeKey(i);
             replyPending(stream, group, consumer, after[i].next());
         }
-        if (created && propagateLast && consumer.pending().isEmpty()) { // Otherwise XCLAIM has created it.
+        if (created && propagateLast && (noAck || consumer.pending().isEmpty())) { // Otherwise XCLAIM has created it.
             StreamPropagation.propagateConsumer(call, key, name, consumerName);
         }
         call.dirty(served ? 1 : 0);

@@ -21,6 +21,9 @@ final class RdbStreamReader {
     private RdbStreamReader() {}
 
     static StreamValue read(RdbInput in, int type) {
+        if (type >= RdbType.STREAM_LISTPACKS_4 && !in.dialect().hasStreamProducers()) {
+            throw in.corrupt("this stream format requires Redis 8.8: value of unknown type " + type);
+        }
         StreamValue stream = new StreamValue();
         for (long left = in.length(); left != 0; left--) {
             node(in, stream);
