@@ -255,6 +255,14 @@ final class SlotRouter implements Redirects {
     }
 
     @Override
+    public boolean serves(int slot) {
+        ClusterState state = agent.state();
+        KnownNode slotOwner = state.owner(slot);
+        return slotOwner != null
+                && (slotOwner == state.myself() || slotOwner == state.myself().master());
+    }
+
+    @Override
     public int connections() {
         return 2 * (agent.state().nodes().size() - 1);
     }

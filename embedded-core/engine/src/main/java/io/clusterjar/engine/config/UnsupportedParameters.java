@@ -94,6 +94,8 @@ final class UnsupportedParameters {
         reject("the group of a Unix socket cannot be changed", ConfigKey.UNIXSOCKETGROUP);
         reject("client certificates do not select an ACL user; use AUTH", ConfigKey.TLS_AUTH_CLIENTS_USER);
         reject("certificates are reloaded only by CONFIG SET", ConfigKey.TLS_AUTO_RELOAD_INTERVAL);
+        reject("the deprecated Lua functions cannot be restored", ConfigKey.LUA_ENABLE_DEPRECATED_API);
+        reject("a failure to save nodes.conf is handled as in Redis 7.2", ConfigKey.CLUSTER_CONFIG_SAVE_BEHAVIOR);
         reject("memory is not tracked per key", ConfigKey.KEY_MEMORY_HISTOGRAMS);
         reject("commands are not sampled for cluster compatibility", ConfigKey.CLUSTER_COMPATIBILITY_SAMPLE_RATIO);
         reject(
