@@ -1,0 +1,62 @@
+package io.clusterjar.chronicle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.ChronicleStorage;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.StartFailedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reopens a Chronicle store with another server version. */
+class VersionedStoreTest {
+    @TempDir
+    Path directory;
+
+    private EmbeddedRedis start(ServerVersion version) {
+        return EmbeddedRedis.builder()
+                .version(version)
+                .storage(ChronicleStorage.at(directory).expecting(100, 200))
+                .start();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_7_4, REDIS_8_8, REDIS_7_4", "REDIS_7_2, VALKEY_9_1, REDIS_8_8"})
+    void shouldUpgradeAndThenRefuseAVersionThatLacksTheTypes(
+            ServerVersion first, ServerVersion upgrade, ServerVersion other) throws IOException {
+        String value = "x".repeat(500);
+        try (EmbeddedRedis redis = start(first)) {
+            redis.initialMaster().execute("XADD", "stream", "1-1", "field", value);
+        }
+        try (EmbeddedRedis redis = start(upgrade)) {
+            redis.initialMaster().execute("XADD", "stream", "2-1", "field", value);
+        }
+        Map<Path, Long> before = fileSizes();
+        assertThatThrownBy(() -> start(other))
+                .isInstanceOf(StartFailedException.class)
+                .hasMessageContaining("select ServerVersion." + upgrade);
+        assertThat(fileSizes()).isEqualTo(before);
+        try (EmbeddedRedis redis = start(upgrade)) {
+            assertThat(redis.initialMaster().execute("XLEN", "stream")).isEqualTo(2L);
+        }
+    }
+
+    private Map<Path, Long> fileSizes() throws IOException {
+        Map<Path, Long> sizes = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                sizes.put(file, Files.size(file));
+            }
+        }
+        return sizes;
+    }
+}

@@ -1,0 +1,88 @@
+package io.clusterjar.engine.persistence;
+
+import static io.clusterjar.engine.persistence.VersionedData.body;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.RealServer;
+import io.clusterjar.testing.RespClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Fails over in both directions within a cluster of an embedded node and the server that it emulates. */
+@Tag("once")
+@Tag("comparison")
+class VersionFailoverTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_8_8", "VALKEY_9_1"})
+    void shouldKeepTheDataWhenEachSideSucceedsTheOther(RealServer server) throws IOException {
+        try (RealRedis redis = RealRedis.start(
+                        server,
+                        "--cluster-enabled",
+                        "yes",
+                        "--cluster-port",
+                        freePort(),
+                        "--enable-debug-command",
+                        "yes",
+                        "--repl-diskless-sync-delay",
+                        "0");
+                EmbeddedCluster cluster = EmbeddedCluster.builder()
+                        .version(ServerVersion.parse(server.profileName()))
+                        .config("enable-debug-command", "yes")
+                        .unformed(1)
+                        .openBus()
+                        .start();
+                RespClient real = redis.connect();
+                RespClient embedded = VersionedData.connect(cluster.node(0))) {
+            embedded.call("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+            real.call("CLUSTER", "MEET", "127.0.0.1", "" + cluster.node(0).port());
+            await(cluster, embedded, "cluster_state:ok", "CLUSTER", "INFO");
+            VersionedData.fill(embedded);
+            List<String> expected = VersionedData.describe(embedded);
+            await(cluster, real, "+OK", "CLUSTER", "REPLICATE", body(embedded.call("CLUSTER", "MYID")));
+
+            failOver(cluster, embedded, real);
+            assertThat(VersionedData.describe(real)).isEqualTo(expected);
+            real.call("DEBUG", "CHANGE-REPL-ID"); // forces a full resync from a cluster node's RDB
+            real.call("CLIENT", "KILL", "TYPE", "replica");
+            await(cluster, real, "sync_full:1", "INFO", "stats");
+            failOver(cluster, real, embedded);
+            assertThat(VersionedData.describe(embedded)).isEqualTo(expected);
+        }
+    }
+
+    private static String freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return "" + free.getLocalPort();
+        }
+    }
+
+    private static void failOver(EmbeddedCluster cluster, RespClient master, RespClient replica) {
+        await(cluster, replica, "master_link_status:up", "INFO", "replication");
+        await(
+                cluster,
+                master,
+                body(replica.call("CLUSTER", "MYID")),
+                "CLUSTER",
+                "REPLICAS",
+                body(master.call("CLUSTER", "MYID")));
+        assertThat(replica.call("CLUSTER", "FAILOVER")).isEqualTo("+OK\r\n");
+        await(cluster, master, "master_link_status:up", "INFO", "replication");
+        await(cluster, replica, "cluster_state:ok", "CLUSTER", "INFO");
+    }
+
+    private static void await(EmbeddedCluster cluster, RespClient client, String text, String... request) {
+        cluster.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(client.call(request))
+                .contains(text));
+    }
+}
