@@ -42,6 +42,7 @@ class SourceFileLengthTest {
             Map.entry("AofWriter.java", "One state machine: written, synced and awaited offsets"),
             Map.entry("BucketTable.java", "One data structure: a hash table that is resized incrementally"),
             Map.entry("KeyTable.java", "One data structure: the keys of a database"),
+            Map.entry("EngineCall.java", "One interface: the engine's implementation of Call"),
             Map.entry("ServerConfig.java", "Parameter values, accessed by name, by type and as text"),
             Map.entry("Pipe.java", "One state machine: one direction of a connection under link faults"),
             Map.entry("SeedRun.java", "One simulation run, from its seed to its result"),

@@ -128,7 +128,7 @@ final class DebugCommands {
             }
             case "digest" -> {
                 if (count == 2) {
-                    return reply.status(new DatasetDigest().of(dataset.databases()));
+                    return reply.status(new DatasetDigest(call.profile()).of(dataset.databases()));
                 }
             }
             case "digest-value" -> {

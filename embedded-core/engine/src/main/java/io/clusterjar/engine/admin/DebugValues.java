@@ -205,7 +205,7 @@ final class DebugValues {
     }
 
     static CallOutcome digests(EngineCall call) {
-        DatasetDigest digest = new DatasetDigest();
+        DatasetDigest digest = new DatasetDigest(call.profile());
         Reply reply = call.reply();
         reply.array(call.args().count() - 2);
         for (int i = 2; i < call.args().count(); i++) {

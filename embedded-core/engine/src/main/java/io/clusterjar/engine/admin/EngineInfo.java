@@ -1,5 +1,7 @@
 package io.clusterjar.engine.admin;
 
+import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.profile.HashFeature;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.connection.Tracking;
@@ -209,9 +211,9 @@ final class EngineInfo {
                 .add("rejected_connections", stats.rejectedConnections)
                 .add("sync_full", stats.syncFull)
                 .add("sync_partial_ok", stats.syncPartialOk)
-                .add("sync_partial_err", stats.syncPartialErr)
-                .add("expired_keys", stats.expiredKeys)
-                .add("expired_stale_perc", expiry.stalePercent())
+                .add("sync_partial_err", stats.syncPartialErr);
+        expiredCounts(out, stats);
+        out.add("expired_stale_perc", expiry.stalePercent())
                 .add("expired_time_cap_reached_count", stats.expireCyclesCapped)
                 .add("expire_cycle_cpu_milliseconds", stats.expireCycleNanos / 1_000_000)
                 .add("evicted_keys", stats.evictedKeys)
@@ -345,8 +347,30 @@ final class EngineInfo {
                 out.add(
                         "db" + i,
                         "keys=" + db.size() + ",expires=" + db.expiresCount() + ",avg_ttl="
-                                + db.averageTtlMs(env.nowMs()));
+                                + db.averageTtlMs(env.nowMs()) + fieldTtlCount(db));
             }
         }
+    }
+
+    private void expiredCounts(InfoText out, Stats stats) {
+        ServerProfile profile = env.config().profile();
+        if (profile.has(HashFeature.REDIS_FIELD_EXPIRY)) {
+            out.add("expired_subkeys", stats.expiredFields);
+        }
+        if (profile.has(HashFeature.ACTIVE_EXPIRY_COUNTER)) {
+            out.add("expired_subkeys_active", stats.activelyExpiredFields);
+        }
+        out.add("expired_keys", stats.expiredKeys);
+        if (profile.has(HashFeature.VALKEY_FIELD_EXPIRY)) {
+            out.add("expired_fields", stats.expiredFields);
+        }
+    }
+
+    private String fieldTtlCount(Database db) {
+        ServerProfile profile = env.config().profile();
+        if (profile.has(HashFeature.REDIS_FIELD_EXPIRY)) {
+            return ",subexpiry=" + db.hashesWithFieldTtls();
+        }
+        return profile.has(HashFeature.VALKEY_FIELD_EXPIRY) ? ",keys_with_volatile_items=" + db.hashesWithFieldTtls() : "";
     }
 }

@@ -164,6 +164,21 @@ public interface Call {
     /** Same as {@link #changed(int, int, String)}, but without a notification or a {@code dirty} increment. */
     void signalModified(Database db, byte[] key);
 
+    /** Returns true if {@link #notifyFields} publishes anything. */
+    default boolean notifiesFields() {
+        return false;
+    }
+
+    /** Publishes a subkey notification for a hash of the selected database. */
+    default void notifyFields(byte[] key, String event, List<byte[]> fields) {}
+
+    /** Returns true if this node may delete expired hash fields now: it is a master and is not paused. */
+    default boolean mayExpire() {
+        return true;
+    }
+
+    default void countExpiredFields(long count) {}
+
     /** Retries the clients that are blocked on a stream. Not needed for a newly added key. */
     void signalKeyReady(int argIndex);
 
@@ -195,6 +210,11 @@ public interface Call {
      * the request.
      */
     void propagateAlso(byte[]... argv);
+
+    /** Propagates the deletion of expired data before this command, even if the command itself is not propagated. */
+    default void propagateFirst(byte[]... argv) {
+        propagateAlso(argv);
+    }
 
     /** Prevents propagation of the request itself. */
     void propagateNothing();

@@ -28,6 +28,7 @@ public final class EngineCall implements Call {
     private final NodeEnvironment env;
     private final Dataset dataset;
     private final ExecutionState execution;
+    private final Expiry expiry;
     private final Dispatcher dispatcher;
     private final Clients clients;
     private final BlockedClients blockedClients;
@@ -53,6 +54,7 @@ public final class EngineCall implements Call {
         this.env = env;
         this.dataset = dataset;
         this.execution = execution;
+        this.expiry = expiry;
         this.dispatcher = dispatcher;
         this.clients = clients;
         this.blockedClients = blockedClients;
@@ -324,6 +326,26 @@ public final class EngineCall implements Call {
     }
 
     @Override
+    public boolean notifiesFields() {
+        return dataset.notifications().publishesFields();
+    }
+
+    @Override
+    public void notifyFields(byte[] key, String event, List<byte[]> fields) {
+        dataset.notifications().publishFields(db.index(), key, event, fields);
+    }
+
+    @Override
+    public boolean mayExpire() {
+        return expiry.mayExpireFields();
+    }
+
+    @Override
+    public void countExpiredFields(long count) {
+        env.stats().expiredFields += count;
+    }
+
+    @Override
     public void signalKeyReady(int index) {
         if (!blockedClients.hasNoBlockingKeys()) {
             blockedClients.signalKeyReady(db, args.copy(index));
@@ -398,6 +420,11 @@ public final class EngineCall implements Call {
     @Override
     public void propagateAs(byte[]... argv) {
         rewrite.replace(Args.of(argv));
+    }
+
+    @Override
+    public void propagateFirst(byte[]... argv) {
+        dataset.propagation().add(db.index(), Args.of(argv));
     }
 
     @Override

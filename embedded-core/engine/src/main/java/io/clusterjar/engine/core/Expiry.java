@@ -27,6 +27,9 @@ public final class Expiry {
     private final NodeRole role;
     private final RandomSource random;
     private final ReplicaExpiry replicaExpiry;
+    /** Created on first use. */
+    private @Nullable FieldExpiry fieldExpiry;
+
     private boolean active = true;
     private int nextDatabase;
     private double stalePercent;
@@ -75,6 +78,11 @@ public final class Expiry {
         return true;
     }
 
+    /** Returns true if a command may delete the expired hash fields that it finds. */
+    boolean mayExpireFields() {
+        return !role.isReplica() && !execution.pauses().isActive();
+    }
+
     /** Returns true if the entry has expired and this node is a master. Has no side effects. */
     boolean isExpiredOnMaster(KeyEntry entry) {
         return entry.isExpired(env.nowMs()) && !role.isReplica();
@@ -87,10 +95,10 @@ public final class Expiry {
         dataset.notifications().publish(db.index(), key, KeyEvent.EXPIRED, "expired");
     }
 
-    /** Returns true if any key has a TTL. */
+    /** Returns true if any key or hash field has a TTL. */
     boolean hasWork() {
         for (int i = 0; i < dataset.databases().count(); i++) {
-            if (dataset.database(i).expiresCount() > 0) {
+            if (dataset.database(i).expiresCount() > 0 || dataset.database(i).hashesWithFieldTtls() > 0) {
                 return true;
             }
         }
@@ -113,6 +121,19 @@ public final class Expiry {
         }
         if (budget <= 0) {
             env.stats().expireCyclesCapped++;
+        }
+        cycleFields();
+    }
+
+    private void cycleFields() {
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            if (dataset.database(i).hashWithExpiredField(env.nowMs()) != null) {
+                if (fieldExpiry == null) {
+                    fieldExpiry = new FieldExpiry(env, dataset, this);
+                }
+                fieldExpiry.cycle();
+                return;
+            }
         }
     }
 

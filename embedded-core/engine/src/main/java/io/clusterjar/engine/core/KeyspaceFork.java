@@ -47,6 +47,7 @@ public final class KeyspaceFork implements Continuation {
         env.time().beginUnit();
         long unsavedChanges = env.stats().unsavedChanges;
         long expiredKeys = env.stats().expiredKeys;
+        long expiredFields = env.stats().expiredFields;
         setActive(true);
         try {
             dispatcher.resume(client, step);
@@ -54,6 +55,7 @@ public final class KeyspaceFork implements Continuation {
             setActive(false);
             env.stats().unsavedChanges = unsavedChanges;
             env.stats().expiredKeys = expiredKeys;
+            env.stats().expiredFields = expiredFields;
         }
     }
 

@@ -29,6 +29,8 @@ public final class Stats {
     public long keyspaceHits;
     public long keyspaceMisses;
     public long expiredKeys;
+    public long expiredFields;
+    public long activelyExpiredFields;
     /** Expire cycles that stopped at their limit. */
     public long expireCyclesCapped;
 
@@ -223,6 +225,8 @@ public final class Stats {
         keyspaceHits = 0;
         keyspaceMisses = 0;
         expiredKeys = 0;
+        expiredFields = 0;
+        activelyExpiredFields = 0;
         evictedKeys = 0;
         evictedClients = 0;
         errorReplies = 0;

@@ -1,11 +1,15 @@
 package io.clusterjar.engine.notification;
 
+import java.util.List;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.util.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** Keyspace notifications, published for the event classes in {@code notify-keyspace-events}. */
 public final class KeyspaceNotifications {
+    private static final int SUBKEY_CHANNELS =
+            KeyEvent.SUBKEYSPACE | KeyEvent.SUBKEYEVENT | KeyEvent.SUBKEYSPACE_ITEM | KeyEvent.SUBKEYSPACE_EVENT;
+
     private @Nullable Publisher publisher;
     private int classes;
     private boolean muted;
@@ -42,6 +46,18 @@ public final class KeyspaceNotifications {
         }
         if ((classes & KeyEvent.KEYEVENT) != 0) {
             target.publish(Bytes.latin1("__keyevent@" + database + "__:" + event), key);
+        }
+    }
+
+    /** Returns true if hash events are also published with the names of their fields. */
+    public boolean publishesFields() {
+        return (classes & SUBKEY_CHANNELS) != 0 && (classes & KeyEvent.HASH) != 0;
+    }
+
+    /** Publishes a hash event on the subkey channels that are enabled. */
+    public void publishFields(int database, byte[] key, String event, List<byte[]> fields) {
+        if (publishesFields() && publisher != null && !muted) {
+            SubkeyMessages.publish(publisher, classes, database, key, event, fields);
         }
     }
 

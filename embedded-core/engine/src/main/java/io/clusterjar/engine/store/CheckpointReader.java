@@ -54,6 +54,11 @@ public final class CheckpointReader {
         return Bytes.longLe(header, advance(Long.BYTES));
     }
 
+    /** Returns true if the header has unread bytes. */
+    boolean hasMoreHeader() {
+        return headerAt < header.length;
+    }
+
     private int advance(int bytes) {
         if (bytes > header.length - headerAt) {
             throw new CorruptCheckpointException("truncated checkpoint header");

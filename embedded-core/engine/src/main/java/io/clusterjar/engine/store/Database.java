@@ -177,7 +177,11 @@ public final class Database {
 
     /** Replaces the value of a key. The TTL is removed unless {@code keepTtl} is set. */
     public void replace(KeyEntry entry, Value value, boolean keepTtl) {
+        boolean wasIndexed = mayBeIndexed(entry);
         keys.store(entry, value); // first: removing the TTL may move the entry, and the value may be in a page
+        if (wasIndexed || value instanceof HashValue) {
+            indexFieldTtls(entry, value);
+        }
         if (!keepTtl) {
             clearExpire(entry);
         }
@@ -186,7 +190,11 @@ public final class Database {
     /** Adds a key that does not exist yet. */
     public KeyEntry add(byte[] buffer, int offset, int length, Value value) {
         int position = keys.add(buffer, offset, length, value);
-        return new KeyEntry(this).bind(this, position, buffer, offset, length);
+        KeyEntry entry = new KeyEntry(this).bind(this, position, buffer, offset, length);
+        if (value instanceof HashValue) {
+            indexFieldTtls(entry, value);
+        }
+        return entry;
     }
 
     /** Removes a key. Returns true if it existed. */
@@ -205,6 +213,9 @@ public final class Database {
 
     /** Removes a key. Afterwards only {@link KeyEntry#key()} may be called on the entry. */
     public void remove(KeyEntry entry) {
+        if (mayBeIndexed(entry)) {
+            fieldExpiries().update(entry.key(), KeyEntry.NEVER);
+        }
         keys.remove(entry);
     }
 
@@ -318,9 +329,40 @@ public final class Database {
         return bySlot ? (long) size() * RedisSizes.SLOT_LINKS : 0;
     }
 
-    /** Updates {@link #memoryBytes()} after a value was modified in place. */
+    /** Updates {@link #memoryBytes()} and the index of field TTLs after a value was modified in place. */
     public void updateSize(KeyEntry entry) {
         keys.updateSize(entry);
+        if (keys.isObject(entry.position) && keys.objects.get(keys.objectId(entry.position)) instanceof HashValue hash) {
+            indexFieldTtls(entry, hash);
+        }
+    }
+
+    private boolean mayBeIndexed(KeyEntry entry) {
+        return hashesWithFieldTtls() > 0 && entry.type() == ValueType.HASH;
+    }
+
+    private void indexFieldTtls(KeyEntry entry, Value value) {
+        long earliestMs = value instanceof HashValue hash ? hash.earliestExpiryMs() : KeyEntry.NEVER;
+        if (earliestMs != KeyEntry.NEVER || hashesWithFieldTtls() > 0) {
+            fieldExpiries().update(entry.key(), earliestMs);
+        }
+    }
+
+    FieldExpiryIndex fieldExpiries() {
+        if (keys.fieldExpiries == null) {
+            keys.fieldExpiries = new FieldExpiryIndex();
+        }
+        return keys.fieldExpiries;
+    }
+
+    /** Returns the number of hashes in which a field has a TTL. */
+    public int hashesWithFieldTtls() {
+        return keys.fieldExpiries == null ? 0 : keys.fieldExpiries.size();
+    }
+
+    /** Returns the key of the hash whose field expired first, or null. The caller must not modify the array. */
+    public byte @Nullable [] hashWithExpiredField(long nowMs) {
+        return keys.fieldExpiries == null ? null : keys.fieldExpiries.firstDue(nowMs);
     }
 
     /** Returns a histogram of keys per bucket, capped at 49, for {@code DEBUG HTSTATS}. */

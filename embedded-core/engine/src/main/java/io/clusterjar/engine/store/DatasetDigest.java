@@ -1,5 +1,7 @@
 package io.clusterjar.engine.store;
 
+import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.profile.HashFeature;
 import io.clusterjar.engine.util.Bytes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -13,7 +15,16 @@ public final class DatasetDigest {
 
     private final MessageDigest sha1;
 
+    private final boolean marksFieldTtls;
+
+    /** Creates a digest that covers the presence of hash field TTLs, as Redis' does. */
     public DatasetDigest() {
+        this(ServerProfile.REDIS_7_2);
+    }
+
+    /** Creates the digest of a server version. Valkey's ignores hash field TTLs. */
+    public DatasetDigest(ServerProfile profile) {
+        marksFieldTtls = !profile.has(HashFeature.VALKEY_FIELD_EXPIRY);
         try {
             sha1 = MessageDigest.getInstance("SHA-1");
         } catch (NoSuchAlgorithmException e) {
@@ -23,7 +34,7 @@ public final class DatasetDigest {
 
     /** Returns the digest of all databases as 40 hexadecimal digits. */
     public String of(Keyspace keys) {
-        Digest all = new Digest(sha1);
+        Digest all = new Digest(sha1, marksFieldTtls);
         for (int i = 0; i < keys.count(); i++) {
             Database db = keys.db(i);
             if (db.size() == 0) {
@@ -31,7 +42,7 @@ public final class DatasetDigest {
             }
             all.mix(i);
             db.forEachWhile(entry -> {
-                Digest keyDigest = new Digest(sha1);
+                Digest keyDigest = new Digest(sha1, marksFieldTtls);
                 keyDigest.mix(entry.key());
                 add(entry, keyDigest);
                 all.xor(keyDigest.bytes());
@@ -43,7 +54,7 @@ public final class DatasetDigest {
 
     /** Returns the digest of a value and the presence of a TTL, without the key, as 40 hexadecimal digits. */
     public String of(KeyEntry entry) {
-        Digest digest = new Digest(sha1);
+        Digest digest = new Digest(sha1, marksFieldTtls);
         add(entry, digest);
         return Bytes.hex(digest.bytes());
     }

@@ -7,10 +7,14 @@ import java.security.MessageDigest;
 public final class Digest {
     static final int LENGTH_BYTES = 20;
 
+    private static final byte[] FIELD_EXPIRES = Bytes.latin1("!!hexpire!!");
+
     private final MessageDigest sha1;
+    private final boolean marksFieldTtls;
     private final byte[] state = new byte[LENGTH_BYTES];
 
-    Digest(MessageDigest sha1) {
+    Digest(MessageDigest sha1, boolean marksFieldTtls) {
+        this.marksFieldTtls = marksFieldTtls;
         this.sha1 = sha1;
     }
 
@@ -27,9 +31,17 @@ public final class Digest {
 
     /** Adds one of several unordered pairs, such as a field and its value. */
     void xorPair(byte[] first, byte[] second) {
-        Digest pair = new Digest(sha1);
-        pair.mix(first);
-        pair.mix(second);
+        xorField(first, second, false);
+    }
+
+    /** Adds a hash field with its value and the presence of a TTL. */
+    void xorField(byte[] field, byte[] value, boolean hasTtl) {
+        Digest pair = new Digest(sha1, marksFieldTtls);
+        pair.mix(field);
+        pair.mix(value);
+        if (hasTtl && marksFieldTtls) {
+            pair.xor(FIELD_EXPIRES);
+        }
         xor(pair.state);
     }
 

@@ -1,5 +1,8 @@
 package io.clusterjar.engine.store;
 
+import java.util.List;
+import java.util.ArrayList;
+import io.clusterjar.engine.store.Deadlines.Deadline;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.protocol.RespWriter;
 import java.util.function.BiConsumer;
@@ -10,13 +13,20 @@ import org.jspecify.annotations.Nullable;
  * A hash. A small one is a {@link Listpack} of fields and values in insertion order, and a large one is a table. As in
  * Redis, a table never becomes a listpack again.
  *
+ * <p>Fields may have TTLs, which this class stores but never compares with a clock. A listpack with TTLs is ordered by
+ * them like Redis' {@code listpackex}, with the other fields last, and is not stored inline.
+ *
  * <p>All access to fields goes through this class. Commands check the encoding limits and call {@link #toTable()}.
  */
 public final class HashValue extends Value {
-    private static final int OBJECT_BYTES = 24;
+    private static final int OBJECT_BYTES = 32;
+    /** What Redis needs for the TTL of one field. */
+    private static final int REDIS_TTL_BYTES = 16;
 
     private @Nullable Listpack pack;
     private @Nullable HashFieldTable table;
+    /** Null unless the hash has, or once had, a field TTL. */
+    private @Nullable Deadlines ttls;
 
     public HashValue() {
         this(new Listpack());
@@ -34,7 +44,7 @@ public final class HashValue extends Value {
 
     @Override
     public String encoding() {
-        return pack != null ? "listpack" : "hashtable";
+        return pack == null ? "hashtable" : ttls == null ? "listpack" : "listpackex";
     }
 
     /** Returns the listpack for reading, or null if the hash is a table. */
@@ -60,6 +70,10 @@ public final class HashValue extends Value {
         return pack != null
                 ? fieldAt(pack, buffer, offset, length) != Listpack.NONE
                 : tableOrFail().find(buffer, offset, length) != BucketTable.NONE;
+    }
+
+    public boolean contains(byte[] field) {
+        return contains(field, 0, field.length);
     }
 
     /** Returns the value of a field, or null. */
@@ -136,7 +150,7 @@ public final class HashValue extends Value {
         }
     }
 
-    /** Sets a field to a copy of the value. Returns true if the field is new. */
+    /** Sets a field to a copy of the value and keeps its TTL. Returns true if the field is new. */
     public boolean set(byte[] fields, int offset, int length, byte[] values, int valueOffset, int valueLength) {
         makeWritable();
         Listpack list = pack;
@@ -158,9 +172,16 @@ public final class HashValue extends Value {
         return set(field, 0, field.length, value, 0, value.length);
     }
 
+    public boolean remove(byte[] field) {
+        return remove(field, 0, field.length);
+    }
+
     /** Removes a field. Returns true if it existed. */
     public boolean remove(byte[] buffer, int offset, int length) {
         makeWritable();
+        if (ttls != null) {
+            ttls.remove(buffer, offset, length);
+        }
         Listpack list = pack;
         if (list == null) {
             return tableOrFail().removeField(buffer, offset, length);
@@ -171,6 +192,85 @@ public final class HashValue extends Value {
         }
         list.delete(field, 2);
         return true;
+    }
+
+    /** Returns true if any field has a TTL. */
+    public boolean hasTtls() {
+        return ttls != null && ttls.size() > 0;
+    }
+
+    /** Returns the expiry time of a field in Unix milliseconds, or {@link KeyEntry#NEVER}. */
+    public long expiryMs(byte[] field) {
+        return ttls == null ? KeyEntry.NEVER : ttls.get(field, 0, field.length);
+    }
+
+    /** Returns the earliest expiry time of any field, or {@link KeyEntry#NEVER}. */
+    long earliestExpiryMs() {
+        Deadline first = ttls == null ? null : ttls.first();
+        return first == null ? KeyEntry.NEVER : first.atMs;
+    }
+
+    /** Returns up to {@code limit} fields that have expired, earliest first. The caller must not modify the names. */
+    public List<byte[]> expiredFields(long nowMs, int limit) {
+        List<byte[]> fields = new ArrayList<>();
+        if (ttls != null) {
+            for (Deadline deadline : ttls.inOrder()) {
+                if (deadline.atMs >= nowMs || fields.size() == limit) {
+                    break;
+                }
+                fields.add(deadline.name);
+            }
+        }
+        return fields;
+    }
+
+    boolean isListpackWithTtls() {
+        return pack != null && ttls != null;
+    }
+
+    /** Changes a listpack to {@code listpackex}, which is permanent. */
+    public void useTtlEncoding() {
+        writableTtls();
+    }
+
+    private Deadlines writableTtls() {
+        makeWritable();
+        if (ttls == null) {
+            ttls = new Deadlines();
+        }
+        return ttls;
+    }
+
+    /** Sets the expiry time of an existing field. */
+    public void setExpiry(byte[] field, long atMs) {
+        Deadlines all = writableTtls();
+        Deadline deadline = all.put(field, atMs);
+        if (pack != null) {
+            move(pack, field, all.rank(deadline));
+        }
+    }
+
+    /** Removes the TTL of a field. Returns true if it had one. */
+    public boolean persist(byte[] field) {
+        boolean removed = ttls != null && ttls.remove(field, 0, field.length);
+        if (removed && pack != null) {
+            move(pack, field, size() - 1);
+        }
+        return removed;
+    }
+
+    /** Moves a field so that {@code rank} fields precede it. */
+    private static void move(Listpack list, byte[] field, int rank) {
+        int from = fieldAt(list, field, 0, field.length);
+        byte[] value = list.get(list.next(from));
+        list.delete(from, 2);
+        if (2L * rank == list.count()) {
+            list.append(field);
+            list.append(value);
+        } else {
+            list.insertBefore(list.seek(2L * rank), value, 0, value.length);
+            list.insertBefore(list.seek(2L * rank), field, 0, field.length);
+        }
     }
 
     private static int fieldAt(Listpack list, byte[] buffer, int offset, int length) {
@@ -271,14 +371,17 @@ public final class HashValue extends Value {
 
     @Override
     long redisBytes() {
-        return pack != null
-                ? RedisSizes.packed(pack.lengthBytes())
-                : tableOrFail().redisBytes();
+        long bytes = pack != null ? RedisSizes.packed(pack.lengthBytes()) : tableOrFail().redisBytes();
+        return bytes + redisTtlBytes();
+    }
+
+    long redisTtlBytes() {
+        return ttls == null ? 0 : (long) ttls.size() * REDIS_TTL_BYTES;
     }
 
     @Override
     public long memoryBytes() {
-        return OBJECT_BYTES + (pack != null ? pack.memoryBytes() : tableOrFail().capacityBytes());
+        return OBJECT_BYTES + (ttls == null ? 0 : ttls.memoryBytes()) + (pack != null ? pack.memoryBytes() : tableOrFail().capacityBytes());
     }
 
     @Override
@@ -289,7 +392,7 @@ public final class HashValue extends Value {
     @Override
     @Nullable
     Slice packed() {
-        return pack == null ? null : new Slice(pack.array(), pack.offset(), pack.lengthBytes());
+        return pack == null || ttls != null ? null : new Slice(pack.array(), pack.offset(), pack.lengthBytes());
     }
 
     @Override
@@ -304,6 +407,7 @@ public final class HashValue extends Value {
             copy.table = toFields();
             copy.pack = null;
         }
+        copy.ttls = ttls == null ? null : ttls.copy();
         return copy;
     }
 

@@ -40,6 +40,10 @@ class KeyTable extends ExpiringKeyTable {
     private static final int NOT_OBJECT = -1;
 
     final ValueRegistry objects = new ValueRegistry();
+    /** Created for the first hash with a field TTL, and maintained by the {@link Database}. */
+    @Nullable
+    FieldExpiryIndex fieldExpiries;
+
     /** IDs of objects that may be small enough to inline. */
     private final IntList inlineCandidates = new IntList();
     /** The tables that have inline candidates. Contains this table while it has any. */
@@ -376,7 +380,7 @@ class KeyTable extends ExpiringKeyTable {
     void forEachHandle(LongConsumer visitor) {}
 
     long memoryBytes() {
-        return usedBytes() + objects.memoryBytes();
+        return usedBytes() + objects.memoryBytes() + (fieldExpiries == null ? 0 : fieldExpiries.memoryBytes());
     }
 
     /** Returns the memory that Redis would use for key names and values, without small integers. */

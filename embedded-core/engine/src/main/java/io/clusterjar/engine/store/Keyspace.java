@@ -78,6 +78,11 @@ public final class Keyspace {
         for (Database database : databases) {
             database.write(out);
         }
+        if (all().stream().anyMatch(database -> database.hashesWithFieldTtls() > 0)) { // an optional last section
+            for (Database database : databases) {
+                database.fieldExpiries().write(out);
+            }
+        }
     }
 
     /**
@@ -94,6 +99,11 @@ public final class Keyspace {
         }
         for (Database database : databases) {
             database.read(in, offHeap);
+        }
+        if (in.hasMoreHeader()) {
+            for (Database database : databases) {
+                database.fieldExpiries().read(in);
+            }
         }
         in.end();
         for (Database database : databases) {

@@ -24,6 +24,10 @@ public final class RdbType {
     public static final int SET_LISTPACK = 20;
     public static final int STREAM_LISTPACKS_3 = 21;
     public static final int HASH_METADATA_PRE_GA = 22;
+    /** Valkey's meaning of a number that Redis used only in a release candidate. */
+    public static final int VALKEY_HASH_WITH_TTLS = 22;
+
+    public static final int HASH_METADATA = 24;
     public static final int HASH_LISTPACK_EX = 25;
     public static final int STREAM_LISTPACKS_4 = 26;
     public static final int STREAM_LISTPACKS_5 = 27;

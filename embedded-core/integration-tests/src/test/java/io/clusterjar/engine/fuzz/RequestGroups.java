@@ -21,6 +21,7 @@ final class RequestGroups {
         GROUPS.put("bitmap", new Source(ValueRequests.BITMAP_WORDS, ValueRequests.BITMAPS));
         GROUPS.put("hyperloglog", new Source(ValueRequests.HYPERLOGLOG_WORDS, ValueRequests.HYPERLOGLOGS));
         GROUPS.put("hash", new Source(CollectionRequests.HASH_WORDS, CollectionRequests.HASHES));
+        GROUPS.put("fieldttl", new Source(FieldTtlRequests.WORDS, FieldTtlRequests.TEMPLATES));
         GROUPS.put("list", new Source(CollectionRequests.LIST_WORDS, CollectionRequests.LISTS));
         GROUPS.put("set", new Source(CollectionRequests.SET_WORDS, CollectionRequests.SETS));
         GROUPS.put("zset", new Source(SortedSetRequests.ZSET_WORDS, SortedSetRequests.ZSETS));

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.generic;
 
+import io.clusterjar.engine.command.hash.ExpiredFields;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.store.HashValue;
@@ -63,9 +64,7 @@ final class SortPattern {
             return null;
         }
         if (arrow < pattern.length) {
-            return entry.value() instanceof HashValue hash
-                    ? hash.get(pattern, arrow + 2, pattern.length - arrow - 2)
-                    : null;
+            return entry.value() instanceof HashValue hash ? field(call, entry, hash) : null;
         }
         return entry.value() instanceof StringValue string ? copy(call, string) : null;
     }
@@ -83,5 +82,13 @@ final class SortPattern {
         System.arraycopy(element, 0, key, star, element.length);
         System.arraycopy(pattern, star + 1, key, star + element.length, arrow - star - 1);
         return key;
+    }
+
+    private byte @Nullable [] field(Call call, KeyEntry entry, HashValue hash) {
+        if (hash.hasTtls()
+                && ExpiredFields.expireOne(call, entry.key(), hash, Arrays.copyOfRange(pattern, arrow + 2, pattern.length))) {
+            return null;
+        }
+        return hash.get(pattern, arrow + 2, pattern.length - arrow - 2);
     }
 }

@@ -3,6 +3,8 @@ package io.clusterjar.engine.command.hash;
 import static io.clusterjar.engine.util.Bytes.decimal;
 import static io.clusterjar.engine.util.Bytes.latin1;
 
+import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.profile.HashFeature;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -24,12 +26,19 @@ final class HashCounters {
         Args args = call.args();
         long increment = NumericArgs.parseLong(args, 3);
         HashValue hash = HashWrites.getOrCreate(call);
+        boolean hadTtls = hash.hasTtls();
+        if (HashWrites.hasExpiredField(call, hash)) {
+            hash = HashWrites.removeExpiredField(call, hash);
+        }
         long old = parseInteger(hash.get(args.buffer(), args.offset(2), args.length(2)));
         long sum = old + increment;
         if (((old ^ sum) & (increment ^ sum)) < 0) {
             throw new CommandError("ERR increment or decrement would overflow");
         }
         store(call, hash, decimal(sum), "hincrby");
+        if (hadTtls && ExpiredFields.isValkey(call)) {
+            propagateValue(call, hash, decimal(sum));
+        }
         return call.reply().integer(sum);
     }
 
@@ -45,6 +54,9 @@ final class HashCounters {
         Args args = call.args();
         LongDouble increment = parseIncrement(args);
         HashValue hash = HashWrites.getOrCreate(call);
+        if (HashWrites.hasExpiredField(call, hash)) {
+            hash = HashWrites.removeExpiredField(call, hash);
+        }
         LongDouble sum = parseFloat(hash.get(args.buffer(), args.offset(2), args.length(2)))
                 .plus(increment);
         if (!sum.isFinite()) {
@@ -52,8 +64,29 @@ final class HashCounters {
         }
         byte[] text = latin1(sum.toString());
         store(call, hash, text, "hincrbyfloat");
-        call.propagateAs(latin1("HSET"), args.copy(1), args.copy(2), text);
+        propagateValue(call, hash, text);
         return call.reply().bulk(text);
+    }
+
+    private static long expiryMs(Call call, HashValue hash) {
+        return hash.hasTtls() ? hash.expiryMs(call.args().copy(2)) : KeyEntry.NEVER;
+    }
+
+    /** Propagates the result instead of the increment, in a form that keeps the field's TTL. */
+    private static void propagateValue(Call call, HashValue hash, byte[] value) {
+        byte[] key = call.args().copy(1);
+        byte[] field = call.args().copy(2);
+        long atMs = expiryMs(call, hash);
+        if (call.profile().has(HashFeature.FLOAT_INCREMENT_KEEPS_TTL)) {
+            call.propagateAs(latin1("HSETEX"), key, latin1("KEEPTTL"), latin1("FIELDS"), decimal(1), field, value);
+        } else if (atMs != KeyEntry.NEVER && ExpiredFields.isValkey(call)) {
+            call.propagateAs(latin1("HSETEX"), key, latin1("PXAT"), decimal(atMs), latin1("FIELDS"), decimal(1), field, value);
+        } else {
+            call.propagateAs(latin1("HSET"), key, field, value);
+            if (atMs != KeyEntry.NEVER) {
+                call.propagateAlso(latin1("HPEXPIREAT"), key, decimal(atMs), latin1("FIELDS"), decimal(1), field);
+            }
+        }
     }
 
     private static LongDouble parseIncrement(Args args) {
@@ -87,5 +120,6 @@ final class HashCounters {
         hash.set(args.buffer(), args.offset(2), args.length(2), value, 0, value.length);
         HashWrites.convertIfTooLarge(call, hash);
         call.changed(1, KeyEvent.HASH, event);
+        HashWrites.notifyFields(call, event, 3);
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.hash;
 
+import org.jspecify.annotations.Nullable;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -32,10 +33,35 @@ final class HashRandom {
         if (args.count() >= 3) {
             return hrandFieldCount(call);
         }
-        HashValue hash = call.read(1, HashValue.class);
+        HashValue hash = readLiveFields(call);
         return hash == null
                 ? call.reply().nullBulk()
                 : call.reply().bulk(hash.random(call.random()).name());
+    }
+
+    /**
+     * Returns the hash without its expired fields, or null if none remains. A Redis master deletes them. A Redis replica
+     * does not even hide them.
+     */
+    private static @Nullable HashValue readLiveFields(Call call) {
+        HashValue hash = call.read(1, HashValue.class);
+        if (hash == null || !hash.hasTtls()) {
+            return hash;
+        }
+        List<byte[]> expiredNames = ExpiredFields.all(call, hash);
+        if (ExpiredFields.deletesOnAccess(call)) {
+            ExpiredFields expired = new ExpiredFields(call, hash);
+            expiredNames.forEach(expired::check);
+            expired.publish();
+            expired.deleteKeyIfEmpty();
+        } else if (ExpiredFields.isValkey(call) && !expiredNames.isEmpty()) {
+            if (!call.hasMemoryFor(hash.memoryBytes())) {
+                throw CommandError.outOfMemory();
+            }
+            hash = hash.copy();
+            expiredNames.forEach(hash::remove);
+        }
+        return hash.size() == 0 ? null : hash;
     }
 
     private static CallOutcome hrandFieldCount(Call call) {
@@ -52,7 +78,7 @@ final class HashRandom {
         if (withValues && (count < -Long.MAX_VALUE / 2 || count > Long.MAX_VALUE / 2)) {
             throw new CommandError(OUT_OF_RANGE);
         }
-        HashValue hash = call.read(1, HashValue.class);
+        HashValue hash = readLiveFields(call);
         if (hash == null || count == 0) {
             return call.reply().array(0);
         }

@@ -23,7 +23,8 @@ final class HashScan {
             ScanOptions options = ScanOptions.parse(call.args(), 3, false);
             MemoryBudget budget = MemoryBudget.forReply(call, null);
             next = hash.scan(cursor, options.count(), (field, value) -> {
-                if (options.matches(field.toBytes())) {
+                byte[] name = field.toBytes();
+                if (options.matches(name) && !ExpiredFields.isExpired(call, hash, name)) {
                     budget.add(0); // Slices do not copy their bytes.
                     found.add(field);
                     found.add(value);

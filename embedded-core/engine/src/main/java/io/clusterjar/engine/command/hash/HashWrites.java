@@ -1,5 +1,8 @@
 package io.clusterjar.engine.command.hash;
 
+import static io.clusterjar.engine.util.Bytes.latin1;
+import java.util.ArrayList;
+import java.util.List;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -31,23 +34,59 @@ final class HashWrites {
         HashValue hash = getOrCreate(call);
         convertForArgs(call, hash, 2, count - 1);
         int added = 0;
+        ExpiredFields expired = hash.hasTtls() ? new ExpiredFields(call, hash) : null;
         for (int argIndex = 2; argIndex < count; argIndex += 2) {
-            added += set(call, hash, argIndex, argIndex + 1) ? 1 : 0;
+            if (expired != null) {
+                clearTtl(call, hash, args.copy(argIndex), expired);
+            }
+            added += set(call, hash, argIndex) ? 1 : 0;
+        }
+        if (expired != null) {
+            expired.publish();
         }
         call.changed(1, KeyEvent.HASH, "hset");
+        notifyFields(call, "hset", count);
         call.dirty((count - 2) / 2 - 1L);
         return added;
+    }
+
+    /** Removes the TTL of a field that is about to be overwritten. Only Valkey counts an expired field as new. */
+    private static void clearTtl(Call call, HashValue hash, byte[] field, ExpiredFields expired) {
+        if (ExpiredFields.isSkipped(call, hash, field)) {
+            expired.discard(field);
+        } else {
+            hash.persist(field);
+        }
+    }
+
+    /** Publishes the subkey notification for the fields at the even arguments from 2 to before {@code endArg}. */
+    static void notifyFields(Call call, String event, int endArg) {
+        if (call.notifiesFields()) {
+            List<byte[]> fields = new ArrayList<>();
+            for (int argIndex = 2; argIndex < endArg; argIndex += 2) {
+                fields.add(call.args().copy(argIndex));
+            }
+            call.notifyFields(call.args().copy(1), event, fields);
+        }
     }
 
     static CallOutcome hsetNx(Call call) {
         Args args = call.args();
         HashValue hash = getOrCreate(call);
+        boolean hadTtls = hash.hasTtls();
+        if (hasExpiredField(call, hash)) {
+            hash = removeExpiredField(call, hash);
+        }
         if (hash.contains(args.buffer(), args.offset(2), args.length(2))) {
             return call.reply().integer(0);
         }
         convertForArgs(call, hash, 2, 3);
-        set(call, hash, 2, 3);
+        set(call, hash, 2);
         call.changed(1, KeyEvent.HASH, "hset");
+        notifyFields(call, "hset", 3);
+        if (hadTtls && ExpiredFields.isValkey(call)) {
+            call.propagateAs(latin1("HSET"), args.copy(1), args.copy(2), args.copy(3));
+        }
         return call.reply().integer(1);
     }
 
@@ -58,28 +97,62 @@ final class HashWrites {
         }
         Args args = call.args();
         int removed = 0;
+        List<byte[]> names = call.notifiesFields() ? new ArrayList<>() : null;
         for (int argIndex = 2; argIndex < args.count() && hash.size() > 0; argIndex++) {
-            removed += hash.remove(args.buffer(), args.offset(argIndex), args.length(argIndex)) ? 1 : 0;
+            boolean skipped = hash.hasTtls() && ExpiredFields.isSkipped(call, hash, args.copy(argIndex));
+            if (!skipped && hash.remove(args.buffer(), args.offset(argIndex), args.length(argIndex))) {
+                removed++;
+                if (names != null) {
+                    names.add(args.copy(argIndex));
+                }
+            }
         }
         if (removed > 0) {
             call.changed(1, KeyEvent.HASH, "hdel");
             call.dirty(removed - 1L);
-            if (hash.size() == 0) {
-                byte[] key = args.copy(1);
-                call.remove(1);
-                call.notify(call.db(), key, KeyEvent.GENERIC, "del");
+            if (names != null) {
+                call.notifyFields(args.copy(1), "hdel", names);
             }
+            deleteKeyIfEmpty(call, hash);
         }
         return call.reply().integer(removed);
+    }
+
+    static void deleteKeyIfEmpty(Call call, HashValue hash) {
+        if (hash.size() == 0) {
+            byte[] key = call.args().copy(1);
+            call.remove(1);
+            call.notify(call.db(), key, KeyEvent.GENERIC, "del");
+        }
+    }
+
+    /** Returns true if the field at argument 2 has expired. */
+    static boolean hasExpiredField(Call call, HashValue hash) {
+        return hash.hasTtls() && ExpiredFields.isExpired(call, hash, call.args().copy(2));
+    }
+
+    /** Removes the expired field at argument 2, and returns the hash to write to, which is new if it was the last. */
+    static HashValue removeExpiredField(Call call, HashValue hash) {
+        Args args = call.args();
+        if (ExpiredFields.deletesOnAccess(call)) {
+            ExpiredFields.expireOne(call, args.copy(1), hash, args.copy(2));
+            return hash.size() == 0 ? create(call) : hash;
+        }
+        ExpiredFields expired = new ExpiredFields(call, hash);
+        expired.discard(args.copy(2));
+        expired.publish();
+        return hash;
     }
 
     /** Returns the hash at argument 1, creating it if necessary. */
     static HashValue getOrCreate(Call call) {
         HashValue hash = call.write(1, HashValue.class);
-        if (hash == null) {
-            hash = new HashValue();
-            call.put(1, hash, false);
-        }
+        return hash == null ? create(call) : hash;
+    }
+
+    static HashValue create(Call call) {
+        HashValue hash = new HashValue();
+        call.put(1, hash, false);
         return hash;
     }
 
@@ -110,7 +183,9 @@ final class HashWrites {
         }
     }
 
-    private static boolean set(Call call, HashValue hash, int fieldArg, int valueArg) {
+    /** Sets a field to the next argument and keeps its TTL. Returns true if the field is new. */
+    static boolean set(Call call, HashValue hash, int fieldArg) {
+        int valueArg = fieldArg + 1;
         Args args = call.args();
         boolean added = hash.set(
                 args.buffer(),

@@ -55,6 +55,7 @@ public final class RdbValueReader {
             case RdbType.STREAM_LISTPACKS, RdbType.STREAM_LISTPACKS_2, RdbType.STREAM_LISTPACKS_3 ->
                 RdbStreamReader.read(in, type);
             case RdbType.STREAM_LISTPACKS_4, RdbType.STREAM_LISTPACKS_5 -> RdbStreamReader.read(in, type);
+            case RdbType.VALKEY_HASH_WITH_TTLS, RdbType.HASH_METADATA, RdbType.HASH_LISTPACK_EX -> hashWithTtls(type);
             case RdbType.MODULE_PRE_GA, RdbType.MODULE_2 ->
                 throw in.corrupt("modules are not supported: value of type " + type);
             default -> throw in.corrupt(unknown(type));
@@ -193,17 +194,21 @@ public final class RdbValueReader {
             hash.toTable();
         }
         for (int i = 0; i < count; i++) {
-            byte[] field = in.string();
-            byte[] value = in.string();
-            if (Math.max(field.length, value.length) > limits.hashMaxListpackValue()
-                    || hash.wouldOverflow(field.length + value.length)) {
-                hash.toTable();
-            }
-            if (!hash.set(field, value)) {
-                throw in.corrupt("duplicate hash field");
-            }
+            RdbFieldTtlReader.readField(in, hash, limits);
         }
         return count == 0 ? null : hash;
+    }
+
+    private @Nullable Value hashWithTtls(int type) {
+        boolean valkey = type == RdbType.VALKEY_HASH_WITH_TTLS;
+        if (!(valkey ? in.dialect().hasValkeyFieldExpiry() : in.dialect().hasRedisFieldExpiry())) {
+            throw in.corrupt(unknown(type));
+        }
+        if (type == RdbType.HASH_LISTPACK_EX) {
+            RdbFieldTtlReader.earliestMs(in); // only a hint: each field has its own time
+            return RdbFieldTtlReader.redisListpack(in, pack(type), limits);
+        }
+        return valkey ? RdbFieldTtlReader.valkeyTable(in, limits) : RdbFieldTtlReader.redisTable(in, limits);
     }
 
     private @Nullable Value hash(Listpack pack) {
