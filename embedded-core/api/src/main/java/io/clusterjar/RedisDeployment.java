@@ -411,10 +411,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public void healAll() {
         checkOpen();
         nodeController.healAll();
-        List<Resharding> migrations = pausedMigrations();
+        List<? extends Fault> migrations = faultRegistry.active(Category.MIGRATION);
         if (!migrations.isEmpty()) {
             await().clusterOk(); // restarted nodes do not accept keys immediately
-            migrations.forEach(Resharding::close);
+            migrations.forEach(Fault::close);
         }
     }
 
@@ -422,7 +422,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     List<Resharding> pausedMigrations() {
         List<Resharding> migrations = new ArrayList<>();
         for (Fault fault : faultRegistry.active(Category.MIGRATION)) {
-            migrations.add((Resharding) fault);
+            if (fault instanceof Resharding resharding) {
+                migrations.add(resharding);
+            }
         }
         return migrations;
     }
@@ -486,6 +488,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         InternalCalls.atSafepoint(launcher, () -> {
             nodeController.healExceptCrashes();
             pausedMigrations().forEach(Resharding::release);
+            faultRegistry.active(Category.MIGRATION).forEach(held -> ((AtomicResharding) held).release());
             views.resetPlacements();
             launcher.reset();
             refreshServers();

@@ -117,7 +117,15 @@ public final class Reshard {
         return resharding;
     }
 
-    private List<Integer> selectSlots(ClusterNode target) {
+    /**
+     * Selects atomic slot migration, which Redis 8.8 and Valkey 9.1 have, instead of the commands of redis-cli. Call
+     * {@link #from} and {@link #onProgress} first.
+     */
+    public AtomicReshard atomically() {
+        return new AtomicReshard(cluster, this, progress);
+    }
+
+    List<Integer> selectSlots(ClusterNode target) {
         ClusterNode.requireIn(cluster, "target", target);
         if (!target.isMaster()) {
             throw new IllegalArgumentException("target=" + target + " is a replica; only masters can own slots");

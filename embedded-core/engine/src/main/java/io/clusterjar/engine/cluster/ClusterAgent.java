@@ -1,5 +1,7 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.cluster.migration.AtomicMigrations;
+import io.clusterjar.engine.profile.MigrationFeature;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -57,6 +59,7 @@ public final class ClusterAgent {
     private final ClusterTrace trace;
     private final BusLinks links;
     private final KeyMigrator migrations;
+    private final @Nullable AtomicMigrations atomicMigrations;
     private final NodeEnvironment env;
     private final ExecutionState execution;
     private final Replication replication;
@@ -142,6 +145,9 @@ public final class ClusterAgent {
         stateMachine = restored != null ? restored : ClusterStateMachine.create(settings, host, trace, random, nowMs);
         commands.add(new ClusterCommands(this));
         commands.add(new MigrateCommands(migrations, env));
+        atomicMigrations = config.profile().has(MigrationFeature.ATOMIC)
+                ? AgentMigrationHost.install(this, net, dataset, execution, commands, nestedCalls, replication)
+                : null;
         role.attachRedirects(new SlotRouter(this, env, dataset, blockedClients));
         for (ConfigKey key : ANNOUNCED) {
             config.onChange(key, () -> stateMachine.membership().refreshAnnouncement());
@@ -161,7 +167,11 @@ public final class ClusterAgent {
 
     /** Returns the commands for a node without cluster mode, which rejects all of them except {@code MIGRATE}. */
     public static List<CommandGroup> commandsWithoutCluster(KeyMigrator migrations, NodeEnvironment env) {
-        return List.of(new ClusterCommands(null), new MigrateCommands(migrations, env));
+        List<CommandGroup> groups = new ArrayList<>(List.of(new ClusterCommands(null), new MigrateCommands(migrations, env)));
+        if (env.config().profile().has(MigrationFeature.ATOMIC)) {
+            groups.add(AtomicMigrations.commandsWithoutCluster());
+        }
+        return groups;
     }
 
     private void listen(List<String> hosts) {
@@ -267,6 +277,9 @@ public final class ClusterAgent {
     public void start() {
         started = true;
         host.dropLostChannels(state());
+        if (atomicMigrations != null) {
+            atomicMigrations.start();
+        }
         host.reconcileSlotsWithData(state());
         long nowMs = env.clock().nowMs();
         KnownNode master = state().myself().master();
@@ -303,6 +316,9 @@ public final class ClusterAgent {
         links.resetAll();
         links.dropPackets(BusLinks.NO_TYPE);
         migrations.reset();
+        if (atomicMigrations != null) {
+            atomicMigrations.clear();
+        }
     }
 
     /** Closes the bus and all links; the runtime closes the node's other streams. */
@@ -314,6 +330,9 @@ public final class ClusterAgent {
         listeners.forEach(Net.Binding::close);
         links.resetAll();
         migrations.close();
+        if (atomicMigrations != null) {
+            atomicMigrations.clear();
+        }
     }
 
     private void scheduleCron() {
@@ -356,6 +375,11 @@ public final class ClusterAgent {
 
     public ClusterState state() {
         return stateMachine.state();
+    }
+
+    /** Returns null in versions without atomic slot migration. */
+    public @Nullable AtomicMigrations atomicMigrations() {
+        return atomicMigrations;
     }
 
     public BusLinks links() {

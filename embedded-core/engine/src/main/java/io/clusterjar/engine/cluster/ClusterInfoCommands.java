@@ -1,5 +1,6 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.cluster.gossip.BusCounters;
 import io.clusterjar.engine.cluster.gossip.BusLink;
 import io.clusterjar.engine.cluster.gossip.BusType;
@@ -300,6 +301,10 @@ final class ClusterInfoCommands {
                 text,
                 "total_cluster_links_buffer_limit_exceeded",
                 agent.stateMachine().membership().counters().bufferLimitExceeded());
+        AtomicMigrations atomic = agent.atomicMigrations();
+        if (atomic != null) {
+            atomic.appendInfo(text);
+        }
         return text.toString();
     }
 

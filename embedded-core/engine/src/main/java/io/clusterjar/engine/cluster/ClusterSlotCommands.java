@@ -1,5 +1,7 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.store.VisibleKeys;
+import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -134,12 +136,17 @@ final class ClusterSlotCommands {
         return applyAndReply();
     }
 
+    private VisibleKeys visibleKeys() {
+        AtomicMigrations atomic = agent.atomicMigrations();
+        return atomic == null ? new VisibleKeys() : atomic.visibleKeys();
+    }
+
     private CallOutcome countKeys() {
         long slot = NumericArgs.parseLong(args, 2);
         if (slot < 0 || slot >= Slots.COUNT) {
             throw new CommandError("ERR Invalid slot");
         }
-        return reply.integer(call.db(0).countInSlot((int) slot));
+        return reply.integer(visibleKeys().countInSlot(call.db(0), (int) slot));
     }
 
     private CallOutcome keys() {
@@ -148,7 +155,7 @@ final class ClusterSlotCommands {
         if (slot < 0 || slot >= Slots.COUNT || max < 0) {
             throw new CommandError("ERR Invalid slot or number of keys");
         }
-        List<byte[]> keys = call.db(0).keysInSlot((int) slot, (int) Math.min(max, Integer.MAX_VALUE));
+        List<byte[]> keys = visibleKeys().keysInSlot(call.db(0), (int) slot, (int) Math.min(max, Integer.MAX_VALUE));
         CallOutcome outcome = reply.array(keys.size());
         for (byte[] key : keys) {
             outcome = reply.bulk(key);

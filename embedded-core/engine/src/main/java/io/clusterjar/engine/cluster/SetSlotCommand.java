@@ -1,5 +1,6 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -78,6 +79,10 @@ final class SetSlotCommand {
         if (fromMaster) {
             follow();
             return call.reply().ok();
+        }
+        AtomicMigrations atomic = agent.atomicMigrations();
+        if (atomic != null) {
+            atomic.checkSetSlot(slot);
         }
         KnownNode peer = validate();
         int informed = replicated ? agent.host().replicaCommands().countMigrationAware() : 0;

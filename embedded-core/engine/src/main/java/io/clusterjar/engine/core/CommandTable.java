@@ -109,8 +109,7 @@ public final class CommandTable {
      * Finds a command of the replication stream or the AOF. The commands that a slot migration propagates also keep
      * their original names. Otherwise replicas would lose migrated keys when one of them is renamed.
      */
-    @Nullable
-    Command findPropagated(Args args) {
+    public @Nullable Command findPropagated(Args args) {
         Command command = find(args);
         boolean migrates =
                 command == null && (args.is(0, "del") || args.is(0, "restore") || args.is(0, "restore-asking"));

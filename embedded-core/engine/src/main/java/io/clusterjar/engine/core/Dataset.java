@@ -1,5 +1,6 @@
 package io.clusterjar.engine.core;
 
+import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.notification.KeyEvents;
 import io.clusterjar.engine.notification.KeyspaceNotifications;
@@ -28,6 +29,7 @@ public final class Dataset {
     private final KeyEvents keyEvents = new KeyEvents();
     private final KeyspaceNotifications notifications = new KeyspaceNotifications();
     private final Propagation propagation = new Propagation();
+    private final VisibleKeys visibleKeys = new VisibleKeys();
     private final WatchedKeys watchedKeys;
     private final KeyUsageTracker keyUsage;
     private Persistence persistence = Persistence.NONE;
@@ -49,6 +51,10 @@ public final class Dataset {
 
     public Database database(int index) {
         return databases.db(index);
+    }
+
+    public VisibleKeys visibleKeys() {
+        return visibleKeys;
     }
 
     public Keyspace databases() {

@@ -17,7 +17,9 @@ public final class Pauses {
         /** {@code MIGRATE}, whose keys must not change until the target replies. */
         MIGRATE,
         /** {@code SHUTDOWN}, while the replicas catch up. */
-        SHUTDOWN
+        SHUTDOWN,
+        /** The handoff of an atomic slot migration. */
+        SLOT_HANDOFF
     }
 
     public enum Mode {
@@ -27,7 +29,7 @@ public final class Pauses {
     }
 
     private final long[] untilMs = new long[Purpose.values().length];
-    private final Mode[] modes = {Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE};
+    private final Mode[] modes = {Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE};
     private final NodeTime time;
     private final Timers timers;
     private final Runnable onChange;

@@ -81,9 +81,7 @@ public final class RedisNode implements RedisInstance {
             new BitmapCommands(),
             new HyperLogLogCommands(),
             new StreamCommands(),
-            new GeoCommands(),
-            new GenericCommands(),
-            new DumpCommands());
+            new GeoCommands());
 
     private final ServerConfig config;
     private final ClientListeners listeners;
@@ -131,6 +129,8 @@ public final class RedisNode implements RedisInstance {
         NestedCalls nestedCalls = engine.nestedCalls();
 
         DATA_COMMANDS.forEach(table::add);
+        table.add(new GenericCommands(dataset.visibleKeys()));
+        table.add(new DumpCommands());
         snapshotWriter = new SnapshotWriter(env, dataset);
         loading = new SnapshotLoader(env, dataset, conditions, blocked, nestedCalls);
         replication = new Replication(

@@ -365,7 +365,7 @@ public final class ClusterState {
     }
 
     /** Takes a new config epoch without an election, so it may collide with another node's. */
-    void bumpEpoch() {
+    public void bumpEpoch() {
         bumpedEpoch = nextEpoch();
         myself.configEpoch(bumpedEpoch);
     }

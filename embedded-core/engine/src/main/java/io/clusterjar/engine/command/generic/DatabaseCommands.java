@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.generic;
 
+import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -14,8 +15,8 @@ import java.util.List;
 final class DatabaseCommands {
     private DatabaseCommands() {}
 
-    static CallOutcome dbSize(Call call) {
-        return call.reply().integer(call.db().size());
+    static CallOutcome dbSize(Call call, VisibleKeys visible) {
+        return call.reply().integer(visible.size(call.db()));
     }
 
     static CallOutcome flushDb(Call call) {

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.generic;
 
+import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
@@ -10,6 +11,17 @@ import io.clusterjar.engine.config.ConfigKey;
 
 /** Dispatches the generic commands. */
 public final class GenericCommands implements CommandGroup {
+    private final VisibleKeys visible;
+
+    /** Creates the commands of a node that hides no keys. */
+    public GenericCommands() {
+        this(new VisibleKeys());
+    }
+
+    public GenericCommands(VisibleKeys visible) {
+        this.visible = visible;
+    }
+
     @Override
     public CommandDefinition[] definitions() {
         return GenericCommand.values();
@@ -23,7 +35,7 @@ public final class GenericCommands implements CommandGroup {
             case EXISTS -> KeyCommands.exists(call);
             case TOUCH -> KeyCommands.touch(call);
             case TYPE -> KeyCommands.type(call);
-            case RANDOMKEY -> KeyCommands.randomKey(call);
+            case RANDOMKEY -> KeyCommands.randomKey(call, visible);
             case EXPIRE -> ExpireCommands.expire(call, 1000, call.nowMs(), "expire");
             case EXPIREAT -> ExpireCommands.expire(call, 1000, 0, "expireat");
             case PEXPIRE -> ExpireCommands.expire(call, 1, call.nowMs(), "pexpire");
@@ -37,15 +49,15 @@ public final class GenericCommands implements CommandGroup {
             case RENAMENX -> MoveCommands.rename(call, true);
             case COPY -> MoveCommands.copy(call);
             case MOVE -> MoveCommands.move(call);
-            case KEYS -> KeyCommands.keys(call);
-            case SCAN -> ScanCommand.scan(call);
+            case KEYS -> KeyCommands.keys(call, visible);
+            case SCAN -> ScanCommand.scan(call, visible);
             case OBJECT -> throw new CommandError("ERR wrong number of arguments for 'object' command");
             case OBJECT_ENCODING -> ObjectCommands.encoding(call);
             case OBJECT_FREQ -> ObjectCommands.freq(call);
             case OBJECT_HELP -> Help.reply(call, "OBJECT");
             case OBJECT_IDLETIME -> ObjectCommands.idleTime(call);
             case OBJECT_REFCOUNT -> ObjectCommands.refCount(call);
-            case DBSIZE -> DatabaseCommands.dbSize(call);
+            case DBSIZE -> DatabaseCommands.dbSize(call, visible);
             case FLUSHDB -> DatabaseCommands.flushDb(call);
             case FLUSHALL -> DatabaseCommands.flushAll(call);
             case SORT -> SortCommand.sort(call, false);

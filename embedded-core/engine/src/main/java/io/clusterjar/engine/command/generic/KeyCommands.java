@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.generic;
 
+import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.KeyEvent;
@@ -71,14 +72,14 @@ final class KeyCommands {
         return entry;
     }
 
-    static CallOutcome keys(Call call) {
+    static CallOutcome keys(Call call, VisibleKeys visible) {
         byte[] pattern = call.args().copy(1);
         boolean all = pattern.length == 1 && pattern[0] == '*';
         List<byte[]> found = new ArrayList<>();
         MemoryBudget budget = MemoryBudget.forReply(call, null);
         call.db().forEachWhile(entry -> {
             byte[] key = entry.key();
-            if ((all || Glob.matches(pattern, key)) && !entry.isExpired(call.nowMs())) {
+            if ((all || Glob.matches(pattern, key)) && !entry.isExpired(call.nowMs()) && !visible.isHidden(key)) {
                 budget.add(key.length);
                 found.add(key);
             }
@@ -90,10 +91,10 @@ final class KeyCommands {
         return reply.done();
     }
 
-    static CallOutcome randomKey(Call call) {
+    static CallOutcome randomKey(Call call, VisibleKeys visible) {
         Database db = call.db();
         for (int attempt = 1; ; attempt++) {
-            KeyEntry entry = db.random(call.random());
+            KeyEntry entry = visible.random(db, call.random());
             if (entry == null) {
                 return call.reply().nullBulk();
             }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.generic;
 
+import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.MemoryBudget;
@@ -14,7 +15,7 @@ import java.util.List;
 final class ScanCommand {
     private ScanCommand() {}
 
-    static CallOutcome scan(Call call) {
+    static CallOutcome scan(Call call, VisibleKeys visible) {
         long cursor = ScanOptions.cursor(call.args(), 1);
         ScanOptions options = ScanOptions.parse(call.args(), 2, true);
         Database db = call.db();
@@ -24,7 +25,7 @@ final class ScanCommand {
             budget.add(entry.key().length);
             visited.add(entry);
         });
-        visited.removeIf(entry -> !isIncluded(call, options, entry));
+        visited.removeIf(entry -> visible.isHidden(entry.key()) || !isIncluded(call, options, entry));
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(Long.toUnsignedString(cursor));
