@@ -562,6 +562,8 @@ public final class ServerConfig {
             number = Math.max(1, Math.min(500, number));
         } else if (key == ConfigKey.REPL_BACKLOG_SIZE) {
             number = Math.max(MIN_BACKLOG_BYTES, number);
+        } else if (key.configName().startsWith("array-")) {
+            ArrayParameters.check(this, key, number);
         }
         numbers[key.ordinal()] = number;
     }

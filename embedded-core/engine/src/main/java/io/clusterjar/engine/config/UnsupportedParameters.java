@@ -36,6 +36,7 @@ final class UnsupportedParameters {
                         + "Jemalloc like the one shipped by default with the Redis source distribution",
                 ConfigKey.ACTIVEDEFRAG);
 
+        ignore("arrays are not stored in slices, so none becomes sparse again", ConfigKey.ARRAY_SPARSE_KMIN);
         ignore("the JVM uses its own Diffie-Hellman groups", ConfigKey.TLS_DH_PARAMS_FILE);
         ignore(
                 DEFRAG,

@@ -16,6 +16,7 @@ import io.clusterjar.engine.cluster.gossip.NodeFlag;
 import io.clusterjar.engine.cluster.gossip.NodeIdentity;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.CommandSpec;
+import io.clusterjar.engine.command.array.ArrayCommands;
 import io.clusterjar.engine.command.bitmap.BitmapCommands;
 import io.clusterjar.engine.command.dump.DumpCommands;
 import io.clusterjar.engine.command.generic.GenericCommands;
@@ -81,6 +82,7 @@ public final class RedisNode implements RedisInstance {
             new BitmapCommands(),
             new HyperLogLogCommands(),
             new StreamCommands(),
+            new ArrayCommands(),
             new GeoCommands());
 
     private final ServerConfig config;

@@ -31,6 +31,7 @@ public final class RdbType {
     public static final int HASH_LISTPACK_EX = 25;
     public static final int STREAM_LISTPACKS_4 = 26;
     public static final int STREAM_LISTPACKS_5 = 27;
+    public static final int ARRAY = 28;
 
     // The kinds of node in a LIST_QUICKLIST_2.
     public static final int CONTAINER_PLAIN = 1;

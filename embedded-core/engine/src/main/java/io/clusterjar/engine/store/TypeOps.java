@@ -28,6 +28,7 @@ public interface TypeOps<V extends Value> {
                     case ZSET -> SortedSetOps.INSTANCE;
                     case HASH -> HashOps.INSTANCE;
                     case STREAM -> StreamOps.INSTANCE;
+                    case ARRAY -> ArrayOps.INSTANCE;
                 };
     }
 

@@ -125,10 +125,14 @@ public final class LongDouble {
         } else if (size < Double.MIN_EXPONENT - Double.SIZE) {
             return mantissa.signum() < 0 ? -0.0 : 0.0;
         }
-        BigDecimal value = exponent >= 0
+        return toBigDecimal().doubleValue();
+    }
+
+    /** Returns the exact value, which must be finite. */
+    public BigDecimal toBigDecimal() {
+        return exponent >= 0
                 ? new BigDecimal(mantissa.shiftLeft(exponent))
                 : new BigDecimal(mantissa).divide(new BigDecimal(BigInteger.ONE.shiftLeft(-exponent)));
-        return value.doubleValue();
     }
 
     /** Formats like {@code %.17Lf}, without trailing zeros in the fraction. */

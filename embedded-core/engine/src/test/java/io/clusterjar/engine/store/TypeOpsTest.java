@@ -24,6 +24,7 @@ class TypeOpsTest {
             case ZSET -> List.of(sortedSet(2), sortedSet(LARGE));
             case HASH -> List.of(hash(2), hash(LARGE));
             case STREAM -> List.of(stream(0), stream(LARGE));
+            case ARRAY -> List.of(array(2), array(LARGE));
         };
     }
 
@@ -33,6 +34,9 @@ class TypeOpsTest {
         for (Value value : samples(type)) {
             assertThat(value.type()).isEqualTo(type);
             for (RdbDialect dialect : RdbDialect.values()) {
+                if (type == ValueType.ARRAY && !dialect.hasArrays()) {
+                    continue;
+                }
                 Value read = Objects.requireNonNull(DumpPayload.decode(DumpPayload.encode(dialect, value), LIMITS));
                 assertThat(digest(read))
                         .as("%s in %s", value.encoding(), dialect)
@@ -104,6 +108,14 @@ class TypeOpsTest {
             hash.set(Bytes.latin1("f" + i), Bytes.decimal(i));
         }
         return hash;
+    }
+
+    private static Value array(int size) {
+        ArrayValue array = new ArrayValue();
+        for (int i = 0; i < size; i++) {
+            array.set((long) i << 54, Bytes.latin1(List.of("", "-", "a longer element ").get(i % 3) + i / 4.0));
+        }
+        return array;
     }
 
     private static Value stream(int size) {

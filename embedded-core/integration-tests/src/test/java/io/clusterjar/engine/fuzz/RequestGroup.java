@@ -27,6 +27,9 @@ final class RequestGroup {
             "HSCAN",
             "SSCAN",
             "ZSCAN",
+            "ARSET", // Redis cannot digest an array with a huge index.
+            "ARMSET",
+            "ARSEEK",
             "LOLWUT",
             "BLPOP",
             "BLMOVE",

@@ -28,6 +28,7 @@ final class RequestGroups {
         GROUPS.put("geo", new Source(SortedSetRequests.GEO_WORDS, SortedSetRequests.GEO));
         GROUPS.put("stream", new Source(StreamRequests.WORDS, StreamRequests.STREAMS));
         GROUPS.put("references", new Source(StreamReferenceRequests.WORDS, StreamReferenceRequests.REFERENCES));
+        GROUPS.put("array", new Source(ArrayRequests.WORDS, ArrayRequests.ARRAYS));
         GROUPS.put("generic", new Source(KeyRequests.WORDS, KeyRequests.KEYS));
         GROUPS.put("sort", new Source(KeyRequests.SORT_WORDS, KeyRequests.SORTS));
         GROUPS.put("large", new Source(LargeRequests.WORDS, LargeRequests.LARGE));

@@ -56,6 +56,7 @@ public final class RdbValueReader {
                 RdbStreamReader.read(in, type);
             case RdbType.STREAM_LISTPACKS_4, RdbType.STREAM_LISTPACKS_5 -> RdbStreamReader.read(in, type);
             case RdbType.VALKEY_HASH_WITH_TTLS, RdbType.HASH_METADATA, RdbType.HASH_LISTPACK_EX -> hashWithTtls(type);
+            case RdbType.ARRAY -> RdbArrayReader.read(in);
             case RdbType.MODULE_PRE_GA, RdbType.MODULE_2 ->
                 throw in.corrupt("modules are not supported: value of type " + type);
             default -> throw in.corrupt(unknown(type));
