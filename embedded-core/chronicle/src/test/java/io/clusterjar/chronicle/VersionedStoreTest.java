@@ -10,6 +10,7 @@ import io.clusterjar.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ class VersionedStoreTest {
         }
         try (EmbeddedRedis redis = start(upgrade)) {
             redis.initialMaster().execute("XADD", "stream", "2-1", "field", value);
+            redis.initialMaster().execute("HSETEX", "hash", "PXAT", "4102444800000", "FIELDS", "1", "field", value);
         }
         Map<Path, Long> before = fileSizes();
         assertThatThrownBy(() -> start(other))
@@ -47,6 +49,8 @@ class VersionedStoreTest {
         assertThat(fileSizes()).isEqualTo(before);
         try (EmbeddedRedis redis = start(upgrade)) {
             assertThat(redis.initialMaster().execute("XLEN", "stream")).isEqualTo(2L);
+            assertThat(redis.initialMaster().execute("HPEXPIRETIME", "hash", "FIELDS", "1", "field"))
+                    .isEqualTo(List.of(4102444800000L));
         }
     }
 

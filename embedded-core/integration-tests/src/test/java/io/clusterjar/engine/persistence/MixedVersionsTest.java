@@ -141,6 +141,31 @@ class MixedVersionsTest {
         awaitLinked(replica);
     }
 
+    @Test
+    void shouldLogTheCommandWhenTheReplicaLacksIt() {
+        ClusterNode master = start(VALKEY_9_1);
+        ClusterNode replica = start(VALKEY_8_1);
+        follow(replica, master);
+        awaitLinked(replica);
+        master.execute("HSETEX", "hash", "EX", "1000", "FIELDS", "1", "field", "value");
+        awaitLog(replica, "== CRITICAL == This replica is sending an error to its primary: 'unknown command 'HSETEX'");
+        assertThat(info(replica)).contains("master_link_status:up");
+    }
+
+    @Test
+    void shouldFailTheFullResyncOfAnOlderReplicaWhenValkey9HasFieldTtls() {
+        ClusterNode master = start(VALKEY_9_1);
+        master.execute("HSETEX", "hash", "EX", "1000", "FIELDS", "1", "field", "value");
+        ClusterNode replica = start(REDIS_7_4);
+        follow(replica, master);
+        awaitLog(master, "Can't store key 'hash' (db 0) in RDB version 11");
+        assertThat(info(replica)).contains("master_link_status:down");
+
+        master.execute("HPERSIST", "hash", "FIELDS", "1", "field");
+        awaitLinked(replica);
+        assertThat(replica.execute("HGET", "hash", "field")).isEqualTo("value");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "VALKEY_9_1, REDIS_7_2, no, Valkey 9.1.0",

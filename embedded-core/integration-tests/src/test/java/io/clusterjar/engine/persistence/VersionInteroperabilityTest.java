@@ -225,6 +225,9 @@ class VersionInteroperabilityTest {
         for (int version : new int[] {0, 9, 11, 12, 13, 14, 15, 79, 80, 81, 500}) {
             assertSameReply("RESTORE", "key", "0", payload("\0\1a", version), "REPLACE");
             assertSameReply("FUNCTION", "RESTORE", payload("", version));
+            if (redis.server() == RealServer.VALKEY_9_1) {
+                assertSameReply("RESTORE", "key", "0", payload("\26\1\1f\1v" + "\377".repeat(8), version), "REPLACE");
+            }
         }
         String magics =
                 "REDIS0011 REDIS0012 REDIS0013 REDIS0014 REDIS0015 REDIS0080 VALKEY011 VALKEY079 VALKEY080 VALKEY081";

@@ -64,7 +64,12 @@ final class VersionedData {
                 "XREADGROUP GROUP group alice COUNT 2 STREAMS stream >",
                 "XGROUP CREATECONSUMER stream group bob",
                 "HSET ttl-hash a 1 b 2 c 3",
-                "HSET large-ttl-hash a 1 b 2 c " + LONG);
+                "HSET large-ttl-hash a 1 b 2 c " + LONG,
+                "HPEXPIREAT ttl-hash " + EXPIRY_MS + " FIELDS 1 a",
+                "HPEXPIREAT ttl-hash 4102444900000 FIELDS 1 c",
+                "HPEXPIREAT large-ttl-hash " + EXPIRY_MS + " FIELDS 1 a",
+                "HPEXPIREAT large-ttl-hash 4102444900000 FIELDS 1 c",
+                "ARMSET array 0 a 5 7 100000 " + LONG);
         for (String request : requests) {
             String reply = client.call(request.split(" "));
             assertThat(!reply.startsWith("-") || reply.startsWith("-ERR unknown command"))
@@ -82,8 +87,15 @@ final class VersionedData {
     }
 
     static List<String> describe(RespClient client) {
-        List<String> requests = new ArrayList<>(
-                List.of("DBSIZE", "PEXPIRETIME text", "XPENDING stream group", "XINFO GROUPS stream", "FCALL_RO f 0"));
+        List<String> requests = new ArrayList<>(List.of(
+                "DBSIZE",
+                "PEXPIRETIME text",
+                "XPENDING stream group",
+                "XINFO GROUPS stream",
+                "HPEXPIRETIME ttl-hash FIELDS 3 a b c",
+                "HPEXPIRETIME large-ttl-hash FIELDS 3 a b c",
+                "ARMGET array 0 1 5 100000",
+                "FCALL_RO f 0"));
         KEYS.forEach(key -> requests.add("DEBUG DIGEST-VALUE " + key));
         return requests.stream()
                 .map(request -> request + ": " + client.call(request.split(" ")).replace("\r\n", " "))
