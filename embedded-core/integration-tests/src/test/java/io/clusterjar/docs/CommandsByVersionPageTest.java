@@ -23,45 +23,6 @@ class CommandsByVersionPageTest {
     private static final List<ServerProfile> PROFILES = List.of(
             ServerProfile.REDIS_7_4, ServerProfile.REDIS_8_8, ServerProfile.VALKEY_8_1, ServerProfile.VALKEY_9_1);
 
-    /** The catalogue entries without a handler. */
-    private static final Set<String> NOT_IMPLEMENTED = Set.of(
-            "arcount",
-            "ardel",
-            "ardelrange",
-            "arget",
-            "argetrange",
-            "argrep",
-            "arinfo",
-            "arinsert",
-            "arlastitems",
-            "arlen",
-            "armget",
-            "armset",
-            "arnext",
-            "arop",
-            "arring",
-            "arscan",
-            "arseek",
-            "arset",
-            "cluster|cancelslotmigrations",
-            "cluster|getslotmigrations",
-            "cluster|migrateslots",
-            "cluster|migration",
-            "cluster|syncslots",
-            "hexpire",
-            "hexpireat",
-            "hexpiretime",
-            "hgetdel",
-            "hgetex",
-            "hpersist",
-            "hpexpire",
-            "hpexpireat",
-            "hpexpiretime",
-            "hpttl",
-            "hsetex",
-            "httl",
-            "trimslots");
-
     private static final String INTRODUCTION = """
             # Commands by version
 
@@ -69,8 +30,8 @@ class CommandsByVersionPageTest {
             the commands that later versions add to a data node. `COMMAND DOCS` describes their arguments, and the new
             options of older commands.
 
-            An empty cell means that the real server does not have the command. "Not implemented" means that it does, but
-            that a node replies as for an unknown command. Module commands, including vector sets, are not implemented.
+            An empty cell means that the version does not have the command.
+            Module commands, including vector sets, are not implemented.
 
             This page is generated from the command catalogues.
 

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.admin;
 
+import io.clusterjar.engine.connection.ServerIdentity;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.profile.HashFeature;
 import io.clusterjar.engine.config.ConfigKey;
@@ -99,17 +100,23 @@ final class EngineInfo {
         ServerConfig config = env.config();
         boolean plain = config.number(ConfigKey.PORT) != 0;
         long uptimeSeconds = (env.monotonicMs() - startedMs) / 1000;
-        out.add("redis_version", config.profile().version())
-                .add("redis_git_sha1", "00000000")
+        boolean valkey = config.profile().isValkey();
+        out.add("redis_version", ServerIdentity.redisVersion(config.profile()));
+        if (valkey) {
+            out.add("server_name", config.profile().serverName()).add("valkey_version", config.profile().version()).add("valkey_release_stage", "ga");
+        }
+        out.add("redis_git_sha1", "00000000")
                 .add("redis_git_dirty", 0)
                 .add("redis_build_id", "0")
-                .add("redis_mode", env.mode().toString())
+                .add(ServerIdentity.claimsRedis(config) ? "redis_mode" : "server_mode", env.mode().toString())
                 .add("os", "JVM")
                 .add("arch_bits", 64)
                 .add("monotonic_clock", "System.nanoTime")
-                .add("multiplexing_api", "nio")
-                .add("atomicvar_api", "none")
-                .add("gcc_version", "0.0.0")
+                .add("multiplexing_api", "nio");
+        if (!valkey) {
+            out.add("atomicvar_api", "none");
+        }
+        out.add("gcc_version", "0.0.0")
                 .add("process_id", processId.getAsLong())
                 .add("process_supervised", "no")
                 .add("run_id", runId)
@@ -123,6 +130,9 @@ final class EngineInfo {
                 .add("executable", "clusterjar");
         String file = config.filePath();
         out.add("config_file", file == null ? "" : Bytes.text(Bytes.utf8(file))).add("io_threads_active", 0);
+        if (valkey) {
+out.add("clients_hz", config.number(ConfigKey.HZ)).add("availability_zone", Bytes.text(Bytes.utf8(config.text(ConfigKey.AVAILABILITY_ZONE))));
+}
         if (plain && !config.text(ConfigKey.BIND).isEmpty()) {
             out.add("listener0", listener("tcp", ConfigKey.PORT));
         }

@@ -38,11 +38,6 @@ public final class ScanOptions {
         return cursor(call.args(), argIndex, call.profile());
     }
 
-    /** Parses a cursor as Redis 7.2 does. */
-    public static long cursor(Args args, int argIndex) {
-        return cursor(args, argIndex, ServerProfile.REDIS_7_2);
-    }
-
     private static long cursor(Args args, int argIndex, ServerProfile profile) {
         String text = args.text(argIndex);
         text = text.indexOf(0) < 0 ? text : text.substring(0, text.indexOf(0));
@@ -77,11 +72,6 @@ public final class ScanOptions {
     /** Parses the options that follow the cursor. */
     public static ScanOptions parse(Call call, Target target) {
         return parse(call.args(), target == Target.KEYS ? 2 : 3, target, call.profile());
-    }
-
-    /** Parses the options of Redis 7.2. {@code TYPE} is accepted only if {@code withType} is set. */
-    public static ScanOptions parse(Args args, int firstArg, boolean withType) {
-        return parse(args, firstArg, withType ? Target.KEYS : Target.HASH, ServerProfile.REDIS_7_2);
     }
 
     private static ScanOptions parse(Args args, int firstArg, Target target, ServerProfile profile) {

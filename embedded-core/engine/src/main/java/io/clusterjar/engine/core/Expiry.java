@@ -1,5 +1,6 @@
 package io.clusterjar.engine.core;
 
+import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.port.time.RandomSource;
@@ -69,6 +70,14 @@ public final class Expiry {
         if (!entry.isExpired(env.nowMs()) || seesAll) {
             return false;
         }
+        if (env.settings().importMode && !role.isReplica()) {
+            if (client.session.isImportSource()) {
+                return false;
+            }
+            if (!forWriting || (client.lastCommand != null && client.lastCommand.has(CommandFlag.READONLY))) {
+                return true; // hidden, but kept for the import source
+            }
+        }
         if (role.isReplica() && !(forWriting && !env.settings().replicaReadOnly)) {
             return true;
         }
@@ -80,7 +89,7 @@ public final class Expiry {
 
     /** Returns true if a command may delete the expired hash fields that it finds. */
     boolean mayExpireFields() {
-        return !role.isReplica() && !execution.pauses().isActive();
+        return !role.isReplica() && !execution.pauses().isActive() && !env.settings().importMode;
     }
 
     /** Returns true if the entry has expired and this node is a master. Has no side effects. */
@@ -107,7 +116,7 @@ public final class Expiry {
 
     /** Runs one active expiry cycle over all databases. */
     void cycle() {
-        if (!active || role.replicator().isLoading() || execution.pauses().isActive()) {
+        if (!active || env.settings().importMode || role.replicator().isLoading() || execution.pauses().isActive()) {
             return;
         }
         if (role.isReplica() && !env.config().isInjected(InjectedBug.EXPIRES_ON_REPLICAS)) {

@@ -45,11 +45,6 @@ public enum ServerProfile {
         return (feature.profiles() & 1 << ordinal()) != 0;
     }
 
-    /** Returns the name of the resource that lists this version's commands. */
-    public String commandCatalogue() {
-        return "redis-7.2.commands";
-    }
-
     /** Returns the format of RDB files and {@code DUMP} payloads. */
     public RdbDialect rdbDialect() {
         return switch (this) {

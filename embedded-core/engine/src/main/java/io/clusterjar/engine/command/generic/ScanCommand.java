@@ -16,8 +16,8 @@ final class ScanCommand {
     private ScanCommand() {}
 
     static CallOutcome scan(Call call, VisibleKeys visible) {
-        long cursor = ScanOptions.cursor(call.args(), 1);
-        ScanOptions options = ScanOptions.parse(call.args(), 2, true);
+        long cursor = ScanOptions.cursor(call, 1);
+        ScanOptions options = ScanOptions.parse(call, ScanOptions.Target.KEYS);
         Database db = call.db();
         List<KeyEntry> visited = new ArrayList<>();
         MemoryBudget budget = MemoryBudget.forReply(call, null);

@@ -15,19 +15,21 @@ final class HashScan {
     private HashScan() {}
 
     static CallOutcome hscan(Call call) {
-        long cursor = ScanOptions.cursor(call.args(), 2);
+        long cursor = ScanOptions.cursor(call, 2);
         HashValue hash = call.read(1, HashValue.class);
         List<Slice> found = new ArrayList<>();
         long next = 0;
         if (hash != null) {
-            ScanOptions options = ScanOptions.parse(call.args(), 3, false);
+            ScanOptions options = ScanOptions.parse(call, ScanOptions.Target.HASH);
             MemoryBudget budget = MemoryBudget.forReply(call, null);
             next = hash.scan(cursor, options.count(), (field, value) -> {
                 byte[] name = field.toBytes();
                 if (options.matches(name) && !ExpiredFields.isExpired(call, hash, name)) {
                     budget.add(0); // Slices do not copy their bytes.
                     found.add(field);
-                    found.add(value);
+                    if (!options.namesOnly()) {
+found.add(value);
+}
                 }
             });
         }
