@@ -21,6 +21,8 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.cluster.gossip to
             io.clusterjar.core,
             io.clusterjar.server;
+    exports io.clusterjar.engine.cluster.migration to
+            io.clusterjar.core;
     exports io.clusterjar.engine.command to
             io.clusterjar.core;
     exports io.clusterjar.engine.config to

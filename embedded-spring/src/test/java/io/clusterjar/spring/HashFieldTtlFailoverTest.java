@@ -27,15 +27,20 @@ class HashFieldTtlFailoverTest {
     @ParameterizedTest
     @EnumSource(names = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldExpireFieldsWhenTheirMasterHasFailedOver(ServerVersion version) {
-        try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().version(version).masters(3).replicas(1).start()) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
+                .version(version)
+                .masters(3)
+                .replicas(1)
+                .start()) {
             LettuceConnectionFactory factory =
                     new LettuceConnectionFactory(new RedisClusterConfiguration(cluster.addresses()));
             factory.start();
             try {
                 HashOperations<String, String, String> hash = new StringRedisTemplate(factory).opsForHash();
                 hash.putAll(KEY, Map.of("book", "1", "coupon", "10%"));
-                assertThat(hash.expire(KEY, Duration.ofMinutes(10), List.of("coupon")).allOk()).isTrue();
+                assertThat(hash.expire(KEY, Duration.ofMinutes(10), List.of("coupon"))
+                                .allOk())
+                        .isTrue();
                 hash.putAndExpire(KEY, Map.of("gift", "1"), HashFieldSetOption.UPSERT, Expiration.seconds(600));
                 cluster.await().replicated();
 

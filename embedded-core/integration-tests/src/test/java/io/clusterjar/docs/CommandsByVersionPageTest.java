@@ -54,14 +54,14 @@ class CommandsByVersionPageTest {
                 if (!base.contains(name)) {
                     String[] cells = rows.computeIfAbsent(
                             name.toUpperCase(Locale.ROOT).replace('|', ' '), absent -> new String[] {"", "", "", ""});
-                    cells[PROFILES.indexOf(profile)] = served.contains(name) ? "yes" : "not implemented";
+                    cells[PROFILES.indexOf(profile)] = "yes";
                 }
             }
         }
         StringBuilder page = new StringBuilder(INTRODUCTION);
         rows.forEach((name, cells) -> page.append("| `" + name + "` | " + String.join(" | ", cells) + " |\n"));
         GeneratedPage.check("reference/commands-by-version.md", page.toString());
-        assertThat(missing).isEqualTo(new TreeSet<>(NOT_IMPLEMENTED));
+        assertThat(missing).as("catalogue entries without a handler").isEmpty();
     }
 
     private static List<String> names(ServerProfile profile) {

@@ -25,8 +25,11 @@ class RedissonNativeCacheTest {
     @ParameterizedTest
     @EnumSource(names = {"REDIS_7_4", "VALKEY_9_1"})
     void shouldExpireEntryWhenItsMasterHasFailedOver(ServerVersion version) {
-        try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().version(version).masters(3).replicas(1).start()) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
+                .version(version)
+                .masters(3)
+                .replicas(1)
+                .start()) {
             RedissonClient redisson = RedissonClients.of(cluster, Duration.ofSeconds(9), ReadMode.MASTER);
             try {
                 RMapCacheNative<String, String> cache = redisson.getMapCacheNative(KEY);

@@ -50,7 +50,8 @@ public final class AtomicSlotMigration {
         requireSupport(target);
         Map<ClusterNode, SlotSet> bySource = new LinkedHashMap<>();
         for (int slot : slots) {
-            bySource.computeIfAbsent(cluster.masterOfSlot(slot), owner -> new SlotSet()).set(slot);
+            bySource.computeIfAbsent(cluster.masterOfSlot(slot), owner -> new SlotSet())
+                    .set(slot);
         }
         bySource.remove(target);
         bySource.keySet().forEach(AtomicSlotMigration::requireSupport);
@@ -76,7 +77,8 @@ public final class AtomicSlotMigration {
     public static ReshardProgress moveAll(
             EmbeddedCluster cluster, List<Integer> slots, ClusterNode target, Consumer<ReshardProgress> listener) {
         List<AtomicSlotMigration> migrations = plan(cluster, slots, target);
-        int done = slots.size() - migrations.stream().mapToInt(each -> each.slots.count()).sum();
+        int done = slots.size()
+                - migrations.stream().mapToInt(each -> each.slots.count()).sum();
         long keys = 0;
         for (AtomicSlotMigration migration : migrations) {
             migration.start(null);
@@ -92,7 +94,9 @@ public final class AtomicSlotMigration {
         boolean byTarget = profile(target).has(MigrationFeature.STARTED_BY_TARGET);
         ClusterNode initiator = byTarget ? target : source;
         List<String> command = new ArrayList<>(
-                byTarget ? List.of("CLUSTER", "MIGRATION", "IMPORT") : List.of("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"));
+                byTarget
+                        ? List.of("CLUSTER", "MIGRATION", "IMPORT")
+                        : List.of("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"));
         for (SlotSpan span : slots.ranges()) {
             command.addAll(List.of(Integer.toString(span.first()), Integer.toString(span.last())));
         }
@@ -200,12 +204,11 @@ public final class AtomicSlotMigration {
     private boolean isComplete() {
         return isOwner(target)
                 && isIdle(source)
-                && cluster.masters().stream()
-                        .filter(ClusterNode::isRunning)
-                        .allMatch(master -> Internals.managedNode(master)
-                                .ownerOf(slots.next(0))
-                                .filter(Internals.managedNode(target)::isAt)
-                                .isPresent());
+                && cluster.masters().stream().filter(ClusterNode::isRunning).allMatch(master -> Internals.managedNode(
+                                master)
+                        .ownerOf(slots.next(0))
+                        .filter(Internals.managedNode(target)::isAt)
+                        .isPresent());
     }
 
     private boolean isIdle(ClusterNode node) {
@@ -231,7 +234,8 @@ public final class AtomicSlotMigration {
 
     /** Returns true if the node has a process, and has not restarted as a version without atomic migration. */
     private static boolean isAlive(ClusterNode node) {
-        return (node.isRunning() || node.state() == NodeState.PAUSED) && profile(node).has(MigrationFeature.ATOMIC);
+        return (node.isRunning() || node.state() == NodeState.PAUSED)
+                && profile(node).has(MigrationFeature.ATOMIC);
     }
 
     /** Returns the number of keys that the target has in the slots. */
@@ -240,6 +244,7 @@ public final class AtomicSlotMigration {
     }
 
     private static AtomicMigrations migrations(ClusterNode node) {
-        return Objects.requireNonNull(Internals.managedNode(node).redisNode().cluster().atomicMigrations());
+        return Objects.requireNonNull(
+                Internals.managedNode(node).redisNode().cluster().atomicMigrations());
     }
 }

@@ -1,5 +1,8 @@
 package io.clusterjar.api.resharding;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.clusterjar.AtomicReshardStep;
 import io.clusterjar.AtomicResharding;
 import io.clusterjar.ClusterNode;
@@ -13,9 +16,6 @@ import io.clusterjar.internal.Internals;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,8 @@ class AtomicMigrationTest {
     /** Returns the number of keys that a node stores, including hidden ones. */
     private static int stored(ClusterNode node) {
         return node.deployment()
-                .atOneMoment(() -> Internals.managedNode(node).redisNode().inspector().countKeysInSlot(SLOT));
+                .atOneMoment(() ->
+                        Internals.managedNode(node).redisNode().inspector().countKeysInSlot(SLOT));
     }
 
     private void awaitKeysOnlyInShardOf(ClusterNode master, int count) {
@@ -112,7 +113,8 @@ class AtomicMigrationTest {
                 assertThat(node.execute("SCAN", "0", "COUNT", "9999")).isEqualTo(List.of("0", List.of()));
                 assertThat(node.execute("RANDOMKEY")).isNull();
                 assertThat(node.execute("CLUSTER", "COUNTKEYSINSLOT", "3300")).isEqualTo(0L);
-                assertThat(node.execute("CLUSTER", "GETKEYSINSLOT", "3300", "9")).isEqualTo(List.of());
+                assertThat(node.execute("CLUSTER", "GETKEYSINSLOT", "3300", "9"))
+                        .isEqualTo(List.of());
             }
             assertThatThrownBy(() -> target.execute("GET", KEY)).hasMessageStartingWith("MOVED");
             assertThatThrownBy(() -> source.execute("CLUSTER", "SETSLOT", "3300", "STABLE"))
@@ -154,7 +156,10 @@ class AtomicMigrationTest {
         try {
             for (ClusterNode next : List.of(target, source, target)) {
                 Object before = cluster.masterOf(KEY).execute("GET", KEY);
-                cluster.await().until("a write", () -> !before.equals(cluster.masterOf(KEY).execute("GET", KEY)));
+                cluster.await()
+                        .until(
+                                "a write",
+                                () -> !before.equals(cluster.masterOf(KEY).execute("GET", KEY)));
                 assertThat(cluster.reshard(KEY).atomically().to(next)).isEqualTo(new ReshardProgress(1, 1, KEYS));
             }
         } finally {

@@ -1,10 +1,8 @@
 package io.clusterjar.engine.admin;
 
-import io.clusterjar.engine.connection.ServerIdentity;
-import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.engine.profile.HashFeature;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.connection.ServerIdentity;
 import io.clusterjar.engine.connection.Tracking;
 import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Caller;
@@ -18,6 +16,8 @@ import io.clusterjar.engine.core.Expiry;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.Stats;
+import io.clusterjar.engine.profile.HashFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.util.Bytes;
@@ -103,12 +103,16 @@ final class EngineInfo {
         boolean valkey = config.profile().isValkey();
         out.add("redis_version", ServerIdentity.redisVersion(config.profile()));
         if (valkey) {
-            out.add("server_name", config.profile().serverName()).add("valkey_version", config.profile().version()).add("valkey_release_stage", "ga");
+            out.add("server_name", config.profile().serverName())
+                    .add("valkey_version", config.profile().version())
+                    .add("valkey_release_stage", "ga");
         }
         out.add("redis_git_sha1", "00000000")
                 .add("redis_git_dirty", 0)
                 .add("redis_build_id", "0")
-                .add(ServerIdentity.claimsRedis(config) ? "redis_mode" : "server_mode", env.mode().toString())
+                .add(
+                        ServerIdentity.claimsRedis(config) ? "redis_mode" : "server_mode",
+                        env.mode().toString())
                 .add("os", "JVM")
                 .add("arch_bits", 64)
                 .add("monotonic_clock", "System.nanoTime")
@@ -131,8 +135,9 @@ final class EngineInfo {
         String file = config.filePath();
         out.add("config_file", file == null ? "" : Bytes.text(Bytes.utf8(file))).add("io_threads_active", 0);
         if (valkey) {
-out.add("clients_hz", config.number(ConfigKey.HZ)).add("availability_zone", Bytes.text(Bytes.utf8(config.text(ConfigKey.AVAILABILITY_ZONE))));
-}
+            out.add("clients_hz", config.number(ConfigKey.HZ))
+                    .add("availability_zone", Bytes.text(Bytes.utf8(config.text(ConfigKey.AVAILABILITY_ZONE))));
+        }
         if (plain && !config.text(ConfigKey.BIND).isEmpty()) {
             out.add("listener0", listener("tcp", ConfigKey.PORT));
         }
@@ -381,6 +386,8 @@ out.add("clients_hz", config.number(ConfigKey.HZ)).add("availability_zone", Byte
         if (profile.has(HashFeature.REDIS_FIELD_EXPIRY)) {
             return ",subexpiry=" + db.hashesWithFieldTtls();
         }
-        return profile.has(HashFeature.VALKEY_FIELD_EXPIRY) ? ",keys_with_volatile_items=" + db.hashesWithFieldTtls() : "";
+        return profile.has(HashFeature.VALKEY_FIELD_EXPIRY)
+                ? ",keys_with_volatile_items=" + db.hashesWithFieldTtls()
+                : "";
     }
 }

@@ -22,8 +22,23 @@ final class AgentMigrationHost implements MigrationHost {
     }
 
     /** Creates the migrations of a node and registers their commands. */
-    static AtomicMigrations install(ClusterAgent agent, Net net, Dataset dataset, ExecutionState execution, CommandTable commands, NestedCalls nestedCalls, Replication replication) {
-        return new AtomicMigrations(new MigrationPorts(new AgentMigrationHost(agent), net, agent.env(), dataset, execution, commands, nestedCalls, replication));
+    static AtomicMigrations install(
+            ClusterAgent agent,
+            Net net,
+            Dataset dataset,
+            ExecutionState execution,
+            CommandTable commands,
+            NestedCalls nestedCalls,
+            Replication replication) {
+        return new AtomicMigrations(new MigrationPorts(
+                new AgentMigrationHost(agent),
+                net,
+                agent.env(),
+                dataset,
+                execution,
+                commands,
+                nestedCalls,
+                replication));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.clusterjar.engine.cluster;
 
-import io.clusterjar.engine.cluster.migration.AtomicMigrations;
-import io.clusterjar.engine.profile.MigrationFeature;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -9,6 +7,7 @@ import io.clusterjar.engine.cluster.gossip.Membership;
 import io.clusterjar.engine.cluster.gossip.NodeIds;
 import io.clusterjar.engine.cluster.gossip.NodesFile;
 import io.clusterjar.engine.cluster.gossip.NodesFileException;
+import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
@@ -27,6 +26,7 @@ import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.profile.MigrationFeature;
 import io.clusterjar.engine.pubsub.ClusterPublisher;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.replication.Replication;
@@ -45,14 +45,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterAgent {
     private final Net net;
-    private static final ConfigKey[] ANNOUNCED = {
-        ConfigKey.CLUSTER_ANNOUNCE_IP,
-        ConfigKey.CLUSTER_ANNOUNCE_PORT,
-        ConfigKey.CLUSTER_ANNOUNCE_TLS_PORT,
-        ConfigKey.CLUSTER_ANNOUNCE_BUS_PORT,
-        ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME,
-        ConfigKey.CLUSTER_ANNOUNCE_HUMAN_NODENAME
-    };
 
     private final ServerConfig config;
     private final ConfiguredClusterSettings settings;
@@ -149,7 +141,7 @@ public final class ClusterAgent {
                 ? AgentMigrationHost.install(this, net, dataset, execution, commands, nestedCalls, replication)
                 : null;
         role.attachRedirects(new SlotRouter(this, env, dataset, blockedClients));
-        for (ConfigKey key : ANNOUNCED) {
+        for (ConfigKey key : ConfiguredClusterSettings.ANNOUNCED) {
             config.onChange(key, () -> stateMachine.membership().refreshAnnouncement());
         }
         subscribers.setClusterPublisher(new ClusterPublisher() {
@@ -167,7 +159,8 @@ public final class ClusterAgent {
 
     /** Returns the commands for a node without cluster mode, which rejects all of them except {@code MIGRATE}. */
     public static List<CommandGroup> commandsWithoutCluster(KeyMigrator migrations, NodeEnvironment env) {
-        List<CommandGroup> groups = new ArrayList<>(List.of(new ClusterCommands(null), new MigrateCommands(migrations, env)));
+        List<CommandGroup> groups =
+                new ArrayList<>(List.of(new ClusterCommands(null), new MigrateCommands(migrations, env)));
         if (env.config().profile().has(MigrationFeature.ATOMIC)) {
             groups.add(AtomicMigrations.commandsWithoutCluster());
         }
@@ -208,6 +201,7 @@ public final class ClusterAgent {
         }
         loadState(plan.nodesFile(index));
         plan.intern(stateMachine.state());
+        plan.members().forEach(member -> member.applyDetails(this));
         stateMachine.save(true);
     }
 

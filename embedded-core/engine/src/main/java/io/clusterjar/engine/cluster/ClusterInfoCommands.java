@@ -1,6 +1,5 @@
 package io.clusterjar.engine.cluster;
 
-import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.cluster.gossip.BusCounters;
 import io.clusterjar.engine.cluster.gossip.BusLink;
 import io.clusterjar.engine.cluster.gossip.BusType;
@@ -8,6 +7,7 @@ import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
 import io.clusterjar.engine.cluster.gossip.NodeLine;
+import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -15,6 +15,7 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.slot.SlotSpan;
 import io.clusterjar.engine.slot.Slots;
 import java.util.ArrayList;
@@ -121,7 +122,7 @@ final class ClusterInfoCommands {
         boolean ip = address.preference() != AdvertisedAddress.Preference.IP;
         boolean hostname = address.preference() != AdvertisedAddress.Preference.HOSTNAME
                 && !address.hostname().isEmpty();
-        CallOutcome outcome = reply.map((ip ? 1 : 0) + (hostname ? 1 : 0));
+        CallOutcome outcome = reply.map((ip ? 1 : 0) + (hostname ? 1 : 0) + zoneFields(node));
         if (ip) {
             reply.bulk("ip");
             outcome = reply.bulk(address.ip());
@@ -130,7 +131,23 @@ final class ClusterInfoCommands {
             reply.bulk("hostname");
             outcome = reply.bulk(address.hostname());
         }
-        return outcome;
+        return appendZone(node, outcome);
+    }
+
+    private static int zoneFields(KnownNode node) {
+        return node.clientDetails().zone().isEmpty() ? 0 : 1;
+    }
+
+    private CallOutcome appendZone(KnownNode node, CallOutcome outcome) {
+        if (zoneFields(node) == 0) {
+            return outcome;
+        }
+        reply.bulk("availability-zone");
+        return reply.bulk(node.clientDetails().zone());
+    }
+
+    private boolean isExtended() {
+        return call.profile().has(ClusterFeature.EXTENDED_REPORTS);
     }
 
     private long offset(KnownNode node) {
@@ -161,7 +178,7 @@ final class ClusterInfoCommands {
                 ranges = node.slots().ranges();
             }
         }
-        reply.map(2);
+        reply.map(isExtended() ? 3 : 2);
         reply.bulk("slots");
         reply.array(ranges.size() * 2L);
         for (SlotSpan range : ranges) {
@@ -173,6 +190,10 @@ final class ClusterInfoCommands {
         for (KnownNode node : shard) {
             outcome = shardNode(node);
         }
+        if (isExtended()) {
+            reply.bulk("id");
+            outcome = reply.bulk(shard.get(0).shardId());
+        }
         return outcome;
     }
 
@@ -181,7 +202,7 @@ final class ClusterInfoCommands {
         boolean hostname = !address.hostname().isEmpty();
         int port = AdvertisedAddress.port(node, false, client);
         int tlsPort = AdvertisedAddress.port(node, true, client);
-        reply.map(6 + (port != 0 ? 1 : 0) + (tlsPort != 0 ? 1 : 0) + (hostname ? 1 : 0));
+        reply.map(6 + (port != 0 ? 1 : 0) + (tlsPort != 0 ? 1 : 0) + (hostname ? 1 : 0) + zoneFields(node));
         reply.bulk("id");
         reply.bulk(node.id());
         if (port != 0) {
@@ -205,7 +226,8 @@ final class ClusterInfoCommands {
         reply.bulk("replication-offset");
         reply.integer(offset(node));
         reply.bulk("health");
-        return reply.bulk(node.isFailed() ? "fail" : node.isReplica() && offset(node) == 0 ? "loading" : "online");
+        String health = node.isFailed() ? "fail" : node.isReplica() && offset(node) == 0 ? "loading" : "online";
+        return appendZone(node, reply.bulk(health));
     }
 
     // ---- nodes
@@ -292,6 +314,12 @@ final class ClusterInfoCommands {
         field(text, "cluster_slots_ok", assigned - suspected - failed);
         field(text, "cluster_slots_pfail", suspected);
         field(text, "cluster_slots_fail", failed);
+        if (isExtended()) {
+            field(text, "cluster_nodes_pfail", countFlagged(NodeFlag.PFAIL, false));
+            field(text, "cluster_nodes_fail", countFlagged(NodeFlag.FAIL, false));
+            field(text, "cluster_voting_nodes_pfail", countFlagged(NodeFlag.PFAIL, true));
+            field(text, "cluster_voting_nodes_fail", countFlagged(NodeFlag.FAIL, true));
+        }
         field(text, "cluster_known_nodes", state.nodes().size());
         field(text, "cluster_size", state.size());
         field(text, "cluster_current_epoch", state.currentEpoch());
@@ -326,6 +354,24 @@ final class ClusterInfoCommands {
             }
         }
         field(text, "cluster_stats_messages_received", received);
+        if (isExtended()) {
+            bytes(text, "cluster_stats_", BusType.ALL);
+            bytes(text, "cluster_stats_pubsub_", List.of(BusType.PUBLISH, BusType.PUBLISHSHARD));
+            bytes(text, "cluster_stats_module_", List.of(BusType.MODULE));
+        }
+    }
+
+    private void bytes(StringBuilder text, String prefix, List<BusType> types) {
+        BusCounters counters = agent.stateMachine().membership().counters();
+        field(text, prefix + "bytes_sent", counters.bytes(true, types));
+        field(text, prefix + "bytes_received", counters.bytes(false, types));
+    }
+
+    private long countFlagged(int flag, boolean votersOnly) {
+        return state.nodes().stream()
+                .filter(node ->
+                        node.hasFlag(flag) && !(votersOnly && node.slots().isEmpty()))
+                .count();
     }
 
     private static void field(StringBuilder text, String name, Object value) {

@@ -53,7 +53,8 @@ final class ClusterScan {
                 throw new CommandError("ERR SLOT option can only be specified once");
             }
         }
-        ScanOptions options = ScanOptions.parse(Args.of(scanArgs.toArray(byte[][]::new)), 2, true);
+        ScanOptions options =
+                ScanOptions.parse(Args.of(scanArgs.toArray(byte[][]::new)), 2, ScanOptions.Target.KEYS, call.profile());
         String type = options.type();
         if (type != null
                 && Arrays.stream(ValueType.values())

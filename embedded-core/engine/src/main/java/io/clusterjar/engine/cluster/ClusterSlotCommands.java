@@ -1,10 +1,9 @@
 package io.clusterjar.engine.cluster;
 
-import io.clusterjar.engine.store.VisibleKeys;
-import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -13,17 +12,11 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
-import io.clusterjar.engine.util.InvalidNumberException;
-import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.engine.store.VisibleKeys;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The {@code CLUSTER} subcommands that assign and query slots. An instance handles one call. */
 final class ClusterSlotCommands {
-    private static final String INVALID = "ERR Invalid or out of range slot";
-    private static final String INVALID_SETSLOT =
-            "ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP";
-
     private final ClusterAgent agent;
     private final ClusterState state;
     private final Call call;
@@ -45,8 +38,6 @@ final class ClusterSlotCommands {
             case CLUSTER_ADDSLOTSRANGE -> updateSlots(parseRanges("addslotsrange", false), false);
             case CLUSTER_DELSLOTSRANGE -> updateSlots(parseRanges("delslotsrange", true), true);
             case CLUSTER_FLUSHSLOTS -> flush();
-            case CLUSTER_SETSLOT -> setSlot();
-            case CLUSTER_KEYSLOT -> reply.integer(Slots.slotOf(args.buffer(), args.offset(2), args.length(2)));
             case CLUSTER_COUNTKEYSINSLOT -> countKeys();
             case CLUSTER_GETKEYSINSLOT -> keys();
             default -> throw new AssertionError(command);
@@ -54,15 +45,7 @@ final class ClusterSlotCommands {
     }
 
     private int slot(int index) {
-        try {
-            long slot = Numbers.parseLong(args.buffer(), args.offset(index), args.length(index));
-            if (slot >= 0 && slot < Slots.COUNT) {
-                return (int) slot;
-            }
-        } catch (InvalidNumberException e) {
-            throw new CommandError(INVALID);
-        }
-        throw new CommandError(INVALID);
+        return SlotArgument.parse(args, index);
     }
 
     /** Parses a list of slots. Like Redis, it parses all arguments before it checks ownership. */
@@ -129,7 +112,7 @@ final class ClusterSlotCommands {
     }
 
     private CallOutcome flush() {
-        if (call.db(0).size() > 0) {
+        if (agent.host().hasKeys()) {
             throw new CommandError("ERR DB must be empty to perform CLUSTER FLUSHSLOTS.");
         }
         state.unassignSlots(state.myself());
@@ -146,7 +129,7 @@ final class ClusterSlotCommands {
         if (slot < 0 || slot >= Slots.COUNT) {
             throw new CommandError("ERR Invalid slot");
         }
-        return reply.integer(visibleKeys().countInSlot(call.db(0), (int) slot));
+        return reply.integer(visibleKeys().countInSlot(call.db(), (int) slot));
     }
 
     private CallOutcome keys() {
@@ -155,88 +138,11 @@ final class ClusterSlotCommands {
         if (slot < 0 || slot >= Slots.COUNT || max < 0) {
             throw new CommandError("ERR Invalid slot or number of keys");
         }
-        List<byte[]> keys = visibleKeys().keysInSlot(call.db(0), (int) slot, (int) Math.min(max, Integer.MAX_VALUE));
+        List<byte[]> keys = visibleKeys().keysInSlot(call.db(), (int) slot, (int) Math.min(max, Integer.MAX_VALUE));
         CallOutcome outcome = reply.array(keys.size());
         for (byte[] key : keys) {
             outcome = reply.bulk(key);
         }
         return outcome;
-    }
-
-    // ---- SETSLOT
-
-    private CallOutcome setSlot() {
-        if (state.myself().isReplica()) {
-            throw new CommandError("ERR Please use SETSLOT only with masters.");
-        }
-        int slot = slot(2);
-        if (args.is(3, "migrating") && args.count() == 5) {
-            return migrating(slot);
-        }
-        if (args.is(3, "importing") && args.count() == 5) {
-            return importing(slot);
-        }
-        if (args.is(3, "stable") && args.count() == 4) {
-            state.importingFrom(slot, null);
-            state.migratingTo(slot, null);
-            return applyAndReply();
-        }
-        if (args.is(3, "node") && args.count() == 5) {
-            return assign(slot);
-        }
-        throw new CommandError(INVALID_SETSLOT);
-    }
-
-    private KnownNode peer(String unknown) {
-        @Nullable KnownNode node = state.lookup(args.text(4));
-        if (node == null) {
-            throw new CommandError("ERR " + unknown + args.text(4));
-        }
-        if (node.isReplica()) {
-            throw new CommandError("ERR Target node is not a master");
-        }
-        return node;
-    }
-
-    private CallOutcome migrating(int slot) {
-        if (state.owner(slot) != state.myself()) {
-            throw new CommandError("ERR I'm not the owner of hash slot " + slot);
-        }
-        state.migratingTo(slot, peer("I don't know about node "));
-        return applyAndReply();
-    }
-
-    private CallOutcome importing(int slot) {
-        if (state.owner(slot) == state.myself()) {
-            throw new CommandError("ERR I'm already the owner of hash slot " + slot);
-        }
-        state.importingFrom(slot, peer("I don't know about node "));
-        return applyAndReply();
-    }
-
-    private CallOutcome assign(int slot) {
-        KnownNode myself = state.myself();
-        KnownNode target = peer("Unknown node ");
-        boolean mine = state.owner(slot) == myself;
-        int keys = call.db(0).countInSlot(slot);
-        if (mine && target != myself && keys > 0) {
-            throw new CommandError("ERR Can't assign hashslot " + slot
-                    + " to a different node while I still hold keys for this hash slot.");
-        }
-        if (keys == 0) {
-            state.migratingTo(slot, null);
-        }
-        state.unassignSlot(slot);
-        state.assignSlot(slot, target);
-        if (mine && target != myself && myself.slots().isEmpty() && agent.allowReplicaMigration()) {
-            agent.stateMachine().membership().replicate(target);
-            state.defer(ClusterTodo.FSYNC);
-        }
-        if (target == myself && state.importingFrom(slot) != null) {
-            state.bumpEpochWithoutConsensus();
-            state.importingFrom(slot, null);
-            state.defer(ClusterTodo.BROADCAST);
-        }
-        return applyAndReply();
     }
 }

@@ -5,9 +5,24 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
+import java.util.List;
 
 /** {@link ClusterSettings} backed by the node's configuration. */
 final class ConfiguredClusterSettings implements ClusterSettings {
+    /** The parameters that a node announces to its peers. */
+    static final List<ConfigKey> ANNOUNCED = List.of(
+            ConfigKey.CLUSTER_ANNOUNCE_IP,
+            ConfigKey.CLUSTER_ANNOUNCE_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_TLS_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_BUS_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME,
+            ConfigKey.CLUSTER_ANNOUNCE_HUMAN_NODENAME,
+            ConfigKey.CLUSTER_ANNOUNCE_CLIENT_IPV4,
+            ConfigKey.CLUSTER_ANNOUNCE_CLIENT_IPV6,
+            ConfigKey.CLUSTER_ANNOUNCE_CLIENT_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_CLIENT_TLS_PORT,
+            ConfigKey.AVAILABILITY_ZONE);
+
     /** A century, which keeps deadlines far from overflow. Negative values are large unsigned numbers. */
     private static final long MAX_BLACKLIST_TTL_S = 100L * 365 * 24 * 3600;
 

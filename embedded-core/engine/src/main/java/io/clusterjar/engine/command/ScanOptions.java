@@ -74,7 +74,8 @@ public final class ScanOptions {
         return parse(call.args(), target == Target.KEYS ? 2 : 3, target, call.profile());
     }
 
-    private static ScanOptions parse(Args args, int firstArg, Target target, ServerProfile profile) {
+    /** Parses options that start at {@code firstArg}. */
+    public static ScanOptions parse(Args args, int firstArg, Target target, ServerProfile profile) {
         boolean namesOnly = false;
         long count = DEFAULT_COUNT;
         byte[] pattern = null;

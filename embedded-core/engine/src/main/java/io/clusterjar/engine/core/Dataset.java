@@ -1,6 +1,5 @@
 package io.clusterjar.engine.core;
 
-import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.notification.KeyEvents;
 import io.clusterjar.engine.notification.KeyspaceNotifications;
@@ -10,6 +9,7 @@ import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.MemoryUsage;
+import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;
 

@@ -116,7 +116,10 @@ public final class Expiry {
 
     /** Runs one active expiry cycle over all databases. */
     void cycle() {
-        if (!active || env.settings().importMode || role.replicator().isLoading() || execution.pauses().isActive()) {
+        if (!active
+                || env.settings().importMode
+                || role.replicator().isLoading()
+                || execution.pauses().isActive()) {
             return;
         }
         if (role.isReplica() && !env.config().isInjected(InjectedBug.EXPIRES_ON_REPLICAS)) {

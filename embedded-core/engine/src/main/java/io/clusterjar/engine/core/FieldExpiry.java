@@ -78,7 +78,8 @@ final class FieldExpiry {
         if (hash.size() == 0) {
             db.remove(entry);
             if (valkey) {
-                dataset.propagation().add(db.index(), Args.of(latin1(env.settings().lazyExpire ? "UNLINK" : "DEL"), key));
+                dataset.propagation()
+                        .add(db.index(), Args.of(latin1(env.settings().lazyExpire ? "UNLINK" : "DEL"), key));
             }
         }
         dataset.keyEvents().notifyChanged(db, key);

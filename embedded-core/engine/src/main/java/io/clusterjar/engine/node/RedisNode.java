@@ -241,8 +241,8 @@ public final class RedisNode implements RedisInstance {
 
     /** Overrides {@code databases} in cluster mode. */
     private void limitDatabasesInClusterMode() {
-        if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
-            config.set(ConfigKey.DATABASES, config.integer(ConfigKey.CLUSTER_DATABASES));
+        if (config.flag(ConfigKey.CLUSTER_ENABLED) && !config.profile().has(ClusterFeature.DATABASES)) {
+            config.set(ConfigKey.DATABASES, 1);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.clusterjar.engine.notification;
 
-import java.util.List;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.util.Bytes;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Keyspace notifications, published for the event classes in {@code notify-keyspace-events}. */

@@ -20,7 +20,8 @@ import java.util.StringJoiner;
 final class SubkeyMessages {
     private SubkeyMessages() {}
 
-    static void publish(Publisher target, int classes, int database, byte[] keyBytes, String event, List<byte[]> fields) {
+    static void publish(
+            Publisher target, int classes, int database, byte[] keyBytes, String event, List<byte[]> fields) {
         String key = text(keyBytes);
         String suffix = "@" + database + "__:";
         StringJoiner list = new StringJoiner(",");

@@ -332,7 +332,8 @@ public final class Database {
     /** Updates {@link #memoryBytes()} and the index of field TTLs after a value was modified in place. */
     public void updateSize(KeyEntry entry) {
         keys.updateSize(entry);
-        if (keys.isObject(entry.position) && keys.objects.get(keys.objectId(entry.position)) instanceof HashValue hash) {
+        if (keys.isObject(entry.position)
+                && keys.objects.get(keys.objectId(entry.position)) instanceof HashValue hash) {
             indexFieldTtls(entry, hash);
         }
     }

@@ -1,7 +1,7 @@
 package io.clusterjar.engine.store;
 
-import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.profile.HashFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Bytes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

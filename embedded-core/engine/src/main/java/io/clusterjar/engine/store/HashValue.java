@@ -1,10 +1,10 @@
 package io.clusterjar.engine.store;
 
-import java.util.List;
-import java.util.ArrayList;
-import io.clusterjar.engine.store.Deadlines.Deadline;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.store.Deadlines.Deadline;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -371,7 +371,9 @@ public final class HashValue extends Value {
 
     @Override
     long redisBytes() {
-        long bytes = pack != null ? RedisSizes.packed(pack.lengthBytes()) : tableOrFail().redisBytes();
+        long bytes = pack != null
+                ? RedisSizes.packed(pack.lengthBytes())
+                : tableOrFail().redisBytes();
         return bytes + redisTtlBytes();
     }
 
@@ -381,7 +383,9 @@ public final class HashValue extends Value {
 
     @Override
     public long memoryBytes() {
-        return OBJECT_BYTES + (ttls == null ? 0 : ttls.memoryBytes()) + (pack != null ? pack.memoryBytes() : tableOrFail().capacityBytes());
+        return OBJECT_BYTES
+                + (ttls == null ? 0 : ttls.memoryBytes())
+                + (pack != null ? pack.memoryBytes() : tableOrFail().capacityBytes());
     }
 
     @Override

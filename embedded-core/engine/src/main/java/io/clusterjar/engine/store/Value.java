@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * The value of a key. It is either an independent object or a view of bytes in its entry's page. Modified in place by
  * the node's thread only. {@link TypeOps} has the other operations of each type, and the steps to add one.
  */
-public abstract sealed class Value permits StringValue, ListValue, SetValue, HashValue, SortedSetValue, StreamValue, ArrayValue {
+public abstract sealed class Value
+        permits StringValue, ListValue, SetValue, HashValue, SortedSetValue, StreamValue, ArrayValue {
     /** The entry that this value is a view of, or null for an independent object. */
     private @Nullable KeyEntry owner;
 

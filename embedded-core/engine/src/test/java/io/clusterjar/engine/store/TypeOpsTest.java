@@ -113,7 +113,9 @@ class TypeOpsTest {
     private static Value array(int size) {
         ArrayValue array = new ArrayValue();
         for (int i = 0; i < size; i++) {
-            array.set((long) i << 54, Bytes.latin1(List.of("", "-", "a longer element ").get(i % 3) + i / 4.0));
+            array.set(
+                    (long) i << 54,
+                    Bytes.latin1(List.of("", "-", "a longer element ").get(i % 3) + i / 4.0));
         }
         return array;
     }

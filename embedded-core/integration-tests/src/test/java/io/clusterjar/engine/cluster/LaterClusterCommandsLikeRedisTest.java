@@ -36,6 +36,7 @@ class LaterClusterCommandsLikeRedisTest {
             SELECT 1
             SELECT 0
             SWAPDB 0 0
+            CONFIG GET databases
             CLUSTER SETSLOT 1 STABLE TIMEOUT
             CLUSTER SETSLOT 1 STABLE TIMEOUT x
             CLUSTER SETSLOT 1 STABLE TIMEOUT -1
@@ -71,6 +72,9 @@ class LaterClusterCommandsLikeRedisTest {
 
     private static final String VALKEY_9 = """
             CONFIG SET cluster-announce-client-port 7777
+            CLUSTER SLOTS
+            CLUSTER SHARDS
+            CLUSTER INFO
             MOVE b 1
             COPY {b}w1 {b}w1 DB 2
             CLUSTER COUNTKEYSINSLOT 3300
@@ -97,6 +101,7 @@ class LaterClusterCommandsLikeRedisTest {
             CLUSTER FLUSHSLOT 1 SYNC x
             CLUSTER FLUSHSLOT 3300 ASYNC
             INFO keyspace
+            FLUSHALL
             """;
 
     @Test

@@ -142,6 +142,7 @@ class ValkeyClusterTest {
     void shouldShowZonesAndClientAddressesWhenAPeerAnnouncesThem() {
         try (VirtualTimeNodes cluster = valkey9("availability-zone=z0")) {
             Node peer = cluster.nodes.get(1);
+            assertThat(peer.call("CLUSTER SLOTS").split("z0")).hasSize(7);
 
             cluster.nodes
                     .get(0)
@@ -151,11 +152,12 @@ class ValkeyClusterTest {
 
             assertThat(peer.call("GET b")).isEqualTo("-MOVED 3300 127.0.0.9:7777\r\n");
 
+            assertThat(peer.call("CLUSTER SHARDS")).contains("z1");
             peer.call("CLUSTER SAVECONFIG");
             cluster.nodes.get(0).crash();
             peer.crash();
             peer.restart();
-            assertThat(peer.call("CLUSTER SLOTS")).contains("127.0.0.9");
+            assertThat(peer.call("CLUSTER SLOTS")).contains("127.0.0.9", "z1");
         }
     }
 

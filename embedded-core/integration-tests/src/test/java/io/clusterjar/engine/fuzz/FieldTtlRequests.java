@@ -12,7 +12,8 @@ final class FieldTtlRequests {
     private static final String PAIRS = "FIELDS ( 1 $field $value | 2 $field $number $field $value )";
     private static final String TIME = "EXAT $at | PXAT $atMs | EX $badTime | PX $badTime";
 
-    static final String TEMPLATES = """
+    static final String TEMPLATES =
+            """
             x5 HSET $key ( $field $value )+
             x3 HEXPIREAT $key $at ( $condition )? <fields>
             x3 HPEXPIREAT $key $atMs ( $condition )? ( $condition )? <fields>

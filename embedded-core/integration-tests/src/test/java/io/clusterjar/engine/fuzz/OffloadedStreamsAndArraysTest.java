@@ -3,11 +3,13 @@ package io.clusterjar.engine.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.command.array.ArrayCommands;
-import io.clusterjar.engine.command.stream.StreamCommands;
 import io.clusterjar.engine.command.generic.GenericCommands;
+import io.clusterjar.engine.command.stream.StreamCommands;
 import io.clusterjar.engine.core.EngineFixture;
 import io.clusterjar.engine.persistence.offheap.BlobValueStore;
 import io.clusterjar.engine.persistence.rdb.MemoryBlobStore;
+import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.Keyspace;
@@ -15,8 +17,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.clusterjar.engine.profile.RdbDialect;
-import io.clusterjar.engine.profile.ServerProfile;
 
 /** Checks that the array and stream commands of Redis 8.8 signal each change, as {@link OffloadedValuesTest} does. */
 class OffloadedStreamsAndArraysTest {

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.profile;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.BesideRedis;
@@ -19,7 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares the identity, metadata, parameters and administrative commands of each profile with its server. */
 @Tag("once")
@@ -34,7 +35,9 @@ class ProfilesLikeRedisTest {
     @BeforeEach
     void start(RealRedis shared) throws IOException {
         redis = RealRedis.start(shared.server());
-        embedded = EmbeddedRedis.builder().version(ServerVersion.valueOf(shared.server().profileName())).start();
+        embedded = EmbeddedRedis.builder()
+                .version(ServerVersion.valueOf(shared.server().profileName()))
+                .start();
         real = redis.connect();
         ours = new RespClient(new Socket(embedded.initialMaster().host(), embedded.port()));
     }
@@ -51,9 +54,12 @@ class ProfilesLikeRedisTest {
     void shouldReportTheSameIdentity() {
         for (String mode : List.of("no", "yes")) {
             compare("CONFIG SET extended-redis-compatibility " + mode + " availability-zone zone-" + mode);
-            compare("HELLO", reply -> reply.replaceAll("id :\\d+|^\\*\\d+", "").replaceAll("modules.*?(?=\\$17 avail|$)", ""));
+            compare("HELLO", reply -> reply.replaceAll("id :\\d+|^\\*\\d+", "")
+                    .replaceAll("modules.*?(?=\\$17 avail|$)", ""));
             compare("LOLWUT VERSION 1");
-            compare("INFO server", reply -> fields(reply, "redis_version|server_name|valkey_\\w+|\\w+_mode|availability_zone"));
+            compare(
+                    "INFO server",
+                    reply -> fields(reply, "redis_version|server_name|valkey_\\w+|\\w+_mode|availability_zone"));
         }
     }
 
@@ -64,8 +70,11 @@ class ProfilesLikeRedisTest {
             requests.add("COMMAND INFO " + name);
         }
         // Notes are prose, and subcommands are compared on their own.
-        compare(String.join("\n", requests), reply -> reply.replaceAll("\\*8 \\$5 notes .*? \\$5 flags", "*6 \\$5 flags").replaceAll("(?<=.)\\*\\d+ \\*10 .*", ""));
-        compare("""
+        compare(String.join("\n", requests), reply -> reply.replaceAll(
+                        "\\*8 \\$5 notes .*? \\$5 flags", "*6 \\$5 flags")
+                .replaceAll("(?<=.)\\*\\d+ \\*10 .*", ""));
+        compare(
+                """
                 ACL CAT
                 ACL CAT hash
                 ACL SETUSER u +@array
@@ -75,7 +84,8 @@ class ProfilesLikeRedisTest {
                 COMMAND GETKEYSANDFLAGS SET a b IFNE c GET
                 COMMAND GETKEYSANDFLAGS DELEX a
                 COMMAND GETKEYSANDFLAGS DELEX a IFEQ b
-                COMMAND GETKEYSANDFLAGS SINTERSTORE a b""", reply -> List.of(reply.split(" ")).stream().sorted().toList().toString());
+                COMMAND GETKEYSANDFLAGS SINTERSTORE a b""",
+                reply -> List.of(reply.split(" ")).stream().sorted().toList().toString());
     }
 
     @Test
@@ -84,7 +94,15 @@ class ProfilesLikeRedisTest {
         Map<String, String> actual = parameters(ours);
         expected.keySet().removeIf(name -> name.startsWith("vset-"));
         assertThat(actual.keySet()).isEqualTo(expected.keySet());
-        for (String hosting : List.of("bind", "port", "dir", "save", "enable-debug-command", "repl-diskless-sync-delay", "maxclients", "logfile")) {
+        for (String hosting : List.of(
+                "bind",
+                "port",
+                "dir",
+                "save",
+                "enable-debug-command",
+                "repl-diskless-sync-delay",
+                "maxclients",
+                "logfile")) {
             expected.remove(hosting);
         }
         assertThat(actual).containsAllEntriesOf(expected);
@@ -115,13 +133,17 @@ class ProfilesLikeRedisTest {
     @Test
     void shouldFilterClientsAlike() {
         compare("CLIENT SETNAME me\nCLIENT CAPA redirect\nWATCH a b");
-        compare("CLIENT INFO", reply -> fields(reply.replace('=', ':'), "flags|capa|watch|io-thread|tot-net-in|tot-cmds"));
+        compare(
+                "CLIENT INFO",
+                reply -> fields(reply.replace('=', ':'), "flags|capa|watch|io-thread|tot-net-in|tot-cmds"));
         compare("INFO clients", reply -> fields(reply, "watching_clients|total_watched_keys|pubsub_clients"));
         for (String filter : """
                 MAXAGE x,MAXAGE 0,MAXAGE 1000,ID a,ID 0,ID 999 998,ID 999 SKIPME,TYPE primary,USER x,IDLE 0,IDLE 1000,\
                 FLAGS q,FLAGS S,DB 16,DB 3,CAPA x,CAPA r,NOT-CAPA x,NOT-DB x,NOT-IDLE 1,NAME me,NAME me NOT-DB 0,\
                 NAME me SKIPME yes,NAME me IP 127.0.0.1,NAME me NOT-TYPE normal,LIB-NAME x""".split(",", -1)) {
-            compare("CLIENT LIST " + filter, reply -> reply.startsWith("-") ? reply : fields(reply.replace('=', ':'), "name"));
+            compare(
+                    "CLIENT LIST " + filter,
+                    reply -> reply.startsWith("-") ? reply : fields(reply.replace('=', ':'), "name"));
             compare("CLIENT KILL " + filter);
         }
     }
@@ -223,11 +245,17 @@ class ProfilesLikeRedisTest {
 
     /** Sends one request per line to both servers. Line breaks in the replies become spaces. */
     private void compare(String requests, UnaryOperator<String> normalise) {
-        SoftAssertions.assertSoftly(softly -> requests.lines().forEach(request -> softly.assertThat(normalise.apply(ours.call(request.split(" ")).replace("\r\n", " "))).as(request).isEqualTo(normalise.apply(real.call(request.split(" ")).replace("\r\n", " ")))));
+        SoftAssertions.assertSoftly(softly -> requests.lines().forEach(request -> softly.assertThat(
+                        normalise.apply(ours.call(request.split(" ")).replace("\r\n", " ")))
+                .as(request)
+                .isEqualTo(normalise.apply(real.call(request.split(" ")).replace("\r\n", " ")))));
     }
 
     private static String fields(String reply, String names) {
-        return List.of(reply.split("\\s")).stream().filter(field -> field.matches("(" + names + "):.*")).toList().toString();
+        return List.of(reply.split("\\s")).stream()
+                .filter(field -> field.matches("(" + names + "):.*"))
+                .toList()
+                .toString();
     }
 
     private static Map<String, String> parameters(RespClient client) {

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.cluster.migration;
 
-import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.cluster.gossip.NodeIds;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
@@ -9,6 +8,7 @@ import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.VisibleKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,7 +80,10 @@ public final class AtomicMigrations {
 
     /** Returns the latest task for exactly these slots, or null. */
     public @Nullable MigrationTask find(SlotSet slots) {
-        return tasks.stream().filter(task -> task.slots.set().equals(slots)).findFirst().orElse(null);
+        return tasks.stream()
+                .filter(task -> task.slots.set().equals(slots))
+                .findFirst()
+                .orElse(null);
     }
 
     @Nullable
@@ -214,7 +217,9 @@ public final class AtomicMigrations {
         if (!ports.isStartedByTarget()) {
             return;
         }
-        long count = active().stream().filter(task -> !(task instanceof ReplicatedImport)).count();
+        long count = active().stream()
+                .filter(task -> !(task instanceof ReplicatedImport))
+                .count();
         text.append("cluster_slot_migration_active_tasks:").append(count).append("\r\n");
         for (String name : List.of(
                 "active_trim_running",

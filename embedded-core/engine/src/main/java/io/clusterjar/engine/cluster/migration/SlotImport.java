@@ -115,8 +115,8 @@ final class SlotImport extends MigrationTask {
         return switch (verb) {
             case SELECT -> {
                 int last = ports.dataset().databases().count() - 1;
-                call.session().setDatabase((int)
-                        NumericArgs.parseLong(args, first, 0, last, "ERR DB index is out of range"));
+                call.session()
+                        .setDatabase((int) NumericArgs.parseLong(args, first, 0, last, "ERR DB index is out of range"));
                 yield call.reply().ok();
             }
             case PUT ->
@@ -153,7 +153,8 @@ final class SlotImport extends MigrationTask {
 
     /** Runs a write without the cluster check. The source aborts the migration if the reply is an error. */
     private CallOutcome write(EngineCall call, Args args) {
-        Command command = Objects.requireNonNull(ports.commands().findOriginal(args.text(0).toLowerCase(Locale.ROOT)));
+        Command command = Objects.requireNonNull(
+                ports.commands().findOriginal(args.text(0).toLowerCase(Locale.ROOT)));
         Rejection rejection = ports.nestedCalls().check(CommandCheck.Stage.MEMORY, call.caller(), command, args);
         if (rejection != null) {
             throw new CommandError(rejection.text());

@@ -105,7 +105,9 @@ final class SyncSlotsCommand {
         }
         migrations.discardPartialData();
         if (ports.isStartedByTarget()) {
-            if (!(requested instanceof SlotImport task) || task.phase() != Phase.HANDSHAKE || !task.slots.equals(slots)) {
+            if (!(requested instanceof SlotImport task)
+                    || task.phase() != Phase.HANDSHAKE
+                    || !task.slots.equals(slots)) {
                 throw new CommandError(SyncSlots.UNKNOWN_TASK);
             }
             task.begin(call.connection());

@@ -149,8 +149,9 @@ final class ValkeyMigrationCommands {
     }
 
     CallOutcome cancel() {
-        List<MigrationTask> exports =
-                migrations.active().stream().filter(SlotExport.class::isInstance).toList();
+        List<MigrationTask> exports = migrations.active().stream()
+                .filter(SlotExport.class::isInstance)
+                .toList();
         if (exports.isEmpty()) {
             throw new CommandError("ERR No migrations ongoing");
         }
@@ -178,7 +179,11 @@ final class ValkeyMigrationCommands {
         fields.add("create_time", task.createdAtMs / 1000)
                 .add("last_update_time", task.updatedAtMs / 1000)
                 .add("last_ack_time", task.heardAtMs / 1000)
-                .add("state", replicated && task.isActive() ? "occurring-on-primary" : task.phase().valkeyName(source))
+                .add(
+                        "state",
+                        replicated && task.isActive()
+                                ? "occurring-on-primary"
+                                : task.phase().valkeyName(source))
                 .add("message", task.error())
                 .add("cow_size", 0) // nothing is forked
                 .add("remaining_repl_size", task instanceof SlotExport export ? export.backlog.lagBytes() : 0)

@@ -51,13 +51,16 @@ final class ArrayAggregates {
         } else if (!operation.equals("match") && args.count() != 5) {
             throw ArrayArgs.wrongArity("arop");
         }
-        Collection<byte[]> elements = ArrayArgs.readOrEmpty(call).range(from, to).values();
+        Collection<byte[]> elements =
+                ArrayArgs.readOrEmpty(call).range(from, to).values();
         Reply reply = call.reply();
         return switch (operation) {
             case "used" -> reply.integer(elements.size());
             case "match" -> {
                 byte[] wanted = args.copy(5);
-                yield reply.integer(elements.stream().filter(one -> Arrays.equals(one, wanted)).count());
+                yield reply.integer(elements.stream()
+                        .filter(one -> Arrays.equals(one, wanted))
+                        .count());
             }
             case "sum" -> sum(reply, elements);
             case "min" -> extreme(reply, elements, -1);
@@ -109,7 +112,9 @@ final class ArrayAggregates {
         boolean found = false;
         for (byte[] element : elements) {
             Operand next = parse(element);
-            BigInteger whole = next == null || next.infinity() != 0 ? null : next.value.toBigDecimal().toBigInteger();
+            BigInteger whole = next == null || next.infinity() != 0
+                    ? null
+                    : next.value.toBigDecimal().toBigInteger();
             if (whole != null && whole.bitLength() < Long.SIZE) {
                 found = true;
                 result = switch (operation) {

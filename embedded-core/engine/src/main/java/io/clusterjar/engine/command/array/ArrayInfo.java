@@ -36,7 +36,9 @@ final class ArrayInfo {
         }
         long sliceSize = call.config().number(ConfigKey.ARRAY_SLICE_SIZE);
         long lastSlice = Long.divideUnsigned(array.length() - 1, sliceSize);
-        int blocks = lastSlice < DIRECTORY_BLOCK ? 0 : slices(array, sliceSize * DIRECTORY_BLOCK).size();
+        int blocks = lastSlice < DIRECTORY_BLOCK
+                ? 0
+                : slices(array, sliceSize * DIRECTORY_BLOCK).size();
         List<NavigableMap<Long, byte[]>> slices = slices(array, sliceSize);
         Reply reply = call.reply();
         reply.map(full ? 12 : 7);

@@ -34,7 +34,8 @@ final class ArraySearch {
                 if (predicateArgs.size() == MAX_PREDICATES) {
                     throw new CommandError("ERR too many predicates, maximum is " + MAX_PREDICATES);
                 } else if (args.is(at, "re") && args.length(at + 1) > MAX_REGEX_BYTES) {
-                    throw new CommandError("ERR regular expression is too long, maximum is " + MAX_REGEX_BYTES + " bytes");
+                    throw new CommandError(
+                            "ERR regular expression is too long, maximum is " + MAX_REGEX_BYTES + " bytes");
                 }
                 predicateArgs.add(at++);
             } else if (more && args.is(at, "limit")) {

@@ -1,13 +1,14 @@
 package io.clusterjar.engine.command.generic;
 
-import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.DatabaseCount;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.VisibleKeys;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +28,7 @@ final class DatabaseCommands {
 
     static CallOutcome flushAll(Call call) {
         checkFlushOptions(call.args());
-        int count = call.config().integer(ConfigKey.DATABASES);
+        int count = DatabaseCount.of(call.config());
         List<Database> databases = new ArrayList<>(count);
         for (int index = 0; index < count; index++) {
             databases.add(call.db(index));

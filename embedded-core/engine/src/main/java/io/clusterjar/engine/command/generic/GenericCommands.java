@@ -1,6 +1,5 @@
 package io.clusterjar.engine.command.generic;
 
-import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
@@ -8,6 +7,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.store.VisibleKeys;
 
 /** Dispatches the generic commands. */
 public final class GenericCommands implements CommandGroup {

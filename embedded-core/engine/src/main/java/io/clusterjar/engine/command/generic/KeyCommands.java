@@ -1,6 +1,5 @@
 package io.clusterjar.engine.command.generic;
 
-import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.KeyEvent;
@@ -9,6 +8,7 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.MemoryUsage;
+import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.util.Glob;
 import java.util.ArrayList;
 import java.util.List;

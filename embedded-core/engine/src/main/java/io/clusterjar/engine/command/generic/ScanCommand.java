@@ -1,6 +1,5 @@
 package io.clusterjar.engine.command.generic;
 
-import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.MemoryBudget;
@@ -8,6 +7,7 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.command.ScanOptions;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.VisibleKeys;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.clusterjar.engine.command.generic;
 
-import io.clusterjar.engine.command.hash.ExpiredFields;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.hash.ExpiredFields;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StringValue;
@@ -86,7 +86,8 @@ final class SortPattern {
 
     private byte @Nullable [] field(Call call, KeyEntry entry, HashValue hash) {
         if (hash.hasTtls()
-                && ExpiredFields.expireOne(call, entry.key(), hash, Arrays.copyOfRange(pattern, arrow + 2, pattern.length))) {
+                && ExpiredFields.expireOne(
+                        call, entry.key(), hash, Arrays.copyOfRange(pattern, arrow + 2, pattern.length))) {
             return null;
         }
         return hash.get(pattern, arrow + 2, pattern.length - arrow - 2);

@@ -1,10 +1,10 @@
 package io.clusterjar.engine.command.hash;
 
-import io.clusterjar.engine.command.hash.FieldRequest.Option;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.command.hash.FieldRequest.Option;
 
 /** Dispatches the hash commands. */
 public final class HashCommands implements CommandGroup {

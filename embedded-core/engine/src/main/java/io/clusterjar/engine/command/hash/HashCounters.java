@@ -3,16 +3,16 @@ package io.clusterjar.engine.command.hash;
 import static io.clusterjar.engine.util.Bytes.decimal;
 import static io.clusterjar.engine.util.Bytes.latin1;
 
-import io.clusterjar.engine.store.KeyEntry;
-import io.clusterjar.engine.profile.HashFeature;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.profile.HashFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.HashValue;
+import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.LongDouble;
 import io.clusterjar.engine.util.Numbers;
@@ -80,7 +80,8 @@ final class HashCounters {
         if (call.profile().has(HashFeature.FLOAT_INCREMENT_KEEPS_TTL)) {
             call.propagateAs(latin1("HSETEX"), key, latin1("KEEPTTL"), latin1("FIELDS"), decimal(1), field, value);
         } else if (atMs != KeyEntry.NEVER && ExpiredFields.isValkey(call)) {
-            call.propagateAs(latin1("HSETEX"), key, latin1("PXAT"), decimal(atMs), latin1("FIELDS"), decimal(1), field, value);
+            call.propagateAs(
+                    latin1("HSETEX"), key, latin1("PXAT"), decimal(atMs), latin1("FIELDS"), decimal(1), field, value);
         } else {
             call.propagateAs(latin1("HSET"), key, field, value);
             if (atMs != KeyEntry.NEVER) {

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.command.hash;
 
-import org.jspecify.annotations.Nullable;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -17,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code HRANDFIELD}. */
 final class HashRandom {

@@ -19,7 +19,9 @@ final class HashReads {
     private static @Nullable HashValue readForField(Call call) {
         HashValue hash = call.read(1, HashValue.class);
         Args args = call.args();
-        return hash != null && hash.hasTtls() && ExpiredFields.expireOne(call, args.copy(1), hash, args.copy(2)) ? null : hash;
+        return hash != null && hash.hasTtls() && ExpiredFields.expireOne(call, args.copy(1), hash, args.copy(2))
+                ? null
+                : hash;
     }
 
     static CallOutcome hmget(Call call) {
@@ -77,7 +79,8 @@ final class HashReads {
     private static CallOutcome replyAll(Call call, boolean fields, boolean values) {
         HashValue hash = call.read(1, HashValue.class);
         Reply reply = call.reply();
-        int expired = hash != null && hash.hasTtls() ? ExpiredFields.all(call, hash).size() : 0;
+        int expired =
+                hash != null && hash.hasTtls() ? ExpiredFields.all(call, hash).size() : 0;
         int count = hash == null ? 0 : hash.size() - expired;
         if (fields && values) {
             reply.map(count);

@@ -28,8 +28,8 @@ final class HashScan {
                     budget.add(0); // Slices do not copy their bytes.
                     found.add(field);
                     if (!options.namesOnly()) {
-found.add(value);
-}
+                        found.add(value);
+                    }
                 }
             });
         }

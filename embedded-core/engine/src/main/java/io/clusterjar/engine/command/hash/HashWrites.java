@@ -1,8 +1,7 @@
 package io.clusterjar.engine.command.hash;
 
 import static io.clusterjar.engine.util.Bytes.latin1;
-import java.util.ArrayList;
-import java.util.List;
+
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -10,6 +9,8 @@ import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.HashValue;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Commands that set and delete hash fields. */
 final class HashWrites {

@@ -56,7 +56,9 @@ class ArrayCommandsLikeRedisTest {
                 ^(a|b)*$ (a*)*b ()+ (^f|r$) (?i:b)a
                 """;
         for (String pattern : patterns.split("\\s+", -1)) {
-            table.append("ARGREP a - + RE \"").append(pattern.replace("\\", "\\\\")).append("\"\n");
+            table.append("ARGREP a - + RE \"")
+                    .append(pattern.replace("\\", "\\\\"))
+                    .append("\"\n");
         }
         table.append("ARGREP a - + RE ").append("a".repeat(2049)).append('\n');
         table.append("ARGREP a - +").append(" MATCH a".repeat(251)).append('\n');
@@ -71,6 +73,7 @@ class ArrayCommandsLikeRedisTest {
         assertThat(embedded.run("ARGREP a - + RE ((a{255}){255}){255}")).contains("Out of memory");
         assertThat(embedded.run("ARGREP a - + RE " + "(".repeat(2048))).contains("Out of memory");
         assertThat(embedded.run("ARGREP a - + RE a" + "{1}".repeat(680) + "c")).startsWith("*0");
-        assertThat(embedded.run("ARGREP a - + RE ((a?){255}){100}b")).startsWith("-ERR regular expression is too complex");
+        assertThat(embedded.run("ARGREP a - + RE ((a?){255}){100}b"))
+                .startsWith("-ERR regular expression is too complex");
     }
 }

@@ -200,7 +200,9 @@ class FieldExpiryLikeRedisTest {
         String effects() {
             client.call("PUBLISH", MARK, "");
             List<String> found = new ArrayList<>();
-            for (byte[][] message; !Bytes.text((message = RespText.bulkStrings(events.read()))[2]).equals(MARK); ) {
+            for (byte[][] message;
+                    !Bytes.text((message = RespText.bulkStrings(events.read()))[2])
+                            .equals(MARK); ) {
                 found.add(RespText.line(message[2], message[3]));
             }
             for (String line; !(line = RespText.line(RespText.bulkStrings(replica.read()))).contains(MARK); ) {

@@ -3,11 +3,11 @@ package io.clusterjar.engine.command.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.net.Socket;
-import io.clusterjar.EmbeddedRedis;
-import io.clusterjar.ServerVersion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,8 @@ class FieldExpiryTest {
     @ParameterizedTest
     @EnumSource(names = {"REDIS_7_4", "REDIS_8_8", "VALKEY_9_1"})
     void shouldHideFieldOnReplicaUntilPromoted(ServerVersion version) {
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().version(version).replicas(1).start()) {
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().version(version).replicas(1).start()) {
             ClusterNode master = redis.initialMaster();
             ClusterNode replica = redis.node(1);
             createHash(master);
@@ -56,7 +57,8 @@ class FieldExpiryTest {
     @ParameterizedTest
     @EnumSource(names = {"REDIS_7_4", "VALKEY_9_1"})
     void shouldDeleteKeyEverywhereWhenMoreFieldsExpireThanOneCycleDeletes(ServerVersion version) {
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().version(version).replicas(1).start()) {
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().version(version).replicas(1).start()) {
             ClusterNode master = redis.initialMaster();
             List<String> set = new ArrayList<>(List.of("HSET", "h"));
             List<String> expire = new ArrayList<>(List.of("HEXPIRE", "h", "100", "FIELDS", "20001"));
@@ -70,7 +72,8 @@ class FieldExpiryTest {
             run(master, "SWAPDB 0 1");
 
             redis.clock().advance(PAST_TTL);
-            redis.await().until("the hash is deleted", () -> !run(master, "INFO keyspace").contains("db1"));
+            redis.await().until("the hash is deleted", () -> !run(master, "INFO keyspace")
+                    .contains("db1"));
             redis.await().replicated();
 
             assertThat(run(master, "INFO stats")).containsPattern("expired_(subkeys|fields):20001\r");
@@ -104,15 +107,20 @@ class FieldExpiryTest {
 
     @Test
     void shouldKeepTtlWhenKeyIsMigrated() throws IOException {
-        try (EmbeddedRedis source = EmbeddedRedis.builder().version(ServerVersion.REDIS_7_4).start();
-                EmbeddedRedis target = EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8).start();
-                RespClient client = new RespClient(new Socket("127.0.0.1", source.initialMaster().port()))) {
+        try (EmbeddedRedis source =
+                        EmbeddedRedis.builder().version(ServerVersion.REDIS_7_4).start();
+                EmbeddedRedis target =
+                        EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8).start();
+                RespClient client = new RespClient(
+                        new Socket("127.0.0.1", source.initialMaster().port()))) {
             createHash(source.initialMaster());
             String expiry = run(source.initialMaster(), "HPEXPIRETIME h FIELDS 2 a b");
 
-            assertThat(client.call("MIGRATE", "127.0.0.1", "" + target.initialMaster().port(), "h", "0", "30000"))
+            assertThat(client.call(
+                            "MIGRATE", "127.0.0.1", "" + target.initialMaster().port(), "h", "0", "30000"))
                     .startsWith("+OK");
-            assertThat(run(target.initialMaster(), "HPEXPIRETIME h FIELDS 2 a b")).isEqualTo(expiry);
+            assertThat(run(target.initialMaster(), "HPEXPIRETIME h FIELDS 2 a b"))
+                    .isEqualTo(expiry);
         }
     }
 }
