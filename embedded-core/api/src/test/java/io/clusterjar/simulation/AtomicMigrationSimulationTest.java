@@ -8,10 +8,10 @@ import io.clusterjar.check.Invariant;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.check.LossContract;
 import io.clusterjar.simulation.plan.FaultMix;
+import io.clusterjar.simulation.plan.FaultMix.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import io.clusterjar.simulation.plan.FaultMix.Kind;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
@@ -32,8 +32,15 @@ class AtomicMigrationSimulationTest {
         List<Invariant> invariants = new ArrayList<>(Invariants.all());
         invariants.add(Invariants.lostWritesAreExcused(LossContract.of(NODE_TIMEOUT)));
         // The loss contract blames the acknowledging node, so a later owner must not restart without its data.
-        Simulation.of(EmbeddedCluster.builder().config("appendonly", "yes").config("appendfsync", "always").version(version).masters(3).replicas(1).nodeTimeout(NODE_TIMEOUT))
-                .faults(FaultMix.of(Kind.CRASH, Kind.FAILOVER, Kind.HALVES, Kind.ISOLATION).perMinute(12))
+        Simulation.of(EmbeddedCluster.builder()
+                        .config("appendonly", "yes")
+                        .config("appendfsync", "always")
+                        .version(version)
+                        .masters(3)
+                        .replicas(1)
+                        .nodeTimeout(NODE_TIMEOUT))
+                .faults(FaultMix.of(Kind.CRASH, Kind.FAILOVER, Kind.HALVES, Kind.ISOLATION)
+                        .perMinute(12))
                 .workload(run -> {
                     new WritesBesideNodes().start(run);
                     migrateRepeatedly(run, version, run.random("migrations"));
@@ -53,7 +60,8 @@ class AtomicMigrationSimulationTest {
         List<ClusterNode> masters =
                 run.cluster().masters().stream().filter(ClusterNode::isRunning).toList();
         int slot = EmbeddedCluster.slotOf("s" + random.nextInt(24));
-        ClusterNode source = masters.stream().filter(node -> node.owns(slot)).findFirst().orElse(null);
+        ClusterNode source =
+                masters.stream().filter(node -> node.owns(slot)).findFirst().orElse(null);
         ClusterNode target = masters.isEmpty() ? null : masters.get(random.nextInt(masters.size()));
         if (source != null && target != null && !target.owns(slot)) {
             String text = Integer.toString(slot);

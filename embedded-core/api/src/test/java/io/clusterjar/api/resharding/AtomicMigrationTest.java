@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests atomic slot migration in both dialects, with faults at each step. */
+@SuppressWarnings("try") // faults are active for the length of a block
 class AtomicMigrationTest {
     private static final String KEY = "{b}0";
     private static final int SLOT = 3300;

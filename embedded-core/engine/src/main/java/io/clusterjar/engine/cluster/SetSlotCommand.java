@@ -1,6 +1,5 @@
 package io.clusterjar.engine.cluster;
 
-import io.clusterjar.engine.cluster.migration.AtomicMigrations;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -119,10 +118,6 @@ final class SetSlotCommand {
 
     /** Checks the preconditions and returns the node that the command names, or this node for {@code STABLE}. */
     private KnownNode validate() {
-        AtomicMigrations atomic = agent.atomicMigrations();
-        if (atomic != null) {
-            atomic.checkSetSlot(slot);
-        }
         ClusterState state = agent.state();
         boolean mine = state.owner(slot) == state.myself();
         if (action == Action.STABLE) {

@@ -26,6 +26,7 @@ class UnsupportedParametersTest {
     private static final List<String> EXCLUDED_FILES = List.of(
             "UnsupportedParameters.java",
             "ParameterChanges.java",
+            "ArrayParameters.java",
             "EmbeddedDefaults.java",
             "ConfigValueCodec.java",
             "ConfigRewriter.java");

@@ -186,7 +186,8 @@ class FieldExpiryLikeRedisTest {
         private void reset(String expired) {
             client.call("DEL", "h");
             client.call("HSET", "h", "a", "1", "b", "2", "c", "3");
-            for (char field : expired.toCharArray()) {
+            for (int i = 0; i < expired.length(); i++) {
+                char field = expired.charAt(i);
                 client.call("HPEXPIRE", "h", "2", "FIELDS", "1", "" + field);
                 int polls = 0;
                 while (client.call("HSCAN", "h", "0", "MATCH", "" + field).contains("\n" + field)) {
@@ -200,12 +201,14 @@ class FieldExpiryLikeRedisTest {
         String effects() {
             client.call("PUBLISH", MARK, "");
             List<String> found = new ArrayList<>();
-            for (byte[][] message;
-                    !Bytes.text((message = RespText.bulkStrings(events.read()))[2])
-                            .equals(MARK); ) {
+            for (byte[][] message = RespText.bulkStrings(events.read());
+                    !Bytes.text(message[2]).equals(MARK);
+                    message = RespText.bulkStrings(events.read())) {
                 found.add(RespText.line(message[2], message[3]));
             }
-            for (String line; !(line = RespText.line(RespText.bulkStrings(replica.read()))).contains(MARK); ) {
+            for (String line = RespText.line(RespText.bulkStrings(replica.read()));
+                    !line.contains(MARK);
+                    line = RespText.line(RespText.bulkStrings(replica.read()))) {
                 if (!line.matches("(?i)ping|select.*")) {
                     found.add(line);
                 }
