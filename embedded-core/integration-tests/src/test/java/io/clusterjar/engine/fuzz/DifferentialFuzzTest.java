@@ -45,8 +45,8 @@ class DifferentialFuzzTest {
     /** The time limit if no request count is set. A busy machine compares fewer requests. */
     private static final long DEFAULT_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The time limit for servers other than Redis 7.2. */
-    private static final long OTHER_SERVERS_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Servers other than Redis 7.2 get this fraction of the default requests. */
+    private static final long OTHER_SERVERS_DIVISOR = 20;
 
     private static final long SEED = Long.getLong("clusterjar.test.fuzz.seed", 20_260_101);
     private static final String GROUPS = System.getProperty("clusterjar.test.fuzz.groups", "");
@@ -71,6 +71,9 @@ class DifferentialFuzzTest {
     @MethodSource("groups")
     void shouldReplyAsRedisWhenRequestsAreRandom(String name) {
         assumeTrue(isSelected(SERVERS, redis.server().name()));
+        assumeTrue(
+                redis.server() != RealServer.REDIS_7_0 || !name.equals("references"),
+                "Redis 7.0 has no reference policies, and propagates the consumers of NOACK reads differently");
         try (EmbeddedRedis embedded = EmbeddedRedis.builder()
                         .version(ServerVersion.valueOf(redis.server().profileName()))
                         .replicas(1)
@@ -83,14 +86,12 @@ class DifferentialFuzzTest {
         }
     }
 
-    private static long requests(RequestGroup group) {
-        return REQUESTS > 0 ? REQUESTS : group.hasSeveralClients() ? DEFAULT_MULTI_CLIENT_REQUESTS : DEFAULT_REQUESTS;
-    }
-
-    private static long nanos(RealServer server) {
-        return REQUESTS > 0
-                ? Long.MAX_VALUE / 2
-                : server == RealServer.REDIS_7_2 ? DEFAULT_LIMIT_NS : OTHER_SERVERS_LIMIT_NS;
+    private static long requests(RealServer server, RequestGroup group) {
+        if (REQUESTS > 0) {
+            return REQUESTS;
+        }
+        long requests = group.hasSeveralClients() ? DEFAULT_MULTI_CLIENT_REQUESTS : DEFAULT_REQUESTS;
+        return server == RealServer.REDIS_7_2 ? requests : requests / OTHER_SERVERS_DIVISOR;
     }
 
     private static void fuzz(DifferentialRunner runner, RequestGroup group) {
@@ -101,8 +102,10 @@ class DifferentialFuzzTest {
         group.keepOnly(command -> runner.hasCommand(command, true));
         long before = runner.requestCount();
         long startNs = System.nanoTime();
-        List<String> differences =
-                new Fuzzer(runner, group, SEED, MAX_DIFFERENCES).run(requests(group), startNs + nanos(runner.server()));
+        List<String> differences = new Fuzzer(runner, group, SEED, MAX_DIFFERENCES)
+                .run(
+                        requests(runner.server(), group),
+                        startNs + (REQUESTS > 0 ? Long.MAX_VALUE / 2 : DEFAULT_LIMIT_NS));
         long count = runner.requestCount() - before;
         System.out.printf(
                 "%s, %s: %d requests, %d a second%n",
