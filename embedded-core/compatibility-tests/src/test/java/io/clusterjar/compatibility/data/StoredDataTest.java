@@ -3,7 +3,11 @@ package io.clusterjar.compatibility.data;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.ChronicleStorage;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -64,6 +69,28 @@ class StoredDataTest {
                         .replace(Fixture.MARKER_VALUE, MARKER_IN_AOF)
                         .lines()
                         .toList());
+    }
+
+    /** The store has no AOF, so all of this comes from a checkpoint with a field TTL index (format 1). */
+    @Test
+    void shouldLoadTheCheckpointWhenItHasTheTypesOfRedis88() throws IOException {
+        extract(Path.of("fixtures", "chronicle-redis-8.8.zip"));
+
+        try (RedisDeployment deployment = EmbeddedRedis.builder()
+                .version(ServerVersion.REDIS_8_8)
+                .storage(ChronicleStorage.at(directory).expecting(1000, 8192))
+                .config("appendonly", "no")
+                .spec()
+                .startStepped(2)) {
+            ClusterNode node = deployment.node(0);
+            assertThat(String.valueOf(node.execute("INFO", "keyspace"))).contains("keys=4", "subexpiry=2");
+            assertThat(node.execute("HPEXPIRETIME", "small", "FIELDS", "2", "a", "b"))
+                    .isEqualTo(List.of(4102444800000L, -1L));
+            assertThat(node.execute("HPEXPIRETIME", "large", "FIELDS", "1", "a"))
+                    .isEqualTo(List.of(4102444900000L));
+            assertThat(node.execute("ARMGET", "array", "0", "5000")).isEqualTo(List.of("a", "b"));
+            assertThat(node.execute("XRANGE", "stream", "-", "+")).hasToString("[[1-1, [f, v]]]");
+        }
     }
 
     /** The second start reads what the current code wrote over the files of the release. */
