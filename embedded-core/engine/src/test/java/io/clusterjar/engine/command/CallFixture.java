@@ -331,7 +331,10 @@ public final class CallFixture implements Call {
 
     @Override
     public void notify(Database db, byte[] key, int type, String event) {
-        events.add(event + " " + RespText.line(key) + (db.index() == 0 ? "" : "@" + db.index()));
+        // The class "A", to which the real server is subscribed, excludes these two.
+        if (type != KeyEvent.OVERWRITTEN && type != KeyEvent.TYPE_CHANGED) {
+            events.add(event + " " + RespText.line(key) + (db.index() == 0 ? "" : "@" + db.index()));
+        }
     }
 
     @Override
