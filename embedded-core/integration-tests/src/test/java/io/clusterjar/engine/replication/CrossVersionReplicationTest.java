@@ -3,13 +3,13 @@ package io.clusterjar.engine.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Replicates data and functions in both directions between embedded nodes and each supported Redis and Valkey version.
@@ -63,10 +63,19 @@ class CrossVersionReplicationTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void shouldChainBetweenTwoRealServers(RealServer server) {
+    @CsvSource({
+        "REDIS_7_2,REDIS_7_2",
+        "REDIS_7_0,REDIS_7_2",
+        "REDIS_8_0,REDIS_7_2",
+        "VALKEY_8_1,REDIS_7_2",
+        "REDIS_7_4,REDIS_7_4",
+        "REDIS_8_8,REDIS_8_8",
+        "VALKEY_9_1,VALKEY_9_1"
+    })
+    void shouldChainBetweenTwoRealServers(RealServer server, ServerVersion version) {
         try (RealRedis top = start(server);
-                EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                EmbeddedRedis embedded =
+                        EmbeddedRedis.builder().version(version).start();
                 RealRedis last = start(server);
                 ServerProbe first = new ServerProbe(top.port());
                 ServerProbe middle = new ServerProbe(embedded.port());
