@@ -39,7 +39,8 @@ class CookbookTest {
         List<String> shown = BLOCK.matcher(page())
                 .results()
                 .map(block -> block.group(1))
-                .filter(block -> !block.startsWith("import"))
+                // ManualTest checks that whole tests and test methods appear in a test source.
+                .filter(block -> !block.startsWith("import") && !block.startsWith("@Test"))
                 .toList();
 
         assertThat(shown).containsExactlyElementsOf(recipes).hasSizeGreaterThan(10);
