@@ -35,6 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @TestTemplate
 @ExtendWith(ServerVersionTemplate.class)
+@SuppressWarnings("exports") // only JUnit instantiates the extension
 public @interface ForEachServerVersion {
     /** The versions, in order. The default is all versions. */
     ServerVersion[] value() default {};
