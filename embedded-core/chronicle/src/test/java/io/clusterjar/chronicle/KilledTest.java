@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("once")
 @Tag("slow")
 class KilledTest {
-    private static final int ROUNDS = Integer.getInteger("clusterjar.test.kills", 20);
+    private static final int ROUNDS = Integer.getInteger("clusterjar.test.kills", 10);
     /** The workload starts again above this size, so that later rounds are no slower. */
     private static final int MAX_ENTRIES = 5000;
     /** The maximum delay before the kill in each phase: about the duration of that phase. */

@@ -14,6 +14,7 @@ import redis.clients.jedis.Jedis;
 /** The server logs failure reports of other cluster nodes as Redis does. */
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("once")
 class ClusterLogTest {
     @TempDir
     private Path directory;

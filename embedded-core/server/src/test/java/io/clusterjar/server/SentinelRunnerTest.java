@@ -21,6 +21,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
 @Tag("slow")
+@Tag("once")
 class SentinelRunnerTest {
     @TempDir
     private Path directory;

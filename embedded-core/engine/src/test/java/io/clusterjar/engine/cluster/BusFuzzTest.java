@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Replays corrupted copies of recorded cluster bus packets. The node must not throw, and its {@code nodes.conf} must
  * stay parsable. {@code -Dclusterjar.test.bus.packets=N} sets the number of packets.
  */
+@Tag("once")
 class BusFuzzTest {
     private static final int PACKETS = Integer.getInteger("clusterjar.test.bus.packets", 30_000);
     /** Offsets of header fields. Corruption is biased towards them. */

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts and functions while a test advances, speeds up or freezes the clock. */
 @SuppressWarnings("try") // some connections only keep their script running
+@Tag("once")
 class BusyScriptClockTest {
     private static final String THRESHOLD = "busy-reply-threshold";
     private static final String ENDLESS = "while true do end";
