@@ -89,6 +89,17 @@ class ServeTest {
     }
 
     @Test
+    void shouldServeTheSelectedVersion() throws Exception {
+        int port = FreePorts.consecutive(1);
+        String options = "--standalone --replicas 0 --config availability-zone=a --server-version valkey-9.1 --port ";
+        try (ServeRun server = new ServeRun((options + port).split(" "));
+                Jedis jedis = new Jedis("127.0.0.1", port, TIMEOUT_MS)) {
+            assertThat(jedis.info("server")).contains("valkey_version:9.1.", "availability_zone:a");
+            assertThat(server.stop()).isEqualTo(Main.OK);
+        }
+    }
+
+    @Test
     void shouldServeTheServersOfATwemproxyFile(@TempDir Path directory) throws Exception {
         int port = FreePorts.consecutive(3);
         Path file = directory.resolve("nutcracker.yml");

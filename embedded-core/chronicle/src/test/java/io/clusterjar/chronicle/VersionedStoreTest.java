@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ChronicleStorage;
+import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.StartFailedException;
@@ -50,6 +51,33 @@ class VersionedStoreTest {
         try (EmbeddedRedis redis = start(upgrade)) {
             assertThat(redis.initialMaster().execute("XLEN", "stream")).isEqualTo(2L);
             assertThat(redis.initialMaster().execute("HPEXPIRETIME", "hash", "FIELDS", "1", "field"))
+                    .isEqualTo(List.of(4102444800000L));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_7_4, REDIS_8_8, false", "VALKEY_8_1, VALKEY_9_1, true"})
+    void shouldKeepTheDataWhenRestartedAsALaterVersionAndThenAnEarlierOne(
+            ServerVersion first, ServerVersion upgrade, boolean crash) {
+        String value = "x".repeat(500);
+        try (EmbeddedRedis redis = start(first)) {
+            ClusterNode node = redis.initialMaster();
+            node.execute("XADD", "stream", "1-1", "field", value);
+            if (crash) {
+                node.crash();
+            }
+
+            node.restartAs(upgrade);
+            node.execute("HSETEX", "hash", "PXAT", "4102444800000", "FIELDS", "1", "field", value);
+            assertThatThrownBy(() -> node.restartAs(first))
+                    .isInstanceOf(StartFailedException.class)
+                    .hasMessageContaining("select ServerVersion." + upgrade);
+            node.restart();
+
+            assertThat(node.version()).isEqualTo(upgrade);
+            assertThat(node.execute("XRANGE", "stream", "-", "+"))
+                    .isEqualTo(List.of(List.of("1-1", List.of("field", value))));
+            assertThat(node.execute("HPEXPIRETIME", "hash", "FIELDS", "1", "field"))
                     .isEqualTo(List.of(4102444800000L));
         }
     }

@@ -26,8 +26,8 @@ public final class ArrayOps implements TypeOps<ArrayValue> {
 
     private static final long LOST_MASK = (1 << LOST_BITS) - 1;
     private static final int MAX_DOUBLE_BYTES = 32;
-    /** Redis digests every empty index. A longer gap is digested as its length, which bounds the time. */
-    private static final int MAX_DIGESTED_GAP = 1024;
+    /** Redis digests every empty index. A gap beyond this total is digested as its length, which bounds the time. */
+    private static final int MAX_DIGESTED_EMPTY_INDEXES = 1_000_000;
 
     private static final int ELEMENTS_PER_COMMAND = 64;
 
@@ -130,11 +130,13 @@ public final class ArrayOps implements TypeOps<ArrayValue> {
         digest.mix(7);
         byte[] empty = Bytes.latin1("(null)");
         long next = 0;
+        long remaining = MAX_DIGESTED_EMPTY_INDEXES;
         for (Map.Entry<Long, byte[]> element : array.all().entrySet()) {
             long gap = element.getKey() - next;
-            if (Long.compareUnsigned(gap, MAX_DIGESTED_GAP) > 0) {
+            if (Long.compareUnsigned(gap, remaining) > 0) {
                 digest.mix(Bytes.latin1("(gap " + Long.toUnsignedString(gap) + ")"));
             } else {
+                remaining -= gap;
                 for (long i = 0; i < gap; i++) {
                     digest.mix(empty);
                 }

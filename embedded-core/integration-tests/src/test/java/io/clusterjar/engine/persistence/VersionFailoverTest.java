@@ -13,9 +13,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.TestFactory;
 
 /** Fails over in both directions within a cluster of an embedded node and the server that it emulates. */
 @Tag("once")
@@ -23,9 +26,30 @@ import org.junit.jupiter.params.provider.EnumSource;
 class VersionFailoverTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    @ParameterizedTest
-    @EnumSource(names = {"REDIS_8_8", "VALKEY_9_1"})
-    void shouldKeepTheDataWhenEachSideSucceedsTheOther(RealServer server) throws IOException {
+    /** Runs the versions concurrently, because each waits several seconds for the real server's timers. */
+    @TestFactory
+    List<DynamicTest> shouldKeepTheDataWhenEachSideSucceedsTheOther() {
+        return Stream.of(RealServer.REDIS_7_4, RealServer.REDIS_8_8, RealServer.VALKEY_8_1, RealServer.VALKEY_9_1)
+                .map(VersionFailoverTest::startInBackground)
+                .toList();
+    }
+
+    private static DynamicTest startInBackground(RealServer server) {
+        FutureTask<Void> run = new FutureTask<>(() -> {
+            failOverBothWays(server);
+            return null;
+        });
+        new Thread(run, "failover-" + server.name()).start();
+        return DynamicTest.dynamicTest("beside " + server, () -> {
+            try {
+                run.get();
+            } catch (ExecutionException e) {
+                throw e.getCause(); // a missing server must skip the test
+            }
+        });
+    }
+
+    private static void failOverBothWays(RealServer server) throws IOException {
         try (RealRedis redis = RealRedis.start(
                         server,
                         "--cluster-enabled",

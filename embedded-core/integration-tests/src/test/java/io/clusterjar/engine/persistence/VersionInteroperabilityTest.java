@@ -119,9 +119,7 @@ class VersionInteroperabilityTest {
     @ValueSource(strings = {"yes", "no"})
     void shouldKeepEverythingWhenAnAofIsPassedBothWays(String preamble) {
         fillReal();
-        rewriteAof(real, preamble);
-        real.call("RPUSH", "list", "tail");
-        real.call("CONFIG", "SET", "appendonly", "no");
+        writeAof(real, preamble, "ttl-hash");
         List<String> expected = describe(real);
         deployment.close();
         deployment = EmbeddedRedis.builder()
@@ -135,16 +133,26 @@ class VersionInteroperabilityTest {
         assertThat(describe(embedded)).isEqualTo(expected);
 
         embedded.call("CONFIG", "SET", "appendonly", "no");
-        rewriteAof(embedded, preamble);
-        embedded.call("CONFIG", "SET", "appendonly", "no");
+        writeAof(embedded, preamble, "large-ttl-hash");
         clear(real);
         assertThat(real.call("DEBUG", "LOADAOF")).isEqualTo(OK);
-        assertThat(describe(real)).isEqualTo(expected);
+        assertThat(describe(real)).isEqualTo(describe(embedded));
     }
 
-    private void rewriteAof(RespClient client, String preamble) {
-        client.call("CONFIG", "SET", "aof-use-rdb-preamble", preamble, "appendonly", "yes");
-        awaitInfo(client, "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0");
+    /** Writes a base and an incremental file, whose relative TTL and generated ID must be logged as absolute values. */
+    private void writeAof(RespClient client, String preamble, String hash) {
+        assertThat(client.call("CONFIG", "SET", "aof-use-rdb-preamble", preamble, "appendonly", "yes"))
+                .isEqualTo(OK);
+        awaitInfo(
+                client,
+                "aof_enabled:1",
+                "aof_rewrite_in_progress:0",
+                "aof_rewrite_scheduled:0",
+                "aof_last_bgrewrite_status:ok");
+        client.call("RPUSH", "list", "tail");
+        client.call("HEXPIRE", hash, "100000", "FIELDS", "1", "b");
+        client.call("XADD", "stream", "*", "c", "4");
+        assertThat(client.call("CONFIG", "SET", "appendonly", "no")).isEqualTo(OK); // flushes the file
     }
 
     @Test
@@ -243,6 +251,15 @@ class VersionInteroperabilityTest {
         byte[] bytes = Bytes.latin1(value + (char) (version & 0xff) + (char) (version >> 8) + "\0".repeat(8));
         Bytes.putLongLe(bytes, bytes.length - 8, Crc64.update(0, bytes, 0, bytes.length - 8));
         return Bytes.text(bytes);
+    }
+
+    @Test
+    void shouldDigestAlikeWhenAnArrayHasAMillionEmptyIndexes() {
+        assertSameReply("ARMSET", "array", "600000", "a", "1000001", "b");
+        assertSameReply("DEBUG", "DIGEST-VALUE", "array");
+
+        embedded.call("ARSET", "longest", "18446744073709551614", "a"); // the real server would not finish the digest
+        assertThat(embedded.call("DEBUG", "DIGEST-VALUE", "longest")).startsWith("*1");
     }
 
     @Test

@@ -69,7 +69,7 @@ final class VersionedData {
                 "HPEXPIREAT ttl-hash 4102444900000 FIELDS 1 c",
                 "HPEXPIREAT large-ttl-hash " + EXPIRY_MS + " FIELDS 1 a",
                 "HPEXPIREAT large-ttl-hash 4102444900000 FIELDS 1 c",
-                "ARMSET array 0 a 5 7 1000 " + LONG);
+                "ARMSET array 0 a 5 7 100000 " + LONG);
         for (String request : requests) {
             String reply = client.call(request.split(" "));
             assertThat(!reply.startsWith("-") || reply.startsWith("-ERR unknown command"))
@@ -94,7 +94,7 @@ final class VersionedData {
                 "XINFO GROUPS stream",
                 "HPEXPIRETIME ttl-hash FIELDS 3 a b c",
                 "HPEXPIRETIME large-ttl-hash FIELDS 3 a b c",
-                "ARMGET array 0 1 5 1000",
+                "ARMGET array 0 1 5 100000",
                 "FCALL_RO f 0"));
         KEYS.forEach(key -> requests.add("DEBUG DIGEST-VALUE " + key));
         return requests.stream()

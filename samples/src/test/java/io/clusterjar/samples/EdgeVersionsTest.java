@@ -1,0 +1,135 @@
+package io.clusterjar.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.NodeEngine;
+import io.clusterjar.ServerVersion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.StreamEntryID;
+
+/** Runs the {@code edge} command against a real master of each version. Isolated, because it sets a system property. */
+@Tag("once")
+@Isolated
+@DisabledOnOs(OS.WINDOWS)
+class EdgeVersionsTest {
+    private static final int TIMEOUT_MS = 60_000;
+    private static final long EXPIRY_MS = 4_102_444_800_000L;
+    private static final String VALUE = "x".repeat(500);
+    private static final Pattern PORT = Pattern.compile("redis-cli -p (\\d+) ");
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({
+        "redis-7.2, redis-server-7.2, false",
+        "redis-7.4, redis-server-7.4, true",
+        "redis-8.8, redis-server-8.8, true",
+        "valkey-8.1, valkey-server, false",
+        "valkey-9.1, valkey-server-9.1, true"
+    })
+    void shouldReplicateAndDeliverEventsWhenTheMasterIsReal(String version, String program, boolean fieldTtls) {
+        try (EmbeddedRedis centre = startReal(ServerVersion.parse(version), program)) {
+            ClusterNode master = centre.initialMaster();
+            write(master, "snapshot", fieldTtls);
+            CapturedOutput out = new CapturedOutput();
+            CountDownLatch interrupted = new CountDownLatch(1);
+            String[] args = {
+                "edge", "--server-version", version, directory.resolve("box").toString(), master.address()
+            };
+            CompletableFuture<Integer> status =
+                    CompletableFuture.supplyAsync(() -> Main.run(args, out.stream(), out.stream(), interrupted));
+            try {
+                centre.await().until("the link is up", () -> out.text().contains(" is up.") || status.isDone());
+                assertThat(out.text()).contains(" is up.");
+                assertFollows(master, out.text(), fieldTtls);
+            } finally {
+                interrupted.countDown();
+                status.join();
+            }
+            assertThat(status).isCompletedWithValue(Main.OK);
+        }
+    }
+
+    private static void assertFollows(ClusterNode master, String output, boolean fieldTtls) {
+        List<Integer> ports = PORT.matcher(output)
+                .results()
+                .map(port -> Integer.valueOf(port.group(1)))
+                .toList();
+        try (Jedis replica = new Jedis("127.0.0.1", ports.get(0), TIMEOUT_MS);
+                Jedis outbox = new Jedis("127.0.0.1", ports.get(1), TIMEOUT_MS)) {
+            write(master, "live", fieldTtls);
+            outbox.xadd(EdgeStore.EVENTS, StreamEntryID.NEW_ENTRY, Map.of("number", "1"));
+            master.deployment().await().until("the event is replicated back", () -> replica.xlen("events:box") == 1);
+
+            for (String prefix : List.of("snapshot", "live")) {
+                assertThat(replica.hgetAll(prefix + ":hash")).isEqualTo(Map.of("a", VALUE, "b", "2"));
+                assertThat(replica.xrange(prefix + ":stream", "-", "+").get(0).getFields())
+                        .isEqualTo(Map.of("field", VALUE));
+                assertThat(replica.xpending(prefix + ":stream", "group").getConsumerMessageCount())
+                        .isEqualTo(Map.of("alice", 1L));
+                if (fieldTtls) {
+                    assertThat(replica.hpexpireTime(prefix + ":hash", "a", "b")).containsExactly(EXPIRY_MS, -1L);
+                }
+            }
+            assertThat((String) master.execute("INFO", "stats")).contains("sync_full:1\r\n");
+        }
+    }
+
+    private static void write(ClusterNode master, String prefix, boolean fieldTtls) {
+        master.execute("HSET", prefix + ":hash", "a", VALUE, "b", "2");
+        if (fieldTtls) {
+            master.execute("HPEXPIREAT", prefix + ":hash", "" + EXPIRY_MS, "FIELDS", "1", "a");
+        }
+        master.execute("XADD", prefix + ":stream", "1-1", "field", VALUE);
+        master.execute("XGROUP", "CREATE", prefix + ":stream", "group", "0");
+        master.execute("XREADGROUP", "GROUP", "group", "alice", "STREAMS", prefix + ":stream", ">");
+    }
+
+    private static EmbeddedRedis startReal(ServerVersion version, String program) {
+        String previous =
+                System.setProperty(NodeEngine.BINARY_PROPERTY, require(program).toString());
+        try {
+            return EmbeddedRedis.builder()
+                    .engine(NodeEngine.PROCESS)
+                    .version(version)
+                    .config("repl-diskless-sync-delay", "0")
+                    .start();
+        } finally {
+            if (previous == null) {
+                System.clearProperty(NodeEngine.BINARY_PROPERTY);
+            } else {
+                System.setProperty(NodeEngine.BINARY_PROPERTY, previous);
+            }
+        }
+    }
+
+    /** Returns a program that {@code .ci/real-servers} installs. Skips the test if it is missing and not required. */
+    private static Path require(String program) {
+        String root = System.getenv()
+                .getOrDefault(
+                        "CLUSTERJAR_REAL_SERVERS", System.getProperty("user.home") + "/.cache/clusterjar/real-servers");
+        Path binary = Path.of(root, "bin", program);
+        if (!"required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
+            Assumptions.assumeTrue(Files.isExecutable(binary), program + " is not installed");
+        }
+        return binary;
+    }
+}
