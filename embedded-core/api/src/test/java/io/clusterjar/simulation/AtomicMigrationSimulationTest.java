@@ -17,23 +17,22 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the invariants while slots migrate atomically. {@code -Dclusterjar.test.seeds=1000} runs more seeds. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("once")
 class AtomicMigrationSimulationTest {
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 4);
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 3);
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_8_8", "VALKEY_9_1"})
-    void shouldKeepTheInvariantsWhenSlotsMigrateUnderFaults(ServerVersion version) {
+    @CsvSource({"REDIS_8_8,no", "REDIS_8_8,yes", "VALKEY_9_1,no", "VALKEY_9_1,yes"})
+    void shouldKeepTheInvariantsWhenSlotsMigrateUnderFaults(ServerVersion version, String appendOnly) {
         List<Invariant> invariants = new ArrayList<>(Invariants.all());
         invariants.add(Invariants.lostWritesAreExcused(LossContract.of(NODE_TIMEOUT)));
-        // The loss contract blames the acknowledging node, so a later owner must not restart without its data.
         Simulation.of(EmbeddedCluster.builder()
-                        .config("appendonly", "yes")
+                        .config("appendonly", appendOnly)
                         .config("appendfsync", "always")
                         .version(version)
                         .masters(3)

@@ -22,14 +22,28 @@ import org.jspecify.annotations.Nullable;
 public final class LossAnalysis {
     private final LossWindows windows;
     private final List<Succession> successions;
+    private final List<SlotHandoff> handoffs;
     private final BiPredicate<String, String> migrated;
+
+    /** The period in which a master received a write, from a client or by a handoff, and its place in the stream. */
+    private record Arrival(long fromNs, long toNs, Receipt receipt) {}
+
+    /** A loss, and the arrival of the write in the shard that lost it. The arrival is null without a receipt. */
+    private record Finding(LossReport.Loss loss, @Nullable Arrival arrival) {}
+
+    /** Creates an analysis for a run without atomic slot migration. */
+    public LossAnalysis(LossWindows windows, List<Succession> successions, BiPredicate<String, String> migrated) {
+        this(windows, successions, List.of(), migrated);
+    }
 
     /**
      * Creates an analysis that also excuses losses during slot migration, whose state Redis does not replicate.
      *
+     * @param handoffs the atomic slot migrations, oldest first
      * @param migrated tests whether a node (first argument) imported or migrated the slot of a key (second argument)
      */
-    public LossAnalysis(LossWindows windows, List<Succession> successions, BiPredicate<String, String> migrated) {
+    public LossAnalysis(LossWindows windows, List<Succession> successions, List<SlotHandoff> handoffs, BiPredicate<String, String> migrated) {
+        this.handoffs = handoffs;
         this.migrated = migrated;
         this.windows = windows;
         this.successions = successions.stream()
@@ -100,24 +114,30 @@ public final class LossAnalysis {
     }
 
     private List<LossReport.Loss> classifyAll(List<Operation> lostWrites) {
-        List<LossReport.Loss> losses = new ArrayList<>();
-        Map<Succession, Operation> first = new HashMap<>();
+        List<Finding> findings = new ArrayList<>();
+        Map<Succession, Long> firstLostNs = new HashMap<>();
         for (Operation write : lostWrites) {
-            LossReport.Loss loss = excuseIfMigrated(write, classify(write));
+            Finding finding = classify(write);
+            LossReport.Loss loss = excuseIfMigrated(write, finding.loss());
             Succession succession = loss.succession();
-            if (loss.excused() && succession != null && !succession.isEmptyRestart()) {
-                Operation earliest = first.computeIfAbsent(succession, key -> write);
-                if (write.invokedNs() - earliest.returnedNs() > windows.maxWindowNs()) {
-                    loss = new LossReport.Loss(
-                            write,
-                            succession,
-                            false,
-                            "it was acknowledged more than maxLag after the first lost write");
-                }
+            Arrival arrival = finding.arrival();
+            if (loss.excused() && succession != null && !succession.isEmptyRestart() && arrival != null) {
+                firstLostNs.merge(succession, arrival.toNs(), Math::min);
             }
-            losses.add(loss);
+            findings.add(new Finding(loss, arrival));
         }
-        return losses;
+        return findings.stream().map(finding -> checkLag(finding, firstLostNs)).toList();
+    }
+
+    private LossReport.Loss checkLag(Finding finding, Map<Succession, Long> firstLostNs) {
+        LossReport.Loss loss = finding.loss();
+        Arrival arrival = finding.arrival();
+        Long firstNs = firstLostNs.get(loss.succession());
+        if (!loss.excused() || arrival == null || firstNs == null || arrival.fromNs() - firstNs <= windows.maxWindowNs()) {
+            return loss;
+        }
+        return new LossReport.Loss(
+                loss.write(), loss.succession(), false, "it was acknowledged more than maxLag after the first lost write");
     }
 
     private LossReport.Loss excuseIfMigrated(Operation write, LossReport.Loss loss) {
@@ -134,30 +154,55 @@ public final class LossAnalysis {
         return loss;
     }
 
-    /** Follows a write through successive masters until one lacks it. */
-    private LossReport.Loss classify(Operation write) {
+    private Finding classify(Operation write) {
         Receipt receipt = write.receipt();
         if (receipt == null) {
-            return new LossReport.Loss(write, null, false, "it has no receipt, so the acknowledging node is unknown");
+            String reason = "it has no receipt, so the acknowledging node is unknown";
+            return new Finding(new LossReport.Loss(write, null, false, reason), null);
         }
-        String holder = receipt.node();
-        String replicationId = receipt.history();
-        long sinceNs = write.invokedNs(); // it may have executed long before the reply arrived
-        long atNs = write.returnedNs();
+        // It may have executed long before the reply arrived.
+        return follow(write, new Arrival(write.invokedNs(), write.returnedNs(), receipt), 0);
+    }
+
+    /** Follows a write through successive masters, and the handoffs from {@code firstHandoff}, until one lacks it. */
+    private Finding follow(Operation write, Arrival arrival, int firstHandoff) {
+        String holder = arrival.receipt().node();
+        String replicationId = arrival.receipt().history();
+        long sinceNs = arrival.fromNs();
+        long atNs = arrival.toNs();
+        int next = findHandoff(firstHandoff, holder, write.key(), sinceNs);
         for (Succession succession : successions) {
+            if (next >= 0 && handoffs.get(next).atNs() < succession.atNs()) {
+                break;
+            }
             if (!succession.master().equals(holder) || !isWithin(succession, sinceNs, atNs)) {
                 continue;
             }
-            if (!containsWrite(succession, receipt.offsetBytes(), replicationId)) {
-                return excuse(write, receipt, succession);
+            if (!containsWrite(succession, arrival.receipt().offsetBytes(), replicationId)) {
+                return new Finding(excuse(write, arrival, succession), arrival);
             }
             replicationId = ""; // the successor's stream has the same prefix
             holder = succession.successor();
             sinceNs = Math.max(sinceNs, succession.atNs());
             atNs = Math.max(atNs, succession.atNs());
+            next = findHandoff(firstHandoff, holder, write.key(), sinceNs);
         }
-        return new LossReport.Loss(
-                write, null, false, "it was on " + holder + ", which was not replaced within the loss window");
+        if (next >= 0) {
+            SlotHandoff handoff = handoffs.get(next);
+            return follow(write, new Arrival(handoff.atNs(), handoff.atNs(), handoff.target()), next + 1);
+        }
+        String reason = "it was on " + holder + ", which was not replaced within the loss window";
+        return new Finding(new LossReport.Loss(write, null, false, reason), arrival);
+    }
+
+    /** Returns the index of the next handoff that moves the key away from {@code holder}, or -1. */
+    private int findHandoff(int from, String holder, String key, long sinceNs) {
+        for (int i = from; i < handoffs.size(); i++) {
+            if (handoffs.get(i).atNs() >= sinceNs && handoffs.get(i).moves(holder, key)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     /**
@@ -186,23 +231,24 @@ public final class LossAnalysis {
     }
 
     /** Returns true if the successor restarted between the write and its promotion. */
-    private boolean restartedSince(Operation write, Succession promotion) {
+    private boolean restartedSince(Arrival arrival, Succession promotion) {
         return successions.stream()
                 .filter(Succession::isEmptyRestart)
                 .filter(restart -> restart.master().equals(promotion.successor()))
-                .anyMatch(restart -> restart.atNs() >= write.invokedNs() && restart.atNs() <= promotion.atNs());
+                .anyMatch(restart -> restart.atNs() >= arrival.fromNs() && restart.atNs() <= promotion.atNs());
     }
 
-    private LossReport.Loss excuse(Operation write, Receipt receipt, Succession succession) {
+    private LossReport.Loss excuse(Operation write, Arrival arrival, Succession succession) {
+        Receipt receipt = arrival.receipt();
         @Nullable String violation = null;
         if (succession.isEmptyRestart()) {
             return new LossReport.Loss(write, succession, true, succession.master() + " was restarted");
         }
-        if (receipt.confirmedBy().contains(succession.successor()) && !restartedSince(write, succession)) {
+        if (receipt.confirmedBy().contains(succession.successor()) && !restartedSince(arrival, succession)) {
             violation = "the promoted replica, " + succession.successor() + ", had confirmed it";
         } else if (!succession.byHand()
                 && !hasOtherReplicationId(succession, receipt.history())
-                && write.returnedNs() < succession.atNs() - windows.maxAgeNs()) {
+                && arrival.toNs() < succession.atNs() - windows.maxAgeNs()) {
             violation = "it is too old to be missing from the promoted replica, " + succession.successor();
         }
         String reason = violation != null

@@ -49,6 +49,7 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
 
     private final MigratedSlots migrated;
     private final SlotReclaimDetector reclaims;
+    private final SlotHandoffTracker handoffs = new SlotHandoffTracker();
 
     /** Rejects Sentinel deployments, whose promotions this class does not observe. */
     public LostWritesWatch(Scene scene, LossContract contract) {
@@ -67,6 +68,7 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     public void onChange() {
         List<LiveNode> nodes = LiveNode.of(scene);
         migrated.update(nodes);
+        handoffs.update(nodes, scene.nowMs() * NANOS_PER_MS);
         reclaims.update(nodes, successions);
     }
 
@@ -144,7 +146,7 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
         for (Succession succession : successions) {
             withPauses.add(succession.withPause(Duration.ofNanos(pausedNs(succession))));
         }
-        return new LossAnalysis(windows, withPauses, migrated::involves).report(history);
+        return new LossAnalysis(windows, withPauses, handoffs.handoffs(), migrated::involves).report(history);
     }
 
     /**

@@ -4,6 +4,8 @@ import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.cluster.migration.AtomicMigrations;
+import io.clusterjar.engine.cluster.migration.CompletedImport;
 import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.Dataset;
@@ -120,6 +122,12 @@ public final class NodeInspector {
     /** Returns the migrating and importing slots. */
     public SlotSet openSlots() {
         return cluster == null ? new SlotSet() : cluster.state().openSlots();
+    }
+
+    /** Returns the latest atomic imports that this node has completed, oldest first. */
+    public List<CompletedImport> completedImports() {
+        AtomicMigrations migrations = cluster == null ? null : cluster.atomicMigrations();
+        return migrations == null ? List.of() : migrations.completedImports();
     }
 
     /** Returns true if the slot is migrating to the node with ID {@code target}. */

@@ -25,6 +25,9 @@ public final class AtomicMigrations {
     /** The number of finished tasks that Redis' dialect keeps. */
     private static final int MAX_FINISHED_TASKS = 32;
 
+    /** The number of completed imports that are kept for invariants, regardless of the task log's length. */
+    private static final int MAX_COMPLETED_IMPORTS = 256;
+
     final MigrationPorts ports;
     private final ChangeTracker tracker;
 
@@ -34,6 +37,7 @@ public final class AtomicMigrations {
     /** The tasks that are active or have partial data. Replaced on change, so that it can be iterated safely. */
     private List<MigrationTask> unfinished = List.of();
 
+    private final List<CompletedImport> completedImports = new ArrayList<>();
     private final Map<SlotSet, Phase> holds = new LinkedHashMap<>();
     private Timers.@Nullable Timer timer;
 
@@ -94,6 +98,18 @@ public final class AtomicMigrations {
             }
         }
         return null;
+    }
+
+    /** Returns the latest completed imports, oldest first. */
+    public List<CompletedImport> completedImports() {
+        return List.copyOf(completedImports);
+    }
+
+    void onImported(CompletedImport completed) {
+        if (completedImports.size() == MAX_COMPLETED_IMPORTS) {
+            completedImports.remove(0);
+        }
+        completedImports.add(completed);
     }
 
     String newId() {

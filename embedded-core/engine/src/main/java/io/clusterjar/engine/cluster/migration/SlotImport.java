@@ -173,6 +173,8 @@ final class SlotImport extends MigrationTask {
         ports.applyClaim(state.myself(), epoch, slots.set());
         partialData = false;
         ports.sendToReplicas(Args.of(SyncSlots.ENDED.message(id, epoch)));
+        owner.onImported(new CompletedImport(
+                id, sourceId, slots.set(), ports.replication().replicationId(), ports.replication().offset()));
         enter(Phase.SUCCEEDED);
         state.defer(ClusterTodo.BROADCAST);
         ports.host().applyChanges();
