@@ -129,14 +129,16 @@ final class EngineInfo {
                 .add("uptime_in_seconds", uptimeSeconds)
                 .add("uptime_in_days", uptimeSeconds / (24 * 60 * 60))
                 .add("hz", config.number(ConfigKey.HZ))
-                .add("configured_hz", config.number(ConfigKey.HZ))
-                .add("lru_clock", env.clock().nowMs() / 1000 & LRU_CLOCK_MASK)
+                .add("configured_hz", config.number(ConfigKey.HZ));
+        if (valkey) {
+            out.add("clients_hz", config.number(ConfigKey.HZ));
+        }
+        out.add("lru_clock", env.clock().nowMs() / 1000 & LRU_CLOCK_MASK)
                 .add("executable", "clusterjar");
         String file = config.filePath();
         out.add("config_file", file == null ? "" : Bytes.text(Bytes.utf8(file))).add("io_threads_active", 0);
         if (valkey) {
-            out.add("clients_hz", config.number(ConfigKey.HZ))
-                    .add("availability_zone", Bytes.text(Bytes.utf8(config.text(ConfigKey.AVAILABILITY_ZONE))));
+            out.add("availability_zone", Bytes.text(Bytes.utf8(config.text(ConfigKey.AVAILABILITY_ZONE))));
         }
         if (plain && !config.text(ConfigKey.BIND).isEmpty()) {
             out.add("listener0", listener("tcp", ConfigKey.PORT));

@@ -127,7 +127,7 @@ final class HotKeysMeasurement {
             totals.put("total-cpu-time-sys-ms", 0L);
         }
         if (options.net) {
-            totals.put("total-net-bytes", all.bytes);
+            totals.put("total-net-bytes", sampled.bytes);
         }
         return totals;
     }

@@ -152,6 +152,11 @@ final class SlotStatistics implements Redirects, CallListener {
     }
 
     @Override
+    public boolean serves(int index) {
+        return router.serves(index);
+    }
+
+    @Override
     public int connections() {
         return router.connections();
     }

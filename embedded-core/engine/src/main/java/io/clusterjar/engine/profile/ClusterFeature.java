@@ -36,6 +36,8 @@ public enum ClusterFeature implements Feature {
     CLIENT_ADDRESSES(VALKEY_8_1, VALKEY_9_1),
     /** Nodes gossip the ports that they announce to clients, and their availability zone. */
     CLIENT_PORTS_AND_ZONE(VALKEY_9_1),
+    /** A sentinel's {@code INFO} has {@code sentinel_total_tilt}. */
+    TILT_COUNT(REDIS_8_8, VALKEY_9_1),
     /** {@code cluster-databases}. */
     DATABASES(VALKEY_9_1),
 

@@ -6,6 +6,7 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.sentinel.monitor.MonitoredMaster;
 import io.clusterjar.engine.sentinel.monitor.MonitoredServer;
@@ -47,15 +48,19 @@ final class SentinelReports {
         return all || requested.contains(SENTINEL_SECTION)
                 ? text
                         + (text.isEmpty() ? "" : "\r\n")
-                        + Bytes.fromUtf8(Bytes.latin1(sentinelSection(call.connection())))
+                        + Bytes.fromUtf8(Bytes.latin1(sentinelSection(call)))
                 : text;
     }
 
-    private String sentinelSection(Connection client) {
+    private String sentinelSection(EngineCall call) {
+        Connection client = call.connection();
         StringBuilder out = new StringBuilder("# Sentinel\r\n");
         appendField(out, "sentinel_masters", server.stateMachine().masters().size());
         appendField(out, "sentinel_tilt", server.stateMachine().isTilted() ? 1 : 0);
         appendField(out, "sentinel_tilt_since_seconds", server.stateMachine().tiltSeconds());
+        if (call.has(ClusterFeature.TILT_COUNT)) {
+            appendField(out, "sentinel_total_tilt", server.stateMachine().tiltCount());
+        }
         appendField(
                 out, "sentinel_running_scripts", server.stateMachine().scripts().running());
         appendField(

@@ -86,23 +86,31 @@ final class RedisMigrationCommands {
     }
 
     private KnownNode source(SlotSet slots) {
+        KnownNode source = owner(slots.next(0));
         slots.forEach(slot -> {
-            if (ports.state().owner(slot) == null) {
-                throw new CommandError("ERR slot has no owner: " + slot);
+            if (owner(slot) != source) {
+                throw new CommandError("ERR slots belong to different source nodes");
             }
         });
-        KnownNode source = ports.ownerOf(slots);
-        if (source == null) {
-            throw new CommandError("ERR slots belong to different source nodes");
-        }
         if (source.isMyself()) {
             throw new CommandError("ERR this node is already the owner of the slot range");
         }
         return source;
     }
 
+    private KnownNode owner(int slot) {
+        KnownNode owner = ports.state().owner(slot);
+        if (owner == null) {
+            throw new CommandError("ERR slot has no owner: " + slot);
+        }
+        return owner;
+    }
+
     /** Parses {@code ID id | ALL}. */
     private List<MigrationTask> selectTasks() {
+        if (args.count() > 5) {
+            throw new CommandError(ARITY);
+        }
         boolean all = args.is(3, "all");
         if (!all && !args.is(3, "id")) {
             throw new CommandError(UNKNOWN);

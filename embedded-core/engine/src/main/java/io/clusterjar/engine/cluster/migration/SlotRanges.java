@@ -7,6 +7,7 @@ import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.SlotSpan;
 import io.clusterjar.engine.slot.Slots;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -20,10 +21,15 @@ record SlotRanges(List<SlotSpan> spans, SlotSet set) {
 
     /** Parses the remaining arguments as pairs of slots, with Redis' errors, and merges adjacent ranges. */
     static SlotRanges parsePairs(Args args, int from) {
-        SlotSet set = new SlotSet();
+        List<int[]> pairs = new ArrayList<>();
         for (int i = from; i + 1 < args.count(); i += 2) {
-            int first = slot(args, i);
-            int last = slot(args, i + 1);
+            pairs.add(new int[] {slot(args, i), slot(args, i + 1)});
+        }
+        pairs.sort(Comparator.comparingInt(pair -> pair[0])); // Redis reports the error of the lowest range
+        SlotSet set = new SlotSet();
+        for (int[] pair : pairs) {
+            int first = pair[0];
+            int last = pair[1];
             if (first > last) {
                 throw new CommandError("ERR start slot number " + first + " is greater than end slot number " + last);
             }

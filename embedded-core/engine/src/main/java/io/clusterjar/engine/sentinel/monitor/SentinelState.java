@@ -53,6 +53,8 @@ final class SentinelState {
     boolean tilt;
 
     long tiltSinceMs;
+    /** How often TILT mode was entered or extended. */
+    long tiltCount;
 
     SentinelState(
             String id, SentinelActions actions, SentinelTrace trace, RandomSource random, Predicate<InjectedBug> bugs) {

@@ -105,6 +105,7 @@ public final class SentinelStateMachine {
         if (elapsedMs < 0 || elapsedMs > state.time(Timing.TILT_TRIGGER)) {
             state.tilt = true;
             state.tiltSinceMs = nowMs;
+            state.tiltCount++;
             events.warn("+tilt", null, "#tilt mode entered");
         }
         lastTimerMs = nowMs;
@@ -248,6 +249,11 @@ public final class SentinelStateMachine {
 
     public boolean isTilted() {
         return state.tilt;
+    }
+
+    /** Returns how often TILT mode was entered or extended. */
+    public long tiltCount() {
+        return state.tiltCount;
     }
 
     /** Returns the seconds spent in TILT mode, or -1 outside it. */
