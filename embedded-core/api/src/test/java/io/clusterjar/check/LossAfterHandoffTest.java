@@ -44,15 +44,18 @@ class LossAfterHandoffTest {
 
         assertThat(isExcused(restart(300, "b"), first)).isTrue();
         assertThat(isExcused(restart(150, "a"), first)).isTrue();
-        assertThat(isExcused(restart(300, "c"), first, handoff(250, "b", "c", "k"))).isTrue();
+        assertThat(isExcused(restart(300, "c"), first, handoff(250, "b", "c", "k")))
+                .isTrue();
         assertThat(isExcused(restart(300, "a"), first)).isFalse();
         assertThat(isExcused(restart(150, "b"), first)).isFalse();
-        assertThat(isExcused(restart(300, "b"), first, handoff(250, "b", "c", "k"))).isFalse();
+        assertThat(isExcused(restart(300, "b"), first, handoff(250, "b", "c", "k")))
+                .isFalse();
     }
 
     @Test
     void shouldNotExcuseTheLossWhenTheHandoffDidNotMoveTheWrite() {
-        assertThat(isExcused(restart(300, "b"), handoff(200, "a", "b", "other"))).isFalse();
+        assertThat(isExcused(restart(300, "b"), handoff(200, "a", "b", "other")))
+                .isFalse();
         assertThat(isExcused(restart(300, "b"), handoff(50, "a", "b", "k"))).isFalse();
     }
 
@@ -60,8 +63,11 @@ class LossAfterHandoffTest {
     void shouldExcuseAPromotionOnlyWhenTheReplicaLackedARecentHandoff() {
         SlotHandoff handoff = handoff(200, "a", "b", "k");
 
-        assertThat(isExcused(Succession.promotion(203 * SECOND, "b", "r", HANDOFF_OFFSET - 1), handoff)).isTrue();
-        assertThat(isExcused(Succession.promotion(203 * SECOND, "b", "r", HANDOFF_OFFSET), handoff)).isFalse();
-        assertThat(isExcused(Succession.promotion(900 * SECOND, "b", "r", HANDOFF_OFFSET - 1), handoff)).isFalse();
+        assertThat(isExcused(Succession.promotion(203 * SECOND, "b", "r", HANDOFF_OFFSET - 1), handoff))
+                .isTrue();
+        assertThat(isExcused(Succession.promotion(203 * SECOND, "b", "r", HANDOFF_OFFSET), handoff))
+                .isFalse();
+        assertThat(isExcused(Succession.promotion(900 * SECOND, "b", "r", HANDOFF_OFFSET - 1), handoff))
+                .isFalse();
     }
 }

@@ -42,7 +42,11 @@ public final class LossAnalysis {
      * @param handoffs the atomic slot migrations, oldest first
      * @param migrated tests whether a node (first argument) imported or migrated the slot of a key (second argument)
      */
-    public LossAnalysis(LossWindows windows, List<Succession> successions, List<SlotHandoff> handoffs, BiPredicate<String, String> migrated) {
+    public LossAnalysis(
+            LossWindows windows,
+            List<Succession> successions,
+            List<SlotHandoff> handoffs,
+            BiPredicate<String, String> migrated) {
         this.handoffs = handoffs;
         this.migrated = migrated;
         this.windows = windows;
@@ -133,11 +137,17 @@ public final class LossAnalysis {
         LossReport.Loss loss = finding.loss();
         Arrival arrival = finding.arrival();
         Long firstNs = firstLostNs.get(loss.succession());
-        if (!loss.excused() || arrival == null || firstNs == null || arrival.fromNs() - firstNs <= windows.maxWindowNs()) {
+        if (!loss.excused()
+                || arrival == null
+                || firstNs == null
+                || arrival.fromNs() - firstNs <= windows.maxWindowNs()) {
             return loss;
         }
         return new LossReport.Loss(
-                loss.write(), loss.succession(), false, "it was acknowledged more than maxLag after the first lost write");
+                loss.write(),
+                loss.succession(),
+                false,
+                "it was acknowledged more than maxLag after the first lost write");
     }
 
     private LossReport.Loss excuseIfMigrated(Operation write, LossReport.Loss loss) {

@@ -133,8 +133,7 @@ final class EngineInfo {
         if (valkey) {
             out.add("clients_hz", config.number(ConfigKey.HZ));
         }
-        out.add("lru_clock", env.clock().nowMs() / 1000 & LRU_CLOCK_MASK)
-                .add("executable", "clusterjar");
+        out.add("lru_clock", env.clock().nowMs() / 1000 & LRU_CLOCK_MASK).add("executable", "clusterjar");
         String file = config.filePath();
         out.add("config_file", file == null ? "" : Bytes.text(Bytes.utf8(file))).add("io_threads_active", 0);
         if (valkey) {

@@ -298,7 +298,8 @@ class AtomicMigrationLikeRedisTest {
         }
         String options = "--cluster-enabled yes --cluster-require-full-coverage no --repl-diskless-sync-delay 0"
                 + " --cluster-port " + busPort;
-        return new Member(closeLater(RealRedis.start(server, options.split(" "))).port(), busPort);
+        return new Member(
+                closeLater(RealRedis.start(server, options.split(" "))).port(), busPort);
     }
 
     private <T extends AutoCloseable> T closeLater(T resource) {

@@ -174,7 +174,11 @@ final class SlotImport extends MigrationTask {
         partialData = false;
         ports.sendToReplicas(Args.of(SyncSlots.ENDED.message(id, epoch)));
         owner.onImported(new CompletedImport(
-                id, sourceId, slots.set(), ports.replication().replicationId(), ports.replication().offset()));
+                id,
+                sourceId,
+                slots.set(),
+                ports.replication().replicationId(),
+                ports.replication().offset()));
         enter(Phase.SUCCEEDED);
         state.defer(ClusterTodo.BROADCAST);
         ports.host().applyChanges();

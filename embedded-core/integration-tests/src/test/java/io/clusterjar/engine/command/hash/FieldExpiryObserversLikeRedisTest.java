@@ -110,7 +110,9 @@ class FieldExpiryObserversLikeRedisTest {
     private static void awaitReply(RespClient client, String request, String part) {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (!client.call(request.split(" ")).contains(part)) {
-            assertThat(System.nanoTime()).as("%s does not return %s", request, part).isLessThan(deadlineNs);
+            assertThat(System.nanoTime())
+                    .as("%s does not return %s", request, part)
+                    .isLessThan(deadlineNs);
         }
     }
 
