@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.Jedis;
 
@@ -27,14 +28,26 @@ final class ForkedServer implements AutoCloseable {
 
     /** Starts the server in {@code directory}, with stderr merged into stdout. */
     static ForkedServer start(Path directory, String... arguments) throws IOException {
+        return start(directory, Map.of(), arguments);
+    }
+
+    /** Starts the server with additional environment variables. */
+    static ForkedServer start(Path directory, Map<String, String> environment, String... arguments) throws IOException {
         return start(
                 directory,
+                environment,
                 List.of("-cp", absolute(System.getProperty("java.class.path")), Main.class.getName()),
                 arguments);
     }
 
     /** Starts the server with the JVM options that locate and name the main class. */
     static ForkedServer start(Path directory, List<String> launch, String... arguments) throws IOException {
+        return start(directory, Map.of(), launch, arguments);
+    }
+
+    private static ForkedServer start(
+            Path directory, Map<String, String> environment, List<String> launch, String... arguments)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -42,10 +55,10 @@ final class ForkedServer implements AutoCloseable {
                 "-Xmx64m"));
         command.addAll(launch);
         command.addAll(List.of(arguments));
-        return new ForkedServer(new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start());
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        return new ForkedServer(
+                builder.directory(directory.toFile()).redirectErrorStream(true).start());
     }
 
     private static String absolute(String classPath) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -21,6 +22,16 @@ class VersionOptionTest {
     void shouldListTheVersionsWhenTheNameIsMissing() {
         assertThatThrownBy(() -> VersionOption.parse(List.of("--server-version")))
                 .hasMessageStartingWith("--server-version= is not one of [redis-7.2, ");
+    }
+
+    @Test
+    void shouldUseTheVariableWhenTheOptionIsAbsent(@TempDir Path directory) throws Exception {
+        String[] args = {
+            "--bind", "127.0.0.1", "--port", "" + ForkedServer.freePorts(1).get(0)
+        };
+        try (ForkedServer server = ForkedServer.start(directory, Map.of("CLUSTERJAR_VERSION", "valkey-8.1"), args)) {
+            assertThat(server.awaitLine(" version=").printed).anyMatch(line -> line.contains("Valkey version=8.1."));
+        }
     }
 
     @Test
