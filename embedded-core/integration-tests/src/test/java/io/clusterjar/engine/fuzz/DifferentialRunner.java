@@ -128,9 +128,15 @@ final class DifferentialRunner implements AutoCloseable {
                     return before;
                 }
             }
+            boolean mayBeQueued = blocked[step.client()];
             blocked[step.client()] |= step.mayBlock();
             realSide.sendOnly(step);
             embeddedSide.sendOnly(step);
+            if (!mayBeQueued) {
+                realSide.awaitExecution(step);
+                embeddedSide.awaitExecution(step);
+                return null;
+            }
             for (int i = 0; i < 2; i++) { // twice, because one iteration serves clients in any order
                 realSide.control().send("PING");
                 embeddedSide.control().send("PING");

@@ -21,6 +21,10 @@ final class KnownDifferences {
                     RealServer.REDIS_7_4,
                     RealServer.VALKEY_8_1,
                     RealServer.VALKEY_9_1),
+            skipped(
+                    "SET(?=.* GET( |$)) .* IFD(EQ|NE) (?!\\S{16}( |$)).*",
+                    "with GET and a digest of the wrong length, the server sends two replies",
+                    RealServer.REDIS_8_8),
             skipped("LSET \\S+ -?[0-9]{10,} .*", "7.2 truncates the index to 32 bits (redis/redis#11303)", REDIS_7_0),
             skipped(".*\\bENTRIESREAD\\b.*", "7.2.6 corrects too large values (redis/redis#13338)", REDIS_7_0));
 

@@ -95,6 +95,15 @@ final class PipelinedClient implements AutoCloseable {
         }
     }
 
+    /** Returns true if at least part of a reply has arrived. */
+    boolean hasInput() {
+        try {
+            return end > begin || in.available() > 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Requests a full synchronisation and skips the snapshot. Later reads return the replication stream. */
     void becomeReplica() {
         send("PSYNC ? -1");

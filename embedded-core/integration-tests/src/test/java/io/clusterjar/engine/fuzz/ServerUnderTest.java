@@ -3,6 +3,7 @@ package io.clusterjar.engine.fuzz;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The connections to one server under comparison: test clients, a control client, a keyspace event subscriber and a
@@ -11,9 +12,15 @@ import java.util.List;
 final class ServerUnderTest implements AutoCloseable {
     static final int CLIENTS = 4;
 
+    private static final long BLOCK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+
     private final PipelinedClient[] clients = new PipelinedClient[CLIENTS];
     private final byte[][] ids = new byte[CLIENTS][];
     private final boolean[] used = new boolean[CLIENTS];
+    private final boolean[] subscriber = new boolean[CLIENTS];
+    /** What each client has read since its last drain. */
+    private final List<List<byte[]>> received = new ArrayList<>();
+
     private final PipelinedClient control;
     private final PipelinedClient events;
     private final ReplicaFeed feed;
@@ -26,6 +33,7 @@ final class ServerUnderTest implements AutoCloseable {
         feed = new ReplicaFeed(port, control);
         for (int i = 0; i < CLIENTS; i++) {
             clients[i] = new PipelinedClient(port);
+            received.add(new ArrayList<>());
             byte[] id = clients[i].call("CLIENT ID");
             ids[i] = Bytes.latin1(Bytes.text(id, 1, id.length - 3));
         }
@@ -49,6 +57,7 @@ final class ServerUnderTest implements AutoCloseable {
                 clients[i].flush();
                 drain(i);
                 used[i] = false;
+                subscriber[i] = false;
             }
         }
         control.call("FLUSHALL");
@@ -76,6 +85,33 @@ final class ServerUnderTest implements AutoCloseable {
         clients[step.client()].flush();
     }
 
+    /**
+     * Waits until the server has executed the request of {@link #sendOnly}, or has blocked its client. A reply on
+     * another connection does not prove that, because connections are not ordered.
+     */
+    void awaitExecution(Step step) {
+        int index = step.client();
+        PipelinedClient client = clients[index];
+        subscriber[index] |= Bytes.text(step.args()[0]).endsWith("SUBSCRIBE");
+        if (subscriber[index]) { // messages can precede the reply
+            received.get(index).addAll(client.drain("token-" + ++tokens));
+        } else if (!step.mayBlock()) {
+            received.get(index).add(client.read());
+        } else {
+            long deadlineNs = System.nanoTime() + BLOCK_TIMEOUT_NS;
+            while (!client.hasInput() && !isBlocked(index)) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw new AssertionError("The server neither replied to nor blocked " + step);
+                }
+            }
+        }
+    }
+
+    private boolean isBlocked(int client) {
+        return Bytes.text(control.call("CLIENT LIST ID " + Bytes.text(ids[client])))
+                .contains(" flags=b ");
+    }
+
     /** Unblocks the client and returns everything that it has received. */
     List<byte[]> drain(int client) {
         List<byte[]> all = new ArrayList<>();
@@ -83,6 +119,8 @@ final class ServerUnderTest implements AutoCloseable {
             used[client] = true;
             all.add(unblock(client));
         }
+        all.addAll(received.get(client));
+        received.get(client).clear();
         all.addAll(clients[client].drain("token-" + ++tokens));
         return all;
     }
