@@ -23,6 +23,8 @@ public enum KeyFeature implements Feature {
     BIT_RANGE_VALIDATED_FIRST(REDIS_7_4, REDIS_8_8, VALKEY_8_1, VALKEY_9_1),
     /** The end of a {@code BITCOUNT} range is optional. */
     BITCOUNT_WITHOUT_END(VALKEY_8_1, VALKEY_9_1),
+    /** {@code BITCOUNT} validates the unit before the end of the range. */
+    BITCOUNT_UNIT_BEFORE_END(VALKEY_8_1, VALKEY_9_1),
     /** {@code BITOP} accepts {@code DIFF}, {@code DIFF1}, {@code ANDOR} and {@code ONE}. */
     BITOP_SET_OPERATORS(REDIS_8_8),
     /** {@code LREM} rejects the count -2^63. */

@@ -25,6 +25,10 @@ final class KnownDifferences {
                     "SET(?=.* GET( |$)) .* IFD(EQ|NE) (?!\\S{16}( |$)).*",
                     "with GET and a digest of the wrong length, the server sends two replies",
                     RealServer.REDIS_8_8),
+            skipped(
+                    "HSETEX F?[NX]X .*",
+                    "a key with the name of a condition is missing from the propagated command",
+                    RealServer.VALKEY_9_1),
             skipped("LSET \\S+ -?[0-9]{10,} .*", "7.2 truncates the index to 32 bits (redis/redis#11303)", REDIS_7_0),
             skipped(".*\\bENTRIESREAD\\b.*", "7.2.6 corrects too large values (redis/redis#13338)", REDIS_7_0));
 

@@ -26,6 +26,7 @@ class VersionedRequestsTest {
             SET a 1 ; SET a 2 ; INCR a ; INCRBYFLOAT a 1 ; MSET a 1 ; RPUSH l 1 ; SORT l ALPHA STORE a ; SET a 1 KEEPTTL
             SET a 1 ; EXPIRE a -1 ; SET a 1 ; GETEX a PXAT 1 ; SET a 1 ; SET a 2 PXAT 1 ; GET a ; GETEX a EX 0
             SET a 1 IFDNE 007 GET ; SET a 2 IFDEQ 007 ; SET a 2 IFDNE 007 ; GET a
+            SET a abc ; BITCOUNT a 1 x y ; BITCOUNT a x 1 y ; BITCOUNT a 1 x BIT ; BITCOUNT a 1 9 BIT ; BITCOUNT b 1 x y
             MULTI ; MULTI ; EXEC ; MULTI ; WATCH a ; EXEC ; LREM l -9223372036854775808 a
             SCAN -1 ; SCAN 0 TYPE Foo ; HSET h f v ; HSCAN h 0 NOVALUES ; HSCAN h -1
             SADD s 1 ; SSCAN s -1 ; SSCAN s "" ; SSCAN s "\\x200" ; SSCAN s 0 NOVALUES ; SSCAN s 0 NOSCORES

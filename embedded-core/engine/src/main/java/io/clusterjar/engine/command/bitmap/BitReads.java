@@ -35,9 +35,13 @@ final class BitReads {
             throw CommandError.syntax();
         }
         long start = argCount > 2 ? NumericArgs.parseLong(args, 2) : 0;
+        boolean unitFirst = call.has(KeyFeature.BITCOUNT_UNIT_BEFORE_END);
+        boolean bits = argCount == 5 && unitFirst && isBitUnit(args, 4);
         long end = argCount > 3 ? NumericArgs.parseLong(args, 3) : -1;
         boolean empty = start < 0 && end < 0 && start > end;
-        boolean bits = argCount == 5 && (validatesFirst || !empty) && isBitUnit(args, 4);
+        if (argCount == 5 && !unitFirst && (validatesFirst || !empty)) {
+            bits = isBitUnit(args, 4);
+        }
         if (validatesFirst) {
             value = call.read(1, StringValue.class);
         }
