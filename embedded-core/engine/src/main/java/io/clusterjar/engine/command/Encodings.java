@@ -2,9 +2,10 @@ package io.clusterjar.engine.command;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.store.EncodingLimits;
 
-/** Reads the current limits of the compact encodings from the configuration. */
+/** The current limits of the compact encodings, and the part of a request that they apply to. */
 public final class Encodings {
     private Encodings() {}
 
@@ -26,5 +27,22 @@ public final class Encodings {
 
     private static int clamp(ServerConfig config, ConfigKey key) {
         return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, config.number(key)));
+    }
+
+    /**
+     * Returns the member length that selects the encoding of a sorted set before a request adds its members.
+     *
+     * @param firstMember the argument index of the first member
+     * @param stride the distance between members in the arguments
+     */
+    public static int decisiveMemberLength(Call call, boolean created, int firstMember, int stride) {
+        if (!call.has(KeyFeature.SORTED_SET_SIZED_BY_LONGEST_MEMBER)) {
+            return created ? call.args().length(firstMember) : 0;
+        }
+        int longest = 0;
+        for (int i = firstMember; i < call.args().count(); i += stride) {
+            longest = Math.max(longest, call.args().length(i));
+        }
+        return longest;
     }
 }

@@ -25,6 +25,8 @@ public enum KeyFeature implements Feature {
     BITCOUNT_WITHOUT_END(VALKEY_8_1, VALKEY_9_1),
     /** {@code BITCOUNT} validates the unit before the end of the range. */
     BITCOUNT_UNIT_BEFORE_END(VALKEY_8_1, VALKEY_9_1),
+    /** The longest member in a request converts a sorted set to a skip list, even if it is not added. */
+    SORTED_SET_SIZED_BY_LONGEST_MEMBER(VALKEY_8_1, VALKEY_9_1),
     /** {@code BITOP} accepts {@code DIFF}, {@code DIFF1}, {@code ANDOR} and {@code ONE}. */
     BITOP_SET_OPERATORS(REDIS_8_8),
     /** {@code LREM} rejects the count -2^63. */

@@ -162,10 +162,10 @@ public final class SortedSetValue extends Value {
      * Converts to the {@code skiplist} encoding in advance if this many members would not fit a listpack. As in Redis
      * 7.2, this happens even if some of them turn out to be duplicates.
      *
-     * @param firstLength the length of the first member if the set is new, otherwise 0
+     * @param memberLength the member length that selects the encoding in advance, or 0
      */
-    public void beforeGrow(int members, int firstLength, EncodingLimits limits) {
-        if (members > limits.zsetMaxListpackEntries() || firstLength > limits.zsetMaxListpackValue()) {
+    public void beforeGrow(int members, int memberLength, EncodingLimits limits) {
+        if (members > limits.zsetMaxListpackEntries() || memberLength > limits.zsetMaxListpackValue()) {
             toTable();
         }
     }

@@ -27,12 +27,13 @@ class VersionedRequestsTest {
             SET a 1 ; EXPIRE a -1 ; SET a 1 ; GETEX a PXAT 1 ; SET a 1 ; SET a 2 PXAT 1 ; GET a ; GETEX a EX 0
             SET a 1 IFDNE 007 GET ; SET a 2 IFDEQ 007 ; SET a 2 IFDNE 007 ; GET a
             SET a abc ; BITCOUNT a 1 x y ; BITCOUNT a x 1 y ; BITCOUNT a 1 x BIT ; BITCOUNT a 1 9 BIT ; BITCOUNT b 1 x y
+            ZADD z 1 a ; ZADD z XX 2 a 1 <long> ; GEOADD g 1 1 a ; GEOADD g XX 2 2 a 1 1 <long> ; ZADD n 1 a 2 <long>
             MULTI ; MULTI ; EXEC ; MULTI ; WATCH a ; EXEC ; LREM l -9223372036854775808 a
             SCAN -1 ; SCAN 0 TYPE Foo ; HSET h f v ; HSCAN h 0 NOVALUES ; HSCAN h -1
             SADD s 1 ; SSCAN s -1 ; SSCAN s "" ; SSCAN s "\\x200" ; SSCAN s 0 NOVALUES ; SSCAN s 0 NOSCORES
             SET a 10 ; OBJECT REFCOUNT a ; ZADD z 0x10 a ; ZCOUNT z 0x1 2
             GEOADD g 1 1 a 2 2 b 9 9 d ; GEOSEARCH g BYPOLYGON 3 0 0 6 0 0 6 WITHDIST ASC ; GEOSEARCH g BYPOLYGON 2 0 0 6 0
-            """;
+            """.replace("<long>", "x".repeat(65));
 
     @Test
     void shouldBehaveAsTheServerWhenRequestsDependOnTheVersion(RealRedis redis) {

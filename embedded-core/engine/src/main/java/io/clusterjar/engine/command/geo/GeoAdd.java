@@ -75,7 +75,7 @@ final class GeoAdd {
             call.put(1, set, false);
         }
         EncodingLimits limits = Encodings.limits(call.config());
-        set.beforeGrow(scores.length, created ? args.length(first + 2) : 0, limits);
+        set.beforeGrow(scores.length, Encodings.decisiveMemberLength(call, created, first + 2, 3), limits);
         for (int i = 0; i < scores.length; i++) {
             addOne(set, first + 3 * i + 2, scores[i], limits);
         }

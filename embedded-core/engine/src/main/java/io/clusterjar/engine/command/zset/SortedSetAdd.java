@@ -95,7 +95,7 @@ final class SortedSetAdd {
 
     private CallOutcome add(SortedSetValue set, boolean created, double[] scores, int first) {
         EncodingLimits limits = Encodings.limits(call.config());
-        set.beforeGrow(scores.length, created ? args.length(first + 1) : 0, limits);
+        set.beforeGrow(scores.length, Encodings.decisiveMemberLength(call, created, first + 1, 2), limits);
         double last = Double.NaN;
         for (int i = 0; i < scores.length; i++) {
             last = addOne(set, first + 2 * i + 1, scores[i], limits);
