@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class EmbeddedCluster extends RedisDeployment {
+    volatile @Nullable RollingUpgrade latestUpgrade;
+
     EmbeddedCluster(Launcher launcher, @Nullable Tls tls) {
         super(launcher, tls);
     }

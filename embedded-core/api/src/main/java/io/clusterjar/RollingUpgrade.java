@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /**
  * A rolling upgrade that is held at an {@link UpgradeStep}. {@link #advanceTo} moves it to a later step, and
- * {@link #close} completes it. {@link RedisDeployment#reset} abandons it.
+ * {@link #close} completes it. {@link RedisDeployment#reset} and a later upgrade abandon it.
  *
  * <pre>{@code
  * try (RollingUpgrade upgrade = cluster.rollingUpgrade(ServerVersion.VALKEY_9_1, UpgradeStep.FIRST_FAILED_OVER)) {
@@ -37,6 +37,7 @@ public final class RollingUpgrade implements AutoCloseable {
     static RollingUpgrade start(EmbeddedCluster cluster, ServerVersion version, UpgradeStep first) {
         RollingUpgrade upgrade = new RollingUpgrade(cluster, version);
         upgrade.operator.checkPreconditions();
+        cluster.latestUpgrade = upgrade;
         upgrade.operator.upgradeReplicas();
         upgrade.reach(UpgradeStep.REPLICAS_UPGRADED);
         if (first != UpgradeStep.REPLICAS_UPGRADED) {
@@ -50,9 +51,12 @@ public final class RollingUpgrade implements AutoCloseable {
         return step;
     }
 
-    /** Returns true unless the upgrade is complete, or the cluster was reset or closed. */
+    /** Returns true unless the upgrade is complete or abandoned, or the cluster is closed. */
     public boolean isActive() {
-        return !complete && !cluster.launcher().isClosed() && cluster.launcher().resets() == resetsAtStart;
+        return !complete
+                && cluster.latestUpgrade == this
+                && !cluster.launcher().isClosed()
+                && cluster.launcher().resets() == resetsAtStart;
     }
 
     /**

@@ -78,13 +78,17 @@ public final class DeploymentReport {
                         .map(node -> Internals.managedNode(node).failedRequests())
                         .toList());
         VersionHints hints = new VersionHints();
-        return failed.stream()
+        List<String> all = failed.stream()
                 .flatMap(byProfile -> byProfile.entrySet().stream())
                 .flatMap(entry ->
                         entry.getValue().stream().flatMap(request -> hints.explain(entry.getKey(), request).stream()))
                 .distinct()
-                .limit(MAX_HINTS)
                 .toList();
+        List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_HINTS)));
+        if (all.size() > MAX_HINTS) {
+            shown.add("and " + (all.size() - MAX_HINTS) + " more");
+        }
+        return shown;
     }
 
     /** Describes the active faults, and the nodes that are not running for another reason. */

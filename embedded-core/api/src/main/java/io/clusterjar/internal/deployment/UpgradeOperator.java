@@ -50,7 +50,8 @@ public final class UpgradeOperator {
                 throw failure(node.name() + " is " + Internals.stateText(node) + ". Restart or resume it first", null);
             }
             Internals.managedNode(node).checkProfile(Versions.profileOf(version));
-            if (launcher.query(Internals.managedNode(node)::hasOpenSlots)) {
+            if (launcher.query(() -> Internals.managedNode(node).hasOpenSlots()
+                    || inspector(node).isMigratingAtomically())) {
                 throw failure(node.name() + " is migrating slots. Complete the migration first", null);
             }
         }
@@ -98,7 +99,6 @@ public final class UpgradeOperator {
         if (launcher.query(() -> isInSync(replica, master))) {
             return;
         }
-        String state = cluster.describe();
         if (!replica.isMaster()) {
             // A clean shutdown could save a file that the old version cannot read.
             launcher.lifecycle().crash(Internals.managedNode(replica));
@@ -110,7 +110,8 @@ public final class UpgradeOperator {
                         + master.version().id()
                         + "): the full synchronisation did not complete. Either " + version.id()
                         + " cannot load that master's snapshots, or a fault interrupted it. " + replica.name()
-                        + " now runs " + replica.version().id() + ", and " + master.name() + " is unchanged\n" + state,
+                        + " now runs " + replica.version().id() + ", and " + master.name() + " is unchanged\n"
+                        + cluster.describe(),
                 null);
     }
 
@@ -149,6 +150,7 @@ public final class UpgradeOperator {
                                 + " manual failovers\n" + cluster.describe(),
                         null);
             }
+            requireAllWrites(successor, master);
             var unused = Internals.administer(successor, "CLUSTER", "FAILOVER");
             await(successor::isMaster, FAILOVER_TIMEOUT);
         }
@@ -159,6 +161,19 @@ public final class UpgradeOperator {
         require(
                 "all nodes know that " + successor.name() + " has replaced " + master.name(),
                 () -> allKnowRoleOf(successor) && allKnowRoleOf(master));
+    }
+
+    /** A replica ignores a command that its version lacks, and its offset still catches up. */
+    private void requireAllWrites(ClusterNode replica, ClusterNode master) {
+        long failed =
+                launcher.query(() -> replica.isRunning() ? inspector(replica).failedPropagations() : 0);
+        if (failed > 0) {
+            throw failure(
+                    "promoting " + replica.name() + " (" + replica.version().id() + ") would lose writes, because it"
+                            + " could not execute " + failed + " replicated command(s) of " + master.name() + " ("
+                            + master.version().id() + ")\n" + cluster.describe(),
+                    null);
+        }
     }
 
     /** A vote is lost if the voter has no link to the candidate yet, and the next election is a minute later. */

@@ -166,7 +166,8 @@ final class VersionHints {
                 .map(suggested -> subject + " is not in " + current.id()
                         + ". It is first available in "
                         + first.stream().map(ServerProfile::id).collect(Collectors.joining(" and "))
-                        + ". Set the version to ServerVersion." + suggested.name() + ", or run with -D"
+                        + ". Set the version to ServerVersion." + suggested.name()
+                        + ", or leave it unset and run with -D"
                         + ServerVersion.PROPERTY + "=" + suggested.id());
     }
 

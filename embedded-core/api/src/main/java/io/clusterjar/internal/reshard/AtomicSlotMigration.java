@@ -54,7 +54,15 @@ public final class AtomicSlotMigration {
                     .set(slot);
         }
         bySource.remove(target);
-        bySource.keySet().forEach(AtomicSlotMigration::requireSupport);
+        for (ClusterNode source : bySource.keySet()) {
+            requireSupport(source);
+            if (source.version() != target.version()) {
+                throw InternalCalls.failure("Cannot migrate slots atomically from " + source.name() + " ("
+                        + source.version().id() + ") to " + target.name() + " ("
+                        + target.version().id()
+                        + "): their protocols differ. Give both nodes the same version.");
+            }
+        }
         return bySource.entrySet().stream()
                 .map(entry -> new AtomicSlotMigration(cluster, entry.getValue(), entry.getKey(), target))
                 .toList();

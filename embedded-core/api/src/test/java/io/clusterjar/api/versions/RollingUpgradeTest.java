@@ -8,6 +8,8 @@ import static io.clusterjar.ServerVersion.VALKEY_9_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.AtomicReshardStep;
+import io.clusterjar.AtomicResharding;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
@@ -109,6 +111,51 @@ class RollingUpgradeTest {
                             savePoints.isEmpty() ? "cannot replicate from node-1 (redis-8.8)" : "RDB format version");
 
             assertAllKeysAndOnly(cluster, REDIS_8_8);
+        }
+    }
+
+    @Test
+    void shouldAbandonTheUpgradeWhenItIsRolledBack() {
+        try (EmbeddedCluster cluster = startWithKeys(builder(REDIS_7_2))) {
+            try (RollingUpgrade upgrade = cluster.rollingUpgrade(VALKEY_8_1, UpgradeStep.FIRST_FAILED_OVER)) {
+                cluster.rollingUpgrade(REDIS_7_2);
+                assertThat(upgrade.isActive()).isFalse();
+            }
+            assertAllKeysAndOnly(cluster, REDIS_7_2);
+        }
+    }
+
+    @Test
+    void shouldRefuseToRollBackWhenAReplicaHasIgnoredANewCommand() {
+        try (EmbeddedCluster cluster = startWithKeys(builder(REDIS_7_2));
+                LocalClient client = cluster.client()) {
+            var unused = cluster.rollingUpgrade(VALKEY_9_1, UpgradeStep.ALL_FAILED_OVER);
+            client.execute("HSETEX", "h", "EX", "600", "FIELDS", "1", "a", "1");
+            cluster.await().replicated();
+
+            assertThatThrownBy(() -> cluster.rollingUpgrade(REDIS_7_2)).hasMessageContaining("would lose writes");
+
+            assertThat(client.execute("HGET", "h", "a")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void shouldRefuseDuringAnAtomicMigration() {
+        try (EmbeddedCluster cluster = startWithKeys(builder(VALKEY_9_1));
+                AtomicResharding held =
+                        cluster.reshard("b").atomically().to(cluster.node(1), AtomicReshardStep.COPIED)) {
+            assertThatThrownBy(() -> cluster.rollingUpgrade(REDIS_8_8)).hasMessageContaining("is migrating slots");
+            assertThat(held.isActive()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldNameBothVersionsWhenAnAtomicMigrationCrossesThem() {
+        try (EmbeddedCluster cluster = builder(REDIS_8_8).replicas(0).startStepped(1)) {
+            cluster.node(1).restartAs(VALKEY_9_1);
+
+            assertThatThrownBy(() -> cluster.reshard("b").atomically().to(cluster.node(1)))
+                    .hasMessageContaining("from node-1 (redis-8.8) to node-2 (valkey-9.1)");
         }
     }
 

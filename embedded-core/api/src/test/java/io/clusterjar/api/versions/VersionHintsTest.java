@@ -29,7 +29,7 @@ class VersionHintsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            REDIS_7_2  | hexpire h 1 FIELDS 1 f | HEXPIRE is not in redis-7.2. It is first available in redis-7.4 and valkey-9.1. Set the version to ServerVersion.REDIS_7_4, or run with -Dclusterjar.version=redis-7.4
+            REDIS_7_2  | hexpire h 1 FIELDS 1 f | HEXPIRE is not in redis-7.2. It is first available in redis-7.4 and valkey-9.1. Set the version to ServerVersion.REDIS_7_4, or leave it unset and run with -Dclusterjar.version=redis-7.4
             VALKEY_8_1 | HTTL h FIELDS 1 f      | HTTL is not in valkey-8.1. It is first available in valkey-9.1 and redis-7.4
             REDIS_8_8  | DELIFEQ k v            | DELIFEQ is not in redis-8.8. It is first available in valkey-9.1.
             REDIS_7_2  | CLIENT CAPA redirect   | CLIENT CAPA is not in redis-7.2. It is first available in valkey-8.1.

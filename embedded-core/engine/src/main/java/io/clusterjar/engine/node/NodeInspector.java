@@ -77,6 +77,11 @@ public final class NodeInspector {
         return env.stats().syncFull;
     }
 
+    /** Returns the number of commands from the master or the AOF that have failed. */
+    public long failedPropagations() {
+        return env.stats().unexpectedErrorReplies;
+    }
+
     /** See {@link io.clusterjar.engine.core.FailedRequests#all}. */
     public List<List<String>> failedRequests() {
         return env.failedRequests();
@@ -122,6 +127,12 @@ public final class NodeInspector {
     /** Returns the migrating and importing slots. */
     public SlotSet openSlots() {
         return cluster == null ? new SlotSet() : cluster.state().openSlots();
+    }
+
+    /** Returns true if this node is the source or target of an unfinished atomic migration. */
+    public boolean isMigratingAtomically() {
+        AtomicMigrations migrations = cluster == null ? null : cluster.atomicMigrations();
+        return migrations != null && migrations.isMigrating();
     }
 
     /** Returns the latest atomic imports that this node has completed, oldest first. */

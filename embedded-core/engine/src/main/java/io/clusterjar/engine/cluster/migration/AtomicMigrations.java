@@ -82,6 +82,11 @@ public final class AtomicMigrations {
         return unfinished.stream().filter(MigrationTask::isActive).toList();
     }
 
+    /** Returns true if this node is the source or target of an unfinished migration. */
+    public boolean isMigrating() {
+        return !active().isEmpty();
+    }
+
     /** Returns the latest task for exactly these slots, or null. */
     public @Nullable MigrationTask find(SlotSet slots) {
         return tasks.stream()
