@@ -168,6 +168,9 @@
                     <exclude>**/ClientSettingsTest.java</exclude>
                     <exclude>**/HandlesTest.java</exclude>
                     <exclude>**/LockAndSessionLibrariesTest.java</exclude>
+                    <!-- These call methods that the older Spring Data lacks. -->
+                    <exclude>**/CompareAndSetFailoverTest.java</exclude>
+                    <exclude>**/HashFieldTtlFailoverTest.java</exclude>
                     <!-- The older Spring Boot needs an older Jedis. -->
                     <exclude>**/SpringDataWithJedisTest.java</exclude>
                     <exclude>**/TurnoverWithJedisTest.java</exclude>
