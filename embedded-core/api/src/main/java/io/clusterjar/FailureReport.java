@@ -1,0 +1,54 @@
+package io.clusterjar;
+
+import io.clusterjar.internal.integration.FailedTest;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Attaches the failure report to the exception of a failed test, in any test framework. The JUnit 5 and Spring
+ * integrations do this automatically.
+ *
+ * <pre>{@code
+ * protected void failed(Throwable failure, Description test) {   // a JUnit 4 TestWatcher
+ *     FailureReport.attach(failure, test.getTestClass(), test.getMethodName(), cluster);
+ * }
+ * }</pre>
+ *
+ * @since 0.1.0
+ */
+public final class FailureReport {
+    private FailureReport() {}
+
+    /**
+     * Writes the timeline page of each deployment, and adds the report to {@code failure} as a suppressed exception.
+     * Call it before the deployments are reset or closed. It does nothing if the failure already has a report, or if
+     * it marks a skipped test of JUnit or TestNG.
+     *
+     * <p>The pages go to the directory in the system property {@value Timeline#DIRECTORY_PROPERTY}, or else to
+     * {@link Timeline#reportDirectory(Class)}. A write error is stated in the report instead of being thrown.
+     *
+     * @param testClass names the subdirectory of the pages
+     * @param testName the title and file name of the page; an existing page of this name is replaced
+     * @param deployments at least one
+     * @return {@code failure}
+     * @throws IllegalArgumentException if {@code testName} is blank or there is no deployment
+     */
+    public static <T extends Throwable> T attach(
+            T failure, Class<?> testClass, String testName, RedisDeployment... deployments) {
+        Objects.requireNonNull(failure, "failure");
+        Objects.requireNonNull(testClass, "testClass");
+        Objects.requireNonNull(testName, "testName");
+        Objects.requireNonNull(deployments, "deployments");
+        if (testName.isBlank()) {
+            throw new IllegalArgumentException("testName=\"" + testName + "\" must not be blank");
+        }
+        if (deployments.length == 0) {
+            throw new IllegalArgumentException("deployments=[] must contain at least one deployment");
+        }
+        for (RedisDeployment deployment : deployments) {
+            Objects.requireNonNull(deployment, "deployments");
+        }
+        new FailedTest(testClass, testName, testName).attach(failure, List.of(deployments), "");
+        return failure;
+    }
+}
