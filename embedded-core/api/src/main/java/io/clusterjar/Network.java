@@ -14,6 +14,7 @@ import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.LinkRule;
 import io.clusterjar.runtime.virtualnet.LinkRules;
 import io.clusterjar.runtime.virtualnet.Links;
+import io.clusterjar.runtime.virtualnet.StreamRules;
 import io.clusterjar.runtime.virtualnet.TcpTimeouts;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.time.Duration;
@@ -168,6 +169,24 @@ public final class Network {
         return new Link(deployment, network, Links.all());
     }
 
+    /** Selects what all servers send to all clients, including servers and client views that are added later. */
+    public Link repliesToClients() {
+        checkFaultsSupported();
+        return new Link(
+                deployment,
+                network,
+                Links.between(Endpoints.all(), Endpoints.clients()).oneWay());
+    }
+
+    /** Selects what all clients send to all servers, including servers and client views that are added later. */
+    public Link requestsFromClients() {
+        checkFaultsSupported();
+        return new Link(
+                deployment,
+                network,
+                Links.between(Endpoints.clients(), Endpoints.all()).oneWay());
+    }
+
     /**
      * Selects cluster bus messages to hold, drop or duplicate.
      *
@@ -245,14 +264,20 @@ public final class Network {
     }
 
     /**
-     * An immutable selection of links to degrade. Restrict it with {@link #oneWay} or {@link #on}, then inject a fault.
+     * An immutable selection of links to degrade. Restrict it with {@link #oneWay}, {@link #on} or {@link #share}, then inject a fault.
      */
     public static final class Link {
         private final RedisDeployment deployment;
         private final VirtualNetwork network;
         private final Links links;
+        private final double share;
 
         private Link(RedisDeployment deployment, VirtualNetwork network, Links links) {
+            this(deployment, network, links, 1);
+        }
+
+        private Link(RedisDeployment deployment, VirtualNetwork network, Links links, double share) {
+            this.share = share;
             this.deployment = deployment;
             this.network = network;
             this.links = links;
@@ -260,7 +285,7 @@ public final class Network {
 
         /** Returns a copy that selects only the direction from the first side to the second. */
         public Link oneWay() {
-            return new Link(deployment, network, links.oneWay());
+            return new Link(deployment, network, links.oneWay(), share);
         }
 
         /** Returns a copy that selects only the given traffic types. */
@@ -269,7 +294,20 @@ public final class Network {
             Objects.requireNonNull(others, "others");
             Set<Plane> planes = EnumSet.of(first);
             planes.addAll(List.of(others));
-            return new Link(deployment, network, links.on(Plane.internal(planes)));
+            return new Link(deployment, network, links.on(Plane.internal(planes)), share);
+        }
+
+        /**
+         * Returns a copy that selects only a share of the connections, open and future. Of {@code n} connections
+         * between two endpoints, a fault affects {@code n * share}, rounded up or down. The deployment's seed decides which.
+         *
+         * @param share 0 to 1; replaces an earlier share
+         */
+        public Link share(double share) {
+            if (!(share >= 0 && share <= 1)) {
+                throw new IllegalArgumentException("share=" + share + " must be between 0 and 1");
+            }
+            return new Link(deployment, network, links, share);
         }
 
         /**
@@ -330,23 +368,68 @@ public final class Network {
                     LinkRules.flaky(up, down), "flaky up " + Durations.format(up) + " down " + Durations.format(down));
         }
 
+        /** Cuts the selected connections, like a partition. */
+        public Fault cut(CutMode mode) {
+            Cut cut = Cut.of(mode);
+            return apply(cut.rule(), cut.modeName());
+        }
+
+        /**
+         * Delivers the data of each connection in small pieces. With TLS, the encrypted bytes are sliced.
+         *
+         * @param maxBytes the size of a piece, at least 1
+         * @param gap the cluster time between two pieces; positive
+         */
+        public Fault slice(int maxBytes, Duration gap) {
+            Objects.requireNonNull(gap, "gap");
+            return apply(
+                    StreamRules.slice(maxBytes, gap), "slices of " + maxBytes + " B every " + Durations.format(gap));
+        }
+
+        /**
+         * Closes each connection once it has delivered {@code bytes} in a selected direction, counted from now or from
+         * its start. With TLS, the handshake and the encrypted bytes count.
+         *
+         * @param bytes at least 0, which closes a connection instead of delivering its next byte
+         */
+        public Fault closeAfter(long bytes) {
+            return apply(StreamRules.closeAfter(bytes), "close after " + bytes + " B");
+        }
+
+        /**
+         * Silently drops each connection that carries no data in either direction for {@code timeout}, as a load
+         * balancer does. Neither end is notified, and later data is lost in both directions, even with {@link #oneWay}.
+         * TCP keep-alive probes do not count as data. Healing resets the dropped connections.
+         *
+         * @param timeout positive cluster time, counted from now at the earliest
+         */
+        public Fault dropIdle(Duration timeout) {
+            Objects.requireNonNull(timeout, "timeout");
+            return new Link(deployment, network, new Links(links.from(), links.to(), links.planes(), true), share)
+                    .apply(StreamRules.dropIdle(timeout), "drop after " + Durations.format(timeout) + " idle");
+        }
+
         /** Resets the connections that are currently open. New connections are unaffected. */
         public void reset() {
             Launcher launcher = deployment.launcher();
             InternalCalls.atSafepoint(launcher, () -> {
-                network.reset(links);
-                launcher.recorder().record(EventKind.DEPLOYMENT, null, null, "connections reset on " + links);
+                network.reset(links, share);
+                launcher.recorder().record(EventKind.DEPLOYMENT, null, null, "connections reset on " + target());
             });
         }
 
         private Fault apply(LinkRule.Factory rule, String effect) {
-            return inject(rule, effect + " on " + links);
+            return inject(rule, effect + " on " + target());
+        }
+
+        private String target() {
+            return share < 1 ? links + ", share " + share : links.toString();
         }
 
         private Fault inject(LinkRule.Factory rule, String description) {
             FaultRegistry faults = deployment.faultRegistry();
             return faults.inject(
-                    Category.LINK, () -> new NetworkFault(faults, network.apply(links, rule, description)));
+                    Category.LINK, () -> new NetworkFault(faults, network.apply(links, share, rule, description)));
         }
     }
 }

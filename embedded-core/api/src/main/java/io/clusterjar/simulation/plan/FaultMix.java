@@ -79,7 +79,13 @@ public final class FaultMix implements FaultSource {
         /** Replaces a replica with an empty node. */
         WIPE(1),
         /** Rejects or delays requests, or drops a connection or crashes a node during one. Off by default. */
-        REQUESTS(0);
+        REQUESTS(0),
+        /** Delivers the data of client connections in small pieces. Off by default. */
+        SLICE(0),
+        /** Closes client connections after a number of bytes. Off by default. */
+        CLOSE(0),
+        /** Silently drops idle client connections. Off by default. */
+        IDLE(0);
 
         private final int standardWeight;
 
@@ -106,7 +112,7 @@ public final class FaultMix implements FaultSource {
         this.weights = Collections.unmodifiableMap(weights);
     }
 
-    /** Returns the standard mix: all kinds except {@link Kind#REQUESTS}, at six faults per minute. */
+    /** Returns the standard mix: all kinds that are not off by default, at six faults per minute. */
     public static FaultMix standard() {
         EnumMap<Kind, Integer> weights = new EnumMap<>(Kind.class);
         for (Kind kind : Kind.values()) {

@@ -219,7 +219,8 @@ public sealed interface FaultSpec
         @Override
         public Fault inject(RedisDeployment deployment) {
             Network network = deployment.network();
-            if (a == Selector.all() && b == Selector.rest()) {
+            boolean oneWay = weakness instanceof Weakness.Restricted restricted && restricted.oneWay();
+            if (a == Selector.all() && b == Selector.rest() && !oneWay) {
                 return weakness.apply(on(network.allLinks()));
             }
             List<Endpoint> left = a.bind(deployment);
@@ -231,7 +232,9 @@ public sealed interface FaultSpec
             for (int i = 0; i < left.size(); i++) {
                 Endpoint from = left.get(i);
                 for (Endpoint to : right) {
-                    boolean done = right.contains(from) && left.subList(0, i).contains(to); // reverse pair
+                    boolean done = !oneWay
+                            && right.contains(from)
+                            && left.subList(0, i).contains(to); // reverse pair
                     if (to != from && !done) {
                         links.add(weakness.apply(on(network.link(from, to))));
                     }

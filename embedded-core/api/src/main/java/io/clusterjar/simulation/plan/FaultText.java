@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * lossy node-1 node-2,node-3 probability=0.1 planes=REPLICATION
  * flaky master(cart:42) rest up=2000 down=1500
  * narrow all rest bytes=20000
+ * slice all rest bytes=3 gap=1 way=one
+ * close node-1 rest bytes=4096 share=0.5 planes=CLIENT
+ * idle all rest timeout=60000 planes=CLIENT
  * crash minority mode=POWER_LOSS
  * pause node-3
  * skew node-2 by=-30000
@@ -118,6 +121,10 @@ public final class FaultText {
         FLAKY(tokens -> tokens.link(
                 new Weakness.Flaky(Duration.ofMillis(tokens.number("up")), Duration.ofMillis(tokens.number("down"))))),
         NARROW(tokens -> tokens.link(new Weakness.Narrow(tokens.number("bytes")))),
+        SLICE(tokens ->
+                tokens.link(new Weakness.Slice(tokens.integer("bytes"), Duration.ofMillis(tokens.numberOr("gap", 1))))),
+        CLOSE(tokens -> tokens.link(new Weakness.CloseAfter(tokens.number("bytes")))),
+        IDLE(tokens -> tokens.link(new Weakness.DropIdle(Duration.ofMillis(tokens.number("timeout"))))),
         CRASH(tokens ->
                 new FaultSpec.Crash(tokens.selector(0), tokens.enumOption(CrashMode.class, "mode", CrashMode.PROCESS))),
         PAUSE(tokens -> new FaultSpec.Pause(tokens.selector(0))),
@@ -271,7 +278,10 @@ public final class FaultText {
         }
 
         FaultSpec link(Weakness weakness) {
-            return new FaultSpec.WeakLink(selector(0), selector(1), planes(), weakness);
+            double share = values.containsKey("share") ? decimal("share") : 1;
+            boolean oneWay = oneWay();
+            Weakness restricted = share == 1 && !oneWay ? weakness : new Weakness.Restricted(weakness, share, oneWay);
+            return new FaultSpec.WeakLink(selector(0), selector(1), planes(), restricted);
         }
 
         RequestTrouble.Happening requestAction() {

@@ -62,9 +62,9 @@ class FaultMixTest {
     }
 
     @Test
-    void shouldGenerateEveryKindAndOmitOnlyRequestsFromTheStandardMix() {
+    void shouldGenerateEveryKindAndOmitOnlyTheLaterKindsFromTheStandardMix() {
         for (FaultMix.Kind kind : FaultMix.Kind.values()) {
-            assertThat(kind.standardWeight() > 0).as("%s", kind).isEqualTo(kind != FaultMix.Kind.REQUESTS);
+            assertThat(kind.standardWeight() > 0).as("%s", kind).isEqualTo(kind.compareTo(FaultMix.Kind.REQUESTS) < 0);
             assertThat(FaultMix.of(kind).plan(1, SIX, TEN_MINUTES).steps())
                     .as("%s", kind)
                     .isNotEmpty();

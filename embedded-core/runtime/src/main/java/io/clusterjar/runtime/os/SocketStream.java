@@ -74,8 +74,8 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
         this.addressMapper = addressMapper;
         LinkId inbound = new LinkId(peerEndpoint, host.endpoint(), plane);
         LinkId outbound = new LinkId(host.endpoint(), peerEndpoint, plane);
-        this.in = network.pipe(inbound, loop, new Inbound());
-        this.out = network.pipe(outbound, loop, new Outbound());
+        this.in = network.pipe(inbound, this, loop, new Inbound());
+        this.out = network.pipe(outbound, this, loop, new Outbound());
         this.packets = plane == StreamPlane.BUS ? new BusPacketAssembler() : null;
         this.liveness = new SocketLiveness(in, out, loop, network.timeouts(), () -> host.deliver(this::timedOut));
     }
@@ -483,6 +483,23 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
                 connection.reset();
             }
             loop.submit(loop, () -> host.deliver(() -> terminate(cause)));
+        }
+
+        /** Sends a FIN, because some systems discard received data after a reset. */
+        @Override
+        public void closeByFault() {
+            loop.submit(loop, () -> {
+                if (connection != null) {
+                    connection.closeWhenSent();
+                }
+                host.deliver(() -> {
+                    boolean wasOpen = open;
+                    open = false;
+                    if (wasOpen && handler != null) {
+                        handler.onClose(SocketStream.this, CloseCause.END_OF_STREAM);
+                    }
+                });
+            });
         }
     }
 

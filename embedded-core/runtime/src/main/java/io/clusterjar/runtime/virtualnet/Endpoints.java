@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * A set of endpoint names, or its complement. A client view is also a member if the node that it is colocated with is.
  */
 public final class Endpoints {
+    private static final String CLIENT_PREFIX = "client:";
+    private static final String ANY_CLIENT = CLIENT_PREFIX + "*";
+
     private final Set<String> names;
     private final boolean complement;
 
@@ -36,6 +39,11 @@ public final class Endpoints {
         return new Endpoints(Set.of(), true);
     }
 
+    /** Returns all clients, with or without a view, including those added later. */
+    public static Endpoints clients() {
+        return of(ANY_CLIENT);
+    }
+
     /** Returns the sorted names, which are the excluded ones if {@link #isAllBut} is true. */
     public List<String> names() {
         return List.copyOf(names);
@@ -46,11 +54,15 @@ public final class Endpoints {
     }
 
     boolean contains(String endpoint, @Nullable String colocatedWith) {
-        return complement != (names.contains(endpoint) || colocatedWith != null && names.contains(colocatedWith));
+        return complement != (lists(endpoint) || colocatedWith != null && names.contains(colocatedWith));
     }
 
     boolean includesByName(String endpoint) {
-        return !complement && names.contains(endpoint);
+        return !complement && lists(endpoint);
+    }
+
+    private boolean lists(String endpoint) {
+        return names.contains(endpoint) || endpoint.startsWith(CLIENT_PREFIX) && names.contains(ANY_CLIENT);
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.clusterjar.engine.port.net.LinkCut;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The combined fault rules and message filters of one link. A healthy link has no instance. */
+/** The combined fault rules and message filters of one link or connection. A healthy one has no instance. */
 public final class LinkConditions {
     private final LinkRule[] rules;
     private final InjectedFault[] faults;
@@ -75,6 +75,39 @@ public final class LinkConditions {
             }
         }
         return delayNs;
+    }
+
+    /** Returns the earliest time at which all rules allow more data. */
+    long nextPieceNs() {
+        long nextNs = Long.MIN_VALUE;
+        for (LinkRule rule : rules) {
+            nextNs = Math.max(nextNs, rule.nextPieceNs());
+        }
+        return nextNs;
+    }
+
+    /** Returns the most bytes that all rules allow at once, or 0 if the connection must be closed. */
+    long maxPieceBytes() {
+        long maxBytes = Long.MAX_VALUE;
+        for (LinkRule rule : rules) {
+            maxBytes = Math.min(maxBytes, rule.maxPieceBytes());
+        }
+        return maxBytes;
+    }
+
+    void onDelivered(int lengthBytes, long nowNs) {
+        for (LinkRule rule : rules) {
+            rule.onDelivered(lengthBytes, nowNs);
+        }
+    }
+
+    /** Returns the time at which the connection is dropped if it stays idle, or {@link LinkRule#NEVER}. */
+    long dropAtNs() {
+        long atNs = LinkRule.NEVER;
+        for (LinkRule rule : rules) {
+            atNs = Math.min(atNs, rule.dropAtNs());
+        }
+        return atNs;
     }
 
     private boolean has(InjectedFault fault) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The effect of a fault on one link. A lambda defines a delay; {@link LinkRules} has the built-in rules. Each instance
  * belongs to one link. Delays are computed on the receiver's loop and may keep state. Cuts are also queried on the
- * sender's loop and must be stateless.
+ * sender's loop and must be thread-safe.
  */
 @FunctionalInterface
 public interface LinkRule {
@@ -31,6 +31,33 @@ public interface LinkRule {
         return NEVER;
     }
 
+    /**
+     * Returns the rule for one connection on this link: this rule, unless it keeps state for each connection.
+     *
+     * @param connection identifies the connection; the same object for both directions
+     */
+    default LinkRule forConnection(Object connection, long nowNs) {
+        return this;
+    }
+
+    /** Returns the earliest base time at which more data may be delivered. */
+    default long nextPieceNs() {
+        return Long.MIN_VALUE;
+    }
+
+    /** Returns the most bytes that may be delivered at once. A result of 0 closes the connection. */
+    default long maxPieceBytes() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Called on the receiver's loop when data is delivered. */
+    default void onDelivered(int lengthBytes, long nowNs) {}
+
+    /** Returns the base time at which the connection is lost for good unless it carries data, or {@link #NEVER}. */
+    default long dropAtNs() {
+        return NEVER;
+    }
+
     /** Creates the rule for each link. */
     @FunctionalInterface
     interface Factory {
@@ -41,5 +68,10 @@ public interface LinkRule {
          * @param nowNs base time at which the rule starts
          */
         LinkRule forLink(LinkId link, RandomSource random, long nowNs);
+
+        /** Returns true if the rules override {@link LinkRule#forConnection}. */
+        default boolean isPerConnection() {
+            return false;
+        }
     }
 }

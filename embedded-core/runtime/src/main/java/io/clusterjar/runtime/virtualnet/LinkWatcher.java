@@ -11,6 +11,12 @@ public abstract class LinkWatcher {
 
     public abstract LinkId link();
 
+    /** Returns the identity of the watched connection, or null if the watcher is for the whole link. */
+    @Nullable
+    Object connection() {
+        return null;
+    }
+
     /** Called at a safepoint with the new conditions, or null if the link is healthy. */
     public abstract void refresh(@Nullable LinkConditions conditions);
 }

@@ -26,7 +26,11 @@ public final class Pipe extends LinkWatcher {
     private static final Logger LOG = LazyLogger.of(Pipe.class);
     private static final MessageFilter[] NO_FILTERS = {};
 
+    /** Bounds the time for which a pending check keeps a closed connection in memory. */
+    private static final long MAX_DROP_CHECK_INTERVAL_NS = 10_000_000_000L;
+
     private final LinkId link;
+    private final Object connection;
     private final NetworkLoop loop;
     private final Sink sink;
     private final TcpTimeouts times;
@@ -46,6 +50,10 @@ public final class Pipe extends LinkWatcher {
 
     private long queuedBytes;
     private boolean senderLostPower;
+    /** True once a fault has closed the connection. All further segments are discarded. */
+    private boolean closedByFault;
+
+    private NetworkLoop.@Nullable Deadline dropCheck;
 
     /** The receiving end of a pipe. Called on the pipe's loop. */
     public interface Sink {
@@ -56,6 +64,14 @@ public final class Pipe extends LinkWatcher {
 
         /** Called at a safepoint or on the loop when a fault resets the stream. */
         void resetByFault();
+
+        /** Called on the loop when a fault closes the connection. Data that has arrived must still reach the receiver. */
+        void closeByFault();
+
+        /** Called on the loop when a fault has silently dropped the idle connection. */
+        default void onDropped() {
+            linkChanged();
+        }
     }
 
     /** The sink of a virtual stream, which also receives control segments. */
@@ -80,6 +96,7 @@ public final class Pipe extends LinkWatcher {
 
     Pipe(
             LinkId link,
+            Object connection,
             NetworkLoop loop,
             Sink sink,
             TcpTimeouts times,
@@ -89,6 +106,7 @@ public final class Pipe extends LinkWatcher {
         this.observer = observer;
         this.observed = observer != null && link.plane() == StreamPlane.BUS;
         this.link = link;
+        this.connection = connection;
         this.loop = loop;
         this.sink = sink;
         this.conditions = conditions;
@@ -97,6 +115,11 @@ public final class Pipe extends LinkWatcher {
     @Override
     public LinkId link() {
         return link;
+    }
+
+    @Override
+    Object connection() {
+        return connection;
     }
 
     NetworkLoop loop() {
@@ -109,7 +132,7 @@ public final class Pipe extends LinkWatcher {
 
     /** Returns true if data may bypass the pipe, because the link is healthy and nothing is queued. */
     public boolean isClear() {
-        return conditions == null && isIdle();
+        return conditions == null && isIdle() && !closedByFault;
     }
 
     /** Returns true if the link is cut until its conditions change. */
@@ -200,7 +223,7 @@ public final class Pipe extends LinkWatcher {
     }
 
     private void sendUnfiltered(Segment segment) {
-        if (conditions == null && isIdle()) {
+        if (isClear()) {
             if (observed) {
                 reportPackets(segment, loop.nowNs());
             }
@@ -219,7 +242,11 @@ public final class Pipe extends LinkWatcher {
 
     /** Queues a segment on a faulty link or behind earlier segments. */
     private void enqueue(Segment segment) {
+        if (closedByFault) {
+            return;
+        }
         long nowNs = loop.nowNs();
+        scheduleDropCheck();
         if (observer != null && conditions != null) {
             reportBlocked(conditions.cuttingFault(nowNs), segment);
         }
@@ -314,18 +341,61 @@ public final class Pipe extends LinkWatcher {
             }
             lastCut = null;
             Segment head = queue().get(0);
-            if (head.dueNs > nowNs) {
-                scheduleAt(head.dueNs);
+            LinkConditions limits = head.kind == Segment.Kind.DATA ? conditions : null;
+            long dueNs = limits == null ? head.dueNs : Math.max(head.dueNs, limits.nextPieceNs());
+            if (dueNs > nowNs) {
+                scheduleAt(dueNs);
                 return;
             }
-            queue().remove();
-            queuedBytes -= head.lengthBytes;
-            if (observed) {
-                reportPackets(head, head.sentNs);
-            }
-            deliver(head);
+            deliverHead(head, limits, nowNs);
         }
         lastCut = null;
+    }
+
+    /** Delivers as much of the first segment as the limits allow. */
+    private void deliverHead(Segment head, @Nullable LinkConditions limits, long nowNs) {
+        int pieceBytes = limits == null ? head.lengthBytes : (int) Math.min(head.lengthBytes, limits.maxPieceBytes());
+        boolean last = pieceBytes == head.lengthBytes;
+        if (last || pieceBytes > 0) {
+            if (observed && head.isWhole()) {
+                reportPackets(head, head.sentNs);
+            }
+            Segment piece = last && head.isWhole() ? head : head.takePiece(pieceBytes);
+            if (last) {
+                queue().remove();
+            }
+            queuedBytes -= pieceBytes;
+            if (limits != null) {
+                limits.onDelivered(pieceBytes, nowNs);
+            }
+            deliver(piece);
+        }
+        if (limits != null && limits.maxPieceBytes() == 0 && !closedByFault) {
+            closedByFault = true;
+            clear();
+            sink.closeByFault();
+        }
+    }
+
+    /** Schedules the notification that starts the keepalive timeout of a connection that is dropped while idle. */
+    private void scheduleDropCheck() {
+        long atNs = dropAtNs(conditions);
+        if (dropCheck == null && atNs != LinkRule.NEVER) {
+            dropCheck = loop.schedule(Math.min(atNs, loop.nowNs() + MAX_DROP_CHECK_INTERVAL_NS), this::checkDropped);
+        }
+    }
+
+    private void checkDropped() {
+        dropCheck = null;
+        if (dropAtNs(conditions) <= loop.nowNs()) {
+            sink.onDropped();
+        } else if (index != NOT_REGISTERED) {
+            scheduleDropCheck();
+        }
+    }
+
+    private static long dropAtNs(@Nullable LinkConditions conditions) {
+        return conditions == null ? LinkRule.NEVER : conditions.dropAtNs();
     }
 
     private long nextAttemptNs(Segment head, long nowNs) {
@@ -452,10 +522,13 @@ public final class Pipe extends LinkWatcher {
 
     @Override
     public void refresh(@Nullable LinkConditions changed) {
-        conditions = changed;
         long nowNs = loop.nowNs();
+        boolean lost = dropAtNs(conditions) <= nowNs && dropAtNs(changed) > nowNs; // a dropped one cannot resume
+        conditions = changed;
+        scheduleDropCheck();
         LinkCut cut = changed == null ? null : changed.cut(nowNs);
-        if (cut == LinkCut.RESET) {
+        if (cut == LinkCut.RESET || lost) {
+            closedByFault |= lost;
             reset();
             return;
         }

@@ -23,7 +23,11 @@ final class Segment implements Runnable {
     final Pipe pipe;
     final Kind kind;
     final byte[] bytes;
-    final int lengthBytes;
+    /** The bytes that remain to be delivered. */
+    int lengthBytes;
+    /** The bytes already taken as pieces. Always 0 in a segment that reaches a sink. */
+    private int takenBytes;
+
     long dueNs;
     long sentNs;
 
@@ -71,11 +75,26 @@ final class Segment implements Runnable {
 
     Segment shortenedBy(int excessBytes) {
         Segment shorter = new Segment(pipe, kind, bytes, lengthBytes - excessBytes);
+        shorter.takenBytes = takenBytes;
         shorter.dueNs = dueNs;
         shorter.sentNs = sentNs;
         shorter.sentUnder = sentUnder;
         shorter.delaysNs = delaysNs;
         return shorter;
+    }
+
+    /** Returns true if no piece has been taken. */
+    boolean isWhole() {
+        return takenBytes == 0;
+    }
+
+    /** Removes the first bytes and returns them as a new segment. */
+    Segment takePiece(int pieceBytes) {
+        Segment piece =
+                new Segment(pipe, kind, Arrays.copyOfRange(bytes, takenBytes, takenBytes + pieceBytes), pieceBytes);
+        takenBytes += pieceBytes;
+        lengthBytes -= pieceBytes;
+        return piece;
     }
 
     /** Returns true for a handshake segment. */

@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.virtualnet;
 
+import io.clusterjar.engine.port.net.CloseCause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ final class VirtualLiveness {
 
     private LivenessTimer timer() {
         if (timer == null) {
-            timer = new LivenessTimer(stream.in.loop(), stream.in.times(), stream::onLivenessTimeout);
+            timer = new LivenessTimer(stream.in.loop(), stream.in.times(), this::onTimeout);
         }
         return timer;
     }
@@ -55,6 +56,23 @@ final class VirtualLiveness {
         } else if (keepAlive != null && stream.state == TcpState.OPEN) {
             timer().startKeepAlive(keepAlive);
         }
+    }
+
+    /** Called when a fault has silently dropped the idle connection. */
+    void onDropped() {
+        VirtualStream peer = stream.peer;
+        if (peer != null) {
+            onLinkChanged(peer);
+        }
+    }
+
+    /** Called when the retransmission or keepalive timeout expires. */
+    private void onTimeout() {
+        VirtualStream peer = stream.peer;
+        if (peer != null) {
+            stream.owner.eventLoop().submit(peer.owner.eventLoop(), peer.in::clear);
+        }
+        stream.owner.deliver(() -> stream.onEnd(CloseCause.TIMED_OUT));
     }
 
     void stop() {

@@ -85,9 +85,13 @@ public final class VirtualNetwork {
         return settings;
     }
 
-    /** Creates a pipe with the link's current conditions. Called on {@code loop}. */
-    public Pipe pipe(LinkId link, NetworkLoop loop, Pipe.Sink sink) {
-        return new Pipe(link, loop, sink, timeouts, conditions(link), observer);
+    /**
+     * Creates a pipe with the link's current conditions. Called on {@code loop}.
+     *
+     * @param connection identifies the connection; the same object for both directions
+     */
+    public Pipe pipe(LinkId link, Object connection, NetworkLoop loop, Pipe.Sink sink) {
+        return new Pipe(link, connection, loop, sink, timeouts, conditions(link, connection), observer);
     }
 
     /** Applies a rule to the links until the fault is closed. */
@@ -111,10 +115,19 @@ public final class VirtualNetwork {
 
     /** Resets the open streams on these links. New connections are not affected. */
     public void reset(Links links) {
+        reset(links, 1);
+    }
+
+    /** Resets a share, from 0 to 1, of the open streams on these links. */
+    public void reset(Links links, double share) {
         atSafepoint(() -> {
+            ConnectionShare chosen =
+                    share < 1 ? new ConnectionShare(share, random.fork("reset " + ++faultCount)) : null;
             for (LinkWatcher watcher : watchers()) {
-                if (watcher instanceof Pipe && matches(links, watcher.link())) {
-                    ((Pipe) watcher).reset();
+                if (watcher instanceof Pipe pipe
+                        && matches(links, pipe.link())
+                        && (chosen == null || chosen.includes(pipe.link(), pipe.connection()))) {
+                    pipe.reset();
                 }
             }
         });
@@ -214,12 +227,16 @@ public final class VirtualNetwork {
 
     /** Returns the link's current conditions, or null if it is healthy. Called on a loop. */
     public @Nullable LinkConditions conditions(LinkId link) {
+        return conditions(link, null);
+    }
+
+    private @Nullable LinkConditions conditions(LinkId link, @Nullable Object connection) {
         if (healthy || link.from().equals(link.to())) {
             return null; // faults never apply between a node and its own machine
         }
         // Faults change only at safepoints, but rules are created lazily and two loops may get here at once.
         synchronized (faults) {
-            return compute(link);
+            return compute(link, connection);
         }
     }
 
@@ -277,9 +294,14 @@ public final class VirtualNetwork {
 
     /** Applies a rule to the links until the fault is closed. */
     public InjectedFault apply(Links links, LinkRule.Factory rule, String description) {
+        return apply(links, 1, rule, description);
+    }
+
+    /** Applies a rule to a share, from 0 to 1, of the connections on the links until the fault is closed. */
+    public InjectedFault apply(Links links, double share, LinkRule.Factory rule, String description) {
         LinkFault[] created = new LinkFault[1];
         atSafepoint(() -> {
-            created[0] = new LinkFault(links, rule, description, random.fork("fault " + ++faultCount));
+            created[0] = new LinkFault(links, share, rule, description, random.fork("fault " + ++faultCount));
             faults.add(created[0]);
             notifyInjected(created[0], links);
             refresh();
@@ -303,22 +325,25 @@ public final class VirtualNetwork {
 
     private void refresh() {
         healthy = faults.isEmpty() && filters.isEmpty() && outages.isEmpty();
+        boolean perConnection =
+                faults.stream().anyMatch(fault -> fault.share != null || fault.factory.isPerConnection());
         Map<LinkId, @Nullable LinkConditions> cache = new HashMap<>();
         for (LinkWatcher watcher : watchers()) {
             LinkId link = watcher.link();
-            if (!cache.containsKey(link)) {
-                cache.put(link, compute(link));
+            if (perConnection || !cache.containsKey(link)) {
+                cache.put(link, compute(link, watcher.connection()));
             }
             watcher.refresh(cache.get(link));
         }
     }
 
-    private @Nullable LinkConditions compute(LinkId link) {
+    private @Nullable LinkConditions compute(LinkId link, @Nullable Object connection) {
         List<LinkRule> rules = new ArrayList<>();
         List<InjectedFault> sources = new ArrayList<>();
         for (LinkFault fault : faults) {
-            if (matches(fault.links(), link)) {
-                rules.add(fault.ruleOf(link));
+            if (matches(fault.links(), link) && fault.affects(link, connection)) {
+                LinkRule rule = fault.ruleOf(link);
+                rules.add(connection == null ? rule : rule.forConnection(connection, nowNs.getAsLong()));
                 sources.add(fault);
             }
         }
@@ -356,13 +381,20 @@ public final class VirtualNetwork {
     private final class LinkFault extends RegisteredFault {
         private final LinkRule.Factory factory;
         private final RandomSource faultRandom;
+        private final @Nullable ConnectionShare share;
         private final long startNs = nowNs.getAsLong();
         private final Map<LinkId, LinkRule> rules = new HashMap<>();
 
-        LinkFault(Links links, LinkRule.Factory factory, String description, RandomSource faultRandom) {
+        LinkFault(Links links, double share, LinkRule.Factory factory, String description, RandomSource faultRandom) {
             super(links, description);
             this.factory = factory;
             this.faultRandom = faultRandom;
+            this.share = share < 1 ? new ConnectionShare(share, faultRandom) : null;
+        }
+
+        /** A fault on a share of the connections does not affect the link as a whole, such as its listener. */
+        boolean affects(LinkId link, @Nullable Object connection) {
+            return share == null || connection != null && share.includes(link, connection);
         }
 
         LinkRule ruleOf(LinkId link) {

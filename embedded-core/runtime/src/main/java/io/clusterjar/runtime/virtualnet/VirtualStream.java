@@ -21,7 +21,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
     private static final Logger LOG = LazyLogger.of(VirtualStream.class);
 
     private final VirtualNetwork network;
-    private final StreamOwner owner;
+    final StreamOwner owner;
     final Pipe in;
     private final ListenerRegistry.@Nullable Entry listener;
 
@@ -47,14 +47,14 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
             Address local,
             Address remote,
             ListenerRegistry.@Nullable Entry listener,
-            TcpState state) {
+            @Nullable VirtualStream client) {
         super(owner, plane, local, remote);
         this.network = network;
         this.owner = owner;
         this.listener = listener;
-        this.state = state;
+        this.state = client == null ? TcpState.CONNECTING : TcpState.EXPECTED;
         LinkId link = new LinkId(other.endpoint(), owner.endpoint(), plane);
-        this.in = network.pipe(link, owner.eventLoop(), this);
+        this.in = network.pipe(link, client == null ? this : client, owner.eventLoop(), this);
     }
 
     /**
@@ -70,8 +70,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
             Address to,
             StreamPlane plane,
             StreamHandler handler) {
-        VirtualStream client =
-                new VirtualStream(network, owner, listener.owner(), plane, local, to, null, TcpState.CONNECTING);
+        VirtualStream client = new VirtualStream(network, owner, listener.owner(), plane, local, to, null, null);
         client.handler = handler;
         network.watch(client.in);
         owner.addStream(client);
@@ -83,11 +82,9 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
     }
 
     private void sendSyn(ListenerRegistry.Entry to) {
-        StreamOwner caller = owner;
         Address target = remote();
         Address from = local();
-        VirtualStream server =
-                new VirtualStream(network, to.owner(), caller, plane(), target, from, to, TcpState.EXPECTED);
+        VirtualStream server = new VirtualStream(network, to.owner(), owner, plane(), target, from, to, this);
         peer = server;
         server.peer = this;
         server.administrative = handler != null && handler.connectsAsAdministrator();
@@ -120,8 +117,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
             send(end);
         }
         if (sends && in.isFaulty() && in.isBlackholed()) {
-            liveness.onUnacknowledged(
-                    owner.eventLoop().nowNs()); // the data may arrive, but its acknowledgement will not
+            liveness.onUnacknowledged(owner.eventLoop().nowNs()); // the acknowledgement will not arrive
         }
     }
 
@@ -355,7 +351,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
         }
     }
 
-    private void onEnd(CloseCause cause) {
+    void onEnd(CloseCause cause) {
         if (state.isTerminated()) {
             return;
         }
@@ -400,18 +396,10 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
 
     @Override
     public void onBlackholed(long sentNs) {
-        if (peer != null) {
-            VirtualStream sender = peer;
+        VirtualStream sender = peer;
+        if (sender != null) {
             owner.eventLoop().submit(sender.owner.eventLoop(), () -> sender.liveness.onUnacknowledged(sentNs));
         }
-    }
-
-    /** Called when the retransmission or keepalive timeout expires. */
-    void onLivenessTimeout() {
-        if (peer != null) {
-            owner.eventLoop().submit(peer.owner.eventLoop(), peer.in::clear);
-        }
-        owner.deliver(() -> onEnd(CloseCause.TIMED_OUT));
     }
 
     @Override
@@ -426,11 +414,25 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
     @Override
     public void resetByFault() {
         CloseCause cause = state.isOpening() ? CloseCause.REFUSED : CloseCause.RESET;
-        NetworkLoop loop = owner.eventLoop();
-        loop.submit(loop, () -> abort(cause));
-        if (peer != null) {
-            VirtualStream other = peer;
-            loop.submit(other.owner.eventLoop(), () -> other.abort(cause));
+        abortBoth(cause, cause);
+    }
+
+    /** This end reads the end of the stream after the delivered data, and the sender is reset. */
+    @Override
+    public void closeByFault() {
+        abortBoth(CloseCause.END_OF_STREAM, CloseCause.RESET);
+    }
+
+    @Override
+    public void onDropped() {
+        liveness.onDropped();
+    }
+
+    private void abortBoth(CloseCause cause, CloseCause peerCause) {
+        owner.eventLoop().submit(owner.eventLoop(), () -> abort(cause));
+        VirtualStream other = peer;
+        if (other != null) {
+            owner.eventLoop().submit(other.owner.eventLoop(), () -> other.abort(peerCause));
         }
     }
 

@@ -149,6 +149,13 @@ public final class FaultPlanGenerator {
                 add(atMs, lengthMs, new Order.Move(Selector.masterOf(randomKey()), random.nextInt(Slots.COUNT)));
             case WIPE -> addWipe(atMs, lengthMs);
             case REQUESTS -> addRequestFault(atMs, lengthMs);
+            case SLICE ->
+                addStreamFault(atMs, lengthMs, new Weakness.Slice(1 + random.nextInt(64), randomMillis(1, 5)));
+            case CLOSE -> addStreamFault(atMs, lengthMs, new Weakness.CloseAfter(random.nextInt(4096)));
+            case IDLE -> {
+                Duration timeout = Duration.ofMillis(1 + (long) (random.nextDouble() * lengthMs / 2));
+                addStreamFault(atMs, lengthMs, new Weakness.DropIdle(timeout));
+            }
         }
     }
 
@@ -253,6 +260,13 @@ public final class FaultPlanGenerator {
     private FaultSpec degradedLink(Weakness weakness) {
         Selector selector = random.nextInt(4) == 0 ? Selector.all() : select(randomServer());
         return new FaultSpec.WeakLink(selector, Selector.rest(), weakness);
+    }
+
+    /** Adds a fault on all or half of the client connections of one or all servers. */
+    private void addStreamFault(long atMs, long lengthMs, Weakness weakness) {
+        Selector servers = random.nextInt(2) == 0 ? Selector.all() : select(randomServer());
+        Weakness chosen = random.nextInt(2) == 0 ? weakness : new Weakness.Restricted(weakness, 0.5, false);
+        add(atMs, lengthMs, new FaultSpec.WeakLink(servers, Selector.rest(), EnumSet.of(Plane.CLIENT), chosen));
     }
 
     /** Returns 2,000 to 200,000. A cluster bus ping is at least 2,000 bytes. */

@@ -1,0 +1,120 @@
+package io.clusterjar.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.simulation.client.SimulatedClient;
+import io.clusterjar.simulation.client.UnknownOutcomeException;
+import io.clusterjar.simulation.plan.FaultMix;
+import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.simulation.plan.FaultText;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stream faults on virtual streams, and their steps in fault plans. */
+class StreamFaultsInPlansTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "slice all rest bytes=3 gap=1 way=one",
+                "close node-1 rest bytes=0 share=0.5 planes=CLIENT",
+                "idle node-1 client(shop) timeout=60000",
+                "slow node-1 rest latency=5 jitter=0 share=0.25 way=one"
+            })
+    void shouldPrintTheSameTextWhenAStepIsParsed(String text) {
+        assertThat(FaultText.parse(text)).hasToString(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "slice all rest bytes=0",
+                "slice all rest bytes=1 gap=0",
+                "close all rest bytes=-1",
+                "idle all rest timeout=0",
+                "close all rest bytes=1 share=1.5"
+            })
+    void shouldRejectAStepWhenAnOptionIsOutOfRange(String text) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> FaultText.parse(text))
+                .withMessageContaining("must be");
+    }
+
+    @Test
+    void shouldSliceOnlyTheReplyWhenTheStepIsOneWay() {
+        play("slice all rest bytes=1 gap=10 way=one", run -> {
+            long startMs = run.nowMs();
+            assertThat(run.client("shop").get("key")).isEqualTo("book");
+            assertThat(run.nowMs() - startMs).isEqualTo(90); // ten bytes
+        });
+    }
+
+    @Test
+    void shouldExecuteButLoseTheReplyWhenTheConnectionCloses() {
+        play("close all rest bytes=2 way=one", run -> {
+            assertThatThrownBy(() -> run.client("shop").incr("n")).isInstanceOf(UnknownOutcomeException.class);
+            assertThat(run.deployment().node(0).execute("GET", "n")).isEqualTo("1");
+        });
+    }
+
+    @Test
+    void shouldLoseTheRequestAndReconnectWhenTheConnectionWasIdle() {
+        play("idle all rest timeout=5000", run -> {
+            SimulatedClient client = run.client("shop");
+            for (int i = 0; i < 3; i++) {
+                run.sleep(Duration.ofSeconds(3));
+                client.incr("n");
+            }
+            run.sleep(Duration.ofSeconds(6));
+            assertThatThrownBy(() -> client.incr("n")).isInstanceOf(UnknownOutcomeException.class);
+            assertThat(client.get("n")).isEqualTo("3");
+        });
+    }
+
+    @Test
+    void shouldConvergeAndRepeatWhenStreamFaultsAffectAllPlanes() {
+        Simulation simulation = Simulation.of(
+                        EmbeddedCluster.builder().masters(3).replicas(1))
+                .faults(FaultPlan.parse("""
+                        @0+20000 slice all rest bytes=500 share=0.5
+                        @2000+10000 close all rest bytes=9000 share=0.5
+                        @5000+10000 idle all rest timeout=900
+                        """))
+                .duration(Duration.ofSeconds(20));
+
+        SeedResult result = simulation.runSeed(1);
+
+        assertThat(result.passed()).as(result::report).isTrue();
+        assertThat(simulation.runSeed(1)).isEqualTo(result);
+    }
+
+    @Test
+    void shouldParseTheGeneratedPlanWhenAMixHasStreamFaults() {
+        FaultPlan plan = Simulation.of(EmbeddedRedis.builder())
+                .faults(FaultMix.parse("standard perMinute=60 slice=50 close=50 idle=50"))
+                .planOf(1);
+
+        assertThat(plan.toString()).contains(" slice ", " close ", " idle ", "share=0.5");
+        assertThat(FaultPlan.parse(plan.toString())).isEqualTo(plan);
+    }
+
+    /** Runs the body one second after the fault has started, with a client that is already connected. */
+    private static void play(String fault, Consumer<Run> body) {
+        Simulation.of(EmbeddedRedis.builder())
+                .faults(FaultPlan.parse("@1000+30000 " + fault))
+                .duration(Duration.ofSeconds(30))
+                .workload(run -> run.thread("test", () -> {
+                    run.client("shop").set("key", "book");
+                    run.sleep(Duration.ofSeconds(2));
+                    body.accept(run);
+                }))
+                .run()
+                .assertPassed();
+    }
+}
