@@ -107,6 +107,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- For @ServiceConnection, which the module finds by name. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-testcontainers</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
@@ -185,6 +192,7 @@
                     <classpathDependencyExclude>org.springframework.integration:*</classpathDependencyExclude>
                     <classpathDependencyExclude>org.springframework.session:*</classpathDependencyExclude>
                     <classpathDependencyExclude>net.javacrumbs.shedlock:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.testcontainers:*</classpathDependencyExclude>
                     <classpathDependencyExclude>io.lettuce:*</classpathDependencyExclude>
                     <classpathDependencyExclude>redis.clients:*</classpathDependencyExclude>
                     <classpathDependencyExclude>io.netty:*</classpathDependencyExclude>
@@ -198,6 +206,11 @@
                     <additionalClasspathDependency>
                       <groupId>org.springframework.boot</groupId>
                       <artifactId>spring-boot-test</artifactId>
+                      <version>${spring-boot.older.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-testcontainers</artifactId>
                       <version>${spring-boot.older.version}</version>
                     </additionalClasspathDependency>
                     <additionalClasspathDependency>

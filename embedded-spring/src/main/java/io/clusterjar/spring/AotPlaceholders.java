@@ -5,7 +5,6 @@ import io.clusterjar.ClusterClock;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Network;
-import java.util.List;
 import java.util.Map;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -14,17 +13,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.SpringProperties;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.util.ClassUtils;
 
 /**
  * Replaces an application's deployment during {@code process-aot}. Spring evaluates conditions at build time, so it
  * must see the bean types and address properties that exist at run time. No code is generated for the placeholders.
  */
 final class AotPlaceholders {
-    private static final List<String> CONNECTION_DETAILS_TYPES = List.of(
-            "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
-            Boot3ConnectionDetailsBean.TYPE);
-
     private AotPlaceholders() {}
 
     /** Returns true while Spring processes the application at build time. */
@@ -39,12 +33,10 @@ final class AotPlaceholders {
         declare(beans, "embeddedRedisNetwork", Network.class);
         declare(beans, "embeddedRedisClock", ClusterClock.class);
         declare(beans, "embeddedRedisAwait", Await.class);
-        ClassLoader loader = AotPlaceholders.class.getClassLoader();
-        CONNECTION_DETAILS_TYPES.stream()
-                .filter(type -> ClassUtils.isPresent(type, loader))
-                .findFirst()
-                .ifPresent(type ->
-                        declare(beans, "embeddedRedisConnectionDetails", ClassUtils.resolveClassName(type, loader)));
+        Class<?> details = DeploymentBeans.detailsType();
+        if (details != null) {
+            declare(beans, DeploymentBeans.DETAILS, details);
+        }
 
         Map<String, Object> address = cluster
                 ? Map.of(ConnectionProperties.PREFIX + "cluster.nodes", "127.0.0.1:0")

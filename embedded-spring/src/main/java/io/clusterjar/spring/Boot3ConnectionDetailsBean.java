@@ -12,11 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Registers the connection details for Spring Boot 3.5, by reflection. Properties would not suffice, because an
+ * Creates the connection details for Spring Boot 3.5, by reflection. Properties would not suffice, because an
  * application's cluster or Sentinel properties override standalone ones and cannot be unset.
  */
 final class Boot3ConnectionDetailsBean {
@@ -26,11 +25,7 @@ final class Boot3ConnectionDetailsBean {
 
     private Boot3ConnectionDetailsBean() {}
 
-    static void register(
-            ConfigurableListableBeanFactory beans,
-            RedisDeployment deployment,
-            ClientCredentials credentials,
-            int database) {
+    static Object create(RedisDeployment deployment, ClientCredentials credentials, int database) {
         Map<String, @Nullable Object> details = new LinkedHashMap<>();
         details.put("getUsername", credentials.user());
         details.put("getPassword", credentials.password().isEmpty() ? null : credentials.password());
@@ -53,7 +48,7 @@ final class Boot3ConnectionDetailsBean {
             topology.put("getDatabase", database);
             details.put("getStandalone", proxy(TYPE + "$Standalone", topology));
         }
-        beans.registerSingleton("embeddedRedisConnectionDetails", proxy(TYPE, details));
+        return proxy(TYPE, details);
     }
 
     private static List<Object> nodes(List<? extends ServerNode> servers) {

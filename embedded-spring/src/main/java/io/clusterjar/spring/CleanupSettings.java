@@ -14,8 +14,12 @@ import org.springframework.test.context.TestContextAnnotationUtils;
 record CleanupSettings(BetweenTests mode, boolean failsOnFaultsLeft) {
     private static final CleanupSettings NONE = new CleanupSettings(BetweenTests.KEEP, false);
 
-    /** Caches the lookup, which searches all supertypes and enclosing classes. */
+    /** Returns the settings of the configuration class that started the deployment, or else of the test class. */
     static CleanupSettings of(TestContext test) {
+        if (test.hasApplicationContext() && test.getApplicationContext().containsBean(DeploymentBeans.CLEANUP)) {
+            return test.getApplicationContext().getBean(DeploymentBeans.CLEANUP, CleanupSettings.class);
+        }
+        // Cached, because the lookup searches all supertypes and enclosing classes.
         return test.computeAttribute(CleanupSettings.class.getName(), name -> of(test.getTestClass()));
     }
 

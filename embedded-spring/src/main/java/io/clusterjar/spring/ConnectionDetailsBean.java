@@ -6,22 +6,17 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
- * Registers the connection details for Spring Boot 4. A separate class, because {@code spring-boot-data-redis} is
+ * Creates the connection details for Spring Boot 4. A separate class, because {@code spring-boot-data-redis} is
  * optional.
  */
 final class ConnectionDetailsBean {
     private ConnectionDetailsBean() {}
 
-    static void register(
-            ConfigurableListableBeanFactory beans,
-            RedisDeployment deployment,
-            ClientCredentials credentials,
-            int database) {
+    static Object create(RedisDeployment deployment, ClientCredentials credentials, int database) {
         SslBundle ssl = SslBundleFactory.of(deployment);
         DataRedisConnectionDetails details;
         if (deployment instanceof EmbeddedCluster) {
@@ -38,7 +33,7 @@ final class ConnectionDetailsBean {
             details = new StandaloneDetails(
                     credentials, ssl, DataRedisConnectionDetails.Standalone.of(master.host(), master.port(), database));
         }
-        beans.registerSingleton("embeddedRedisConnectionDetails", details);
+        return details;
     }
 
     /** The credentials and certificates common to all topologies. */

@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.spring.ConfiguredDeployments.Mode;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
@@ -14,7 +15,8 @@ import org.springframework.core.Ordered;
 
 /**
  * Starts an embedded Redis before the context is refreshed if {@code clusterjar.enabled=true}, and shuts it down
- * cleanly after all other beans. A test annotation takes precedence. Registered in {@code META-INF/spring.factories}.
+ * cleanly after all other beans. A test annotation takes precedence. Also adds {@link ConfiguredDeployments}.
+ * Registered in {@code META-INF/spring.factories}.
  */
 final class EmbeddedRedisInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
     private static final String PREFIX = "clusterjar";
@@ -32,8 +34,10 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
         Binder properties = Binder.get(context.getEnvironment());
         BindResult<Boolean> enabled = properties.bind(PREFIX + ".enabled", Boolean.class);
         if (!enabled.isBound() || !enabled.get()) {
+            context.addBeanFactoryPostProcessor(new ConfiguredDeployments(context, Mode.APPLICATION));
             return;
         }
+        context.addBeanFactoryPostProcessor(new ConfiguredDeployments(context, Mode.EMBEDDED));
         if (context.getBeanFactory().containsBean(DeploymentBeans.NAME)) { // A parent context has started it.
             DeploymentBeans.inherit(context);
             return;

@@ -1,0 +1,109 @@
+package io.clusterjar.spring;
+
+import io.clusterjar.RedisDeployment;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Connects the application to the deployment that its configuration classes declare, either with an annotation of this
+ * package or as a {@code @ServiceConnection} bean. Runs after all bean definitions are loaded.
+ */
+record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) implements BeanFactoryPostProcessor {
+    /** How the context was started. */
+    enum Mode {
+        /** By Spring's test framework. An annotation on the test class takes precedence. */
+        TEST,
+        /** By {@code SpringApplication}. The addresses are logged. */
+        APPLICATION,
+        /** With {@code clusterjar.enabled=true}, which has already started a deployment. */
+        EMBEDDED
+    }
+
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory factory) {
+        boolean connected =
+                factory.containsSingleton(DeploymentBeans.NAME) || factory.containsLocalBean(ServiceConnector.NAME);
+        if ((connected && mode != Mode.EMBEDDED)
+                || AotPlaceholders.isBuildTime()
+                || !(factory instanceof DefaultListableBeanFactory beans)) {
+            return;
+        }
+        Set<Class<?>> classes = annotatedClasses(beans);
+        List<String> serviceBeans = ServiceConnector.deploymentBeans(beans);
+        requireAtMostOne(classes, serviceBeans);
+        if (!classes.isEmpty()) {
+            start(classes.iterator().next(), beans);
+        } else if (!serviceBeans.isEmpty()) {
+            ServiceConnector.register(beans, serviceBeans.get(0), context.getEnvironment(), this::logAddresses);
+        }
+    }
+
+    private static Set<Class<?>> annotatedClasses(ConfigurableListableBeanFactory beans) {
+        Set<Class<?>> classes = new LinkedHashSet<>();
+        for (String name : beans.getBeanDefinitionNames()) {
+            Class<?> type = isComponent(beans.getBeanDefinition(name)) ? beans.getType(name, false) : null;
+            if (type != null
+                    && Stream.of(EmbeddedRedisCluster.class, EmbeddedRedisStandalone.class, EmbeddedRedisSentinel.class)
+                            .anyMatch(annotation -> AnnotatedElementUtils.hasAnnotation(type, annotation))) {
+                classes.add(ClassUtils.getUserClass(type));
+            }
+        }
+        return classes;
+    }
+
+    /** Excludes definitions from XML, whose class names may still contain placeholders. */
+    private static boolean isComponent(BeanDefinition definition) {
+        return definition.getFactoryMethodName() == null
+                && (definition instanceof AnnotatedBeanDefinition
+                        || (definition instanceof AbstractBeanDefinition resolved && resolved.hasBeanClass()));
+    }
+
+    private void requireAtMostOne(Set<Class<?>> classes, List<String> serviceBeans) {
+        List<String> sources = new ArrayList<>();
+        if (mode == Mode.EMBEDDED) {
+            sources.add("clusterjar.enabled=true");
+        }
+        classes.forEach(type -> sources.add("the annotation on " + type.getName()));
+        serviceBeans.forEach(name -> sources.add("the @ServiceConnection bean '" + name + "'"));
+        if (sources.size() > 1) {
+            throw new IllegalStateException("The application can connect to one Redis deployment, but found "
+                    + String.join(" and ", sources) + "; keep only one");
+        }
+    }
+
+    private void start(Class<?> configuration, DefaultListableBeanFactory beans) {
+        DeploymentAnnotation annotation = DeploymentAnnotation.onConfiguration(configuration);
+        RedisDeployment deployment = annotation.declared().start(BeanUtils::instantiateClass);
+        try {
+            DeploymentBeans.register(deployment, deployment::close, annotation.defaults(), context);
+            beans.registerSingleton(DeploymentBeans.CLEANUP, annotation.cleanup());
+            Object details = beans.getSingleton(DeploymentBeans.DETAILS);
+            if (details != null) {
+                DeploymentBeans.definePrimaryDetails(beans, () -> details);
+            }
+            logAddresses(deployment);
+        } catch (RuntimeException | Error e) {
+            deployment.close();
+            throw e;
+        }
+    }
+
+    private void logAddresses(RedisDeployment deployment) {
+        if (mode == Mode.APPLICATION) {
+            AddressLog.write(deployment);
+        }
+    }
+}

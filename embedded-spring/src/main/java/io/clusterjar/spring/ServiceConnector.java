@@ -1,0 +1,89 @@
+package io.clusterjar.spring;
+
+import io.clusterjar.RedisDeployment;
+import java.lang.annotation.Annotation;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryInitializer;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * The bean that connects the application to a deployment bean with {@code @ServiceConnection}. Spring Boot itself reads
+ * that annotation only on containers.
+ *
+ * <p>As a {@link BeanFactoryInitializer}, it is created before the application's beans, even with lazy initialisation.
+ * The deployment is therefore destroyed after them. Clients that an embedded web server needs earlier depend on it
+ * through Spring Boot's Redis properties and connection details.
+ */
+final class ServiceConnector implements BeanFactoryInitializer<ListableBeanFactory> {
+    static final String NAME = "embeddedRedisServiceConnector";
+
+    /** Named, because {@code spring-boot-testcontainers} is not a dependency. */
+    private static final String ANNOTATION =
+            "org.springframework.boot.testcontainers.service.connection.ServiceConnection";
+
+    /** The start of the name of the bean that binds {@code spring.data.redis.*}. */
+    private static final String PROPERTIES_BEAN_PREFIX = "spring.data.redis-";
+
+    private final @Nullable Object details;
+
+    private ServiceConnector(@Nullable Object details) {
+        this.details = details;
+    }
+
+    /** Returns the names of the deployment beans that have the annotation. */
+    static List<String> deploymentBeans(DefaultListableBeanFactory beans) {
+        ClassLoader loader = beans.getBeanClassLoader();
+        if (!ClassUtils.isPresent(ANNOTATION, loader)) {
+            return List.of();
+        }
+        Class<? extends Annotation> annotation =
+                ClassUtils.resolveClassName(ANNOTATION, loader).asSubclass(Annotation.class);
+        return Arrays.stream(beans.getBeanNamesForType(RedisDeployment.class, true, false))
+                .filter(name -> beans.findAnnotationOnBean(name, annotation, false) != null)
+                .toList();
+    }
+
+    /** Defines the connector and the connection details. The deployment bean is not created yet. */
+    static void register(
+            DefaultListableBeanFactory beans,
+            String deploymentBean,
+            ConfigurableEnvironment environment,
+            Consumer<RedisDeployment> onStart) {
+        RootBeanDefinition connector = new RootBeanDefinition(ServiceConnector.class, () -> {
+            RedisDeployment deployment = beans.getBean(deploymentBean, RedisDeployment.class);
+            Object details = DeploymentBeans.connect(deployment, environment);
+            onStart.accept(deployment);
+            return new ServiceConnector(details);
+        });
+        connector.setDependsOn(deploymentBean);
+        connector.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
+        beans.registerBeanDefinition(NAME, connector);
+        if (!beans.isBeanNameInUse(DeploymentBeans.NAME)) {
+            beans.registerAlias(deploymentBean, DeploymentBeans.NAME); // Selects it for failure reports.
+        }
+        DeploymentBeans.definePrimaryDetails(
+                beans, () -> Objects.requireNonNull(beans.getBean(NAME, ServiceConnector.class).details));
+        for (String name : beans.getBeanDefinitionNames()) {
+            if (name.equals(DeploymentBeans.DETAILS) || name.startsWith(PROPERTIES_BEAN_PREFIX)) {
+                BeanDefinition definition = beans.getBeanDefinition(name);
+                definition.setDependsOn(StringUtils.addStringToArray(definition.getDependsOn(), NAME));
+            }
+        }
+    }
+
+    @Override
+    public void initialize(ListableBeanFactory beans) {
+        // Creating this bean has started the deployment and published its properties.
+    }
+}
