@@ -4,6 +4,7 @@ import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.ConditionEvaluator;
+import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.runtime.NodeRuntime;
 import java.time.Duration;
 import java.util.Objects;
@@ -178,8 +179,9 @@ public final class Await {
             if (last == null) {
                 throw e;
             }
-            String text = last instanceof AssertionError ? last.getMessage() : last.toString();
-            throw new AwaitTimeoutException(text + "\n" + e.getMessage(), last);
+            Throwable cause = InlineState.removeFrom(last); // The timeout's message has the state.
+            String text = cause instanceof AssertionError ? cause.getMessage() : cause.toString();
+            throw new AwaitTimeoutException(text + "\n" + e.getMessage(), cause);
         }
     }
 
@@ -231,7 +233,7 @@ public final class Await {
                     ? ""
                     : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
             throw new AwaitTimeoutException("Timed out after " + Durations.format(timeout) + clusterLimit + " waiting "
-                    + description + "\n" + deployment.describe());
+                    + description + "\n" + InlineState.of(deployment));
         }
     }
 

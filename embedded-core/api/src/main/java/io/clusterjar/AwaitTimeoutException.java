@@ -1,7 +1,7 @@
 package io.clusterjar;
 
 /**
- * Thrown when a wait times out. The message names the condition and lists the state of every node.
+ * Thrown when a wait times out. The message names the condition and summarises the nodes and faults.
  *
  * @since 0.1.0
  */

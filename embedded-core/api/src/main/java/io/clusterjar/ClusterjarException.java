@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 public class ClusterjarException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
+    private volatile @Nullable String replacedMessage;
+
     /** Creates an exception with a message. */
     protected ClusterjarException(String message) {
         this(message, null);
@@ -29,5 +31,16 @@ public class ClusterjarException extends IllegalStateException {
     /** Creates an exception with a message and an optional cause. */
     protected ClusterjarException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /** Returns the message. If it lists the nodes, the report of a failed test replaces that list. */
+    @Override
+    public @Nullable String getMessage() {
+        String replaced = replacedMessage;
+        return replaced == null ? super.getMessage() : replaced;
+    }
+
+    void replaceMessage(String message) {
+        replacedMessage = message;
     }
 }

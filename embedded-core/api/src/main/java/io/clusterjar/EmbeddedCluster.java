@@ -8,6 +8,7 @@ import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -83,7 +84,7 @@ public final class EmbeddedCluster extends RedisDeployment {
                             .map(address -> "owned by " + address + ", a node outside this deployment")
                             .orElse("not assigned to any node")
                     + "\n"
-                    + describe());
+                    + InlineState.of(this));
         }
         return owner;
     }
@@ -98,8 +99,8 @@ public final class EmbeddedCluster extends RedisDeployment {
         ClusterNode master = masterOf(key);
         List<ClusterNode> replicas = replicasOf(master);
         if (replicas.isEmpty()) {
-            throw new ClusterjarException(
-                    master + " has no running replica. Restart one, or configure replicas = 1\n" + describe());
+            throw new ClusterjarException(master + " has no running replica. Restart one, or configure replicas = 1\n"
+                    + InlineState.of(this));
         }
         return replicas.get(0);
     }

@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
@@ -146,7 +147,8 @@ public final class EmbeddedSentinel extends RedisDeployment {
         Objects.requireNonNull(name, "name");
         ClusterNode reported = query(() -> reportedMasterOrNull(name));
         if (reported == null) {
-            throw new ClusterjarException("No running sentinel reports a master for " + name + "\n" + describe());
+            throw new ClusterjarException(
+                    "No running sentinel reports a master for " + name + "\n" + InlineState.of(this));
         }
         return reported;
     }

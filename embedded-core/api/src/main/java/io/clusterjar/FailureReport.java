@@ -1,8 +1,10 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.integration.FailedTest;
+import io.clusterjar.internal.integration.FailedTest.Subject;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Attaches the failure report to the exception of a failed test, in any test framework. The JUnit 5 and Spring
@@ -21,8 +23,9 @@ public final class FailureReport {
 
     /**
      * Writes the timeline page of each deployment, and adds the report to {@code failure} as a suppressed exception.
-     * Call it before the deployments are reset or closed. It does nothing if the failure already has a report, or if
-     * it marks a skipped test of JUnit or TestNG.
+     * If {@code failure} is a {@link ClusterjarException} whose message lists the nodes, the report replaces that list
+     * instead. Call it before the deployments are reset or closed. It does nothing if the failure already has a
+     * report, or if it marks a skipped test of JUnit or TestNG.
      *
      * <p>The pages go to the directory in the system property {@value Timeline#DIRECTORY_PROPERTY}, or else to
      * {@link Timeline#reportDirectory(Class)}. A write error is stated in the report instead of being thrown.
@@ -48,7 +51,12 @@ public final class FailureReport {
         for (RedisDeployment deployment : deployments) {
             Objects.requireNonNull(deployment, "deployments");
         }
-        new FailedTest(testClass, testName, testName).attach(failure, List.of(deployments), "");
+        if (FailedTest.needsReport(failure)) {
+            List<Subject> subjects = IntStream.range(0, deployments.length)
+                    .mapToObj(i -> new Subject("deployment " + (i + 1), deployments[i], List.of()))
+                    .toList();
+            new FailedTest(testClass, testName, testName).attach(failure, subjects);
+        }
         return failure;
     }
 }

@@ -6,6 +6,7 @@ import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.process.ExternalServerException;
+import io.clusterjar.internal.timeline.Recording;
 import io.clusterjar.runtime.RuntimeClosedException;
 import io.clusterjar.runtime.ViewPorts;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,16 @@ final class InternalAccess implements Internals.Access {
     @Override
     public ClusterjarException failure(String message, @Nullable Throwable cause) {
         return new ClusterjarException(message, cause);
+    }
+
+    @Override
+    public void replaceMessage(ClusterjarException failure, String message) {
+        failure.replaceMessage(message);
+    }
+
+    @Override
+    public Recording recording(Timeline timeline) {
+        return timeline.recording();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.RedirectTarget;
+import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.RequestClassifier;
 import java.time.Duration;
@@ -197,8 +198,8 @@ public final class LocalClient implements AutoCloseable {
                 owners[slot] = node;
             }
         }
-        throw new ClusterjarException(
-                "The command was not served after more than " + MAX_REDIRECTS + " redirects\n" + deployment.describe());
+        throw new ClusterjarException("The command was not served after more than " + MAX_REDIRECTS + " redirects\n"
+                + InlineState.of(deployment));
     }
 
     private RespValue send(ServerNode node, byte[]... args) {
@@ -216,7 +217,7 @@ public final class LocalClient implements AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new ClusterjarException(
                         "redirected to an address outside the deployment, which only a real client can follow: "
-                                + redirect + "\n" + deployment.describe()));
+                                + redirect + "\n" + InlineState.of(deployment)));
     }
 
     private ClusterNode owner(int slot) {
@@ -238,7 +239,7 @@ public final class LocalClient implements AutoCloseable {
         List<ClusterNode> masters = deployment.masters();
         return Stream.concat(masters.stream(), deployment.nodes().stream().filter(ClusterNode::isRunning))
                 .findFirst()
-                .orElseThrow(() -> new ClusterjarException("No node is running\n" + deployment.describe()));
+                .orElseThrow(() -> new ClusterjarException("No node is running\n" + InlineState.of(deployment)));
     }
 
     /** Closes the client's connections. This method is idempotent. */

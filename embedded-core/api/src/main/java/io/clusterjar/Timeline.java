@@ -8,9 +8,7 @@ import io.clusterjar.internal.timeline.JsonLines;
 import io.clusterjar.internal.timeline.Recording;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
@@ -114,6 +112,8 @@ public final class Timeline {
      *       includes the reverse direction. {@code stopped} counts blocked segments and packets, and {@code links}
      *       breaks that count down for up to 256 links.
      *   <li>{@code packets}: the bus packets that a lane received, by type. Pings appear only here.
+     *   <li>{@code failure}: only in the file of a failed test. {@code test} is its name, {@code assertion} the message
+     *       of its failure, and {@code report} the unabridged {@linkplain FailureReport failure report}.
      * </ul>
      *
      * <p>All other lines are events. {@code lane} is where the event occurred, and {@code other} is a second lane
@@ -173,7 +173,7 @@ public final class Timeline {
      * </ul>
      */
     public String jsonLines() {
-        return JsonLines.of(recorder.recording());
+        return JsonLines.of(recording());
     }
 
     /**
@@ -181,7 +181,7 @@ public final class Timeline {
      * the page opens at the events that led to it.
      */
     public String html() {
-        return HtmlTimeline.of(recorder.recording());
+        return HtmlTimeline.of(recording());
     }
 
     /** Returns the timeline as text of at most {@code width} columns, with a column per node and a line per event. */
@@ -198,22 +198,11 @@ public final class Timeline {
      */
     public Path writeTo(Path base) {
         Objects.requireNonNull(base, "base");
-        String name = String.valueOf(base.getFileName());
-        String stem = name.replaceFirst("\\.(html|jsonl)$", "");
-        Path page = base.resolveSibling(stem + ".html");
-        try {
-            Path directory = base.toAbsolutePath().getParent();
-            if (directory != null) {
-                Files.createDirectories(directory);
-            }
-            Recording recording = recorder.recording();
-            String lines = JsonLines.of(recording);
-            Files.writeString(base.resolveSibling(stem + ".jsonl"), lines);
-            Files.writeString(page, HtmlTimeline.of(recording, lines));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return page;
+        return HtmlTimeline.write(recording(), base);
+    }
+
+    Recording recording() {
+        return recorder.recording();
     }
 
     /**

@@ -4,6 +4,8 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Journal;
+import io.clusterjar.internal.integration.DeploymentState;
+import io.clusterjar.internal.integration.InlineState;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,35 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public class ClusterSoftAssertions extends SoftAssertions {
+    /** The state at the last failed assertion, or an empty string. */
+    private volatile String state = "";
+
     /** Creates an instance with no collected failures. */
     public ClusterSoftAssertions() {}
+
+    /** Collects a failure without the state of the deployment, which {@link #assertAll()} reports once. */
+    @Override
+    public void collectAssertionError(AssertionError error) {
+        String message = String.valueOf(error.getMessage());
+        int length = InlineState.strip(message).length();
+        if (length < message.length()) {
+            state = message.substring(length + 1);
+        }
+        super.collectAssertionError((AssertionError) InlineState.removeFrom(error));
+    }
+
+    /** Throws if there are failures. The state at the last one is attached as a suppressed exception. */
+    @Override
+    public void assertAll() {
+        try {
+            super.assertAll();
+        } catch (AssertionError e) {
+            if (!state.isEmpty()) {
+                e.addSuppressed(new DeploymentState(state));
+            }
+            throw e;
+        }
+    }
 
     /** Returns assertions on a cluster. */
     public ClusterAssert assertThat(@Nullable EmbeddedCluster actual) {

@@ -1,13 +1,13 @@
 package io.clusterjar.assertj;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.DeploymentState;
+import io.clusterjar.internal.integration.InlineState;
 
 /** Formats assertion failure messages. */
 final class FailureMessage {
     private FailureMessage() {}
 
     static String expecting(String expected, RedisDeployment deployment) {
-        return "\nExpecting " + expected + "\n" + DeploymentState.ASSERTION_TITLE + "\n" + deployment.describe();
+        return InlineState.afterAssertion("\nExpecting " + expected, deployment);
     }
 }

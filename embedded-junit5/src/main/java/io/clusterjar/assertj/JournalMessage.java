@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Formats failure messages for journal assertions. */
 final class JournalMessage {
-    private static final int MAX_LINES = 20;
+    private static final int MAX_LINES = 4;
 
     private JournalMessage() {}
 

@@ -88,7 +88,7 @@ abstract sealed class DeploymentExtension
     /** Adds the report to failures from other sources, such as another extension. */
     @Override
     public void afterEach(ExtensionContext context) {
-        context.getExecutionException().ifPresent(failure -> FailureReport.attachReport(failure, context));
+        context.getExecutionException().ifPresent(failure -> FailureHandler.attachReport(failure, context));
     }
 
     @Override
@@ -116,27 +116,27 @@ abstract sealed class DeploymentExtension
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.withReport(failure, context);
+        throw FailureHandler.withReport(failure, context);
     }
 
     @Override
     public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.withReport(failure, context);
+        throw FailureHandler.withReport(failure, context);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.withReport(failure, context);
+        throw FailureHandler.withReport(failure, context);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.withReport(failure, context);
+        throw FailureHandler.withReport(failure, context);
     }
 
     @Override
     public void handleAfterAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw FailureReport.withReport(failure, context);
+        throw FailureHandler.withReport(failure, context);
     }
 
     @Override
@@ -146,7 +146,7 @@ abstract sealed class DeploymentExtension
         try {
             invocation.proceed();
         } catch (Throwable failure) {
-            throw FailureReport.withReport(failure, context);
+            throw FailureHandler.withReport(failure, context);
         }
     }
 }

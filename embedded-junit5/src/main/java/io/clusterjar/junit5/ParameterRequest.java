@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Parameter;
@@ -156,7 +157,8 @@ final class ParameterRequest {
         try {
             return lookup.get();
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new ParameterResolutionException(message(String.valueOf(e.getMessage())), e);
+            String reason = InlineState.strip(String.valueOf(e.getMessage())); // The report adds the state.
+            throw new ParameterResolutionException(message(reason), e);
         }
     }
 

@@ -2,10 +2,12 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.internal.integration.AnnotationAttributes;
+import io.clusterjar.internal.integration.FailedTest.Subject;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
+import io.clusterjar.simulation.plan.FaultStep;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,10 +80,14 @@ final class SeedRunner implements ParameterResolver, InvocationInterceptor {
             Throwable failure = cause(result.violation().orElseThrow());
             throw failure instanceof TestAbortedException
                     ? failure
-                    : FailureReport.withReport(
+                    : FailureHandler.withReport(
                             failure,
-                            shrink(result, failure, method.getExecutable(), context)
-                                    + describe(result, prepared, failure, context),
+                            FailedTests.ofSeed(result.seed(), context),
+                            List.of(subject(
+                                    result,
+                                    prepared,
+                                    shrink(result, failure, method.getExecutable(), context)
+                                            + describe(result, context))),
                             context);
         }
     }
@@ -104,8 +110,20 @@ final class SeedRunner implements ParameterResolver, InvocationInterceptor {
                 : new AssertionError(violation.toString(), violation);
     }
 
-    private static String describe(
-            SeedResult result, PreparedRun prepared, Throwable failure, ExtensionContext context) {
+    private static Subject subject(SeedResult result, PreparedRun prepared, String notes) {
+        List<FaultStep> steps = result.plan().steps();
+        long begun = steps.stream()
+                .filter(step -> step.at().compareTo(result.violatedAt()) <= 0)
+                .count();
+        return new Subject(
+                "seed " + result.seed(),
+                prepared.run().cluster(),
+                notes.lines().toList(),
+                steps.stream().map(FaultStep::toString).toList(),
+                (int) begun);
+    }
+
+    private static String describe(SeedResult result, ExtensionContext context) {
         StringBuilder out = new StringBuilder();
         out.append("seed ").append(result.seed());
         out.append(" failed after ")
@@ -119,15 +137,10 @@ final class SeedRunner implements ParameterResolver, InvocationInterceptor {
                 .append('\n');
         result.remark().ifPresent(remark -> out.append(remark).append('\n'));
         out.append(result.replayLine()).append('\n');
-        result.plan()
-                .steps()
-                .forEach(step -> out.append("  fault ").append(step).append('\n'));
         int faults = result.plan().steps().size();
         if (faults >= 2 && !SeedShrinker.isEnabled(context)) {
             out.append("to shrink the " + faults + " faults, run with -D" + SeedShrinker.PARAMETER + "=true\n");
         }
-        out.append(prepared.run().cluster().describe());
-        out.append(TimelineReport.ofSeed(prepared.run().cluster().timeline(), result.seed(), failure, context));
         return out.toString();
     }
 

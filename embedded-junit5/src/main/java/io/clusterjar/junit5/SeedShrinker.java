@@ -58,12 +58,13 @@ final class SeedShrinker {
                         run.thread(method.getName(), () -> rerun(run, failure));
                     })
                     .shrink(result);
-            return describe(shrunk)
-                    + TimelineReport.ofShrunk(
+            String description = describe(shrunk);
+            List<String> page = FailedTests.ofShrunk(result.seed(), context)
+                    .writePage(
                             shrunk.simulation().timelineOf(shrunk.after()),
-                            result.seed(),
                             SeedRunner.cause(shrunk.after().violation().orElseThrow()),
-                            context);
+                            description);
+            return page.isEmpty() ? description : description + page.get(0) + "\n";
         } catch (IllegalArgumentException e) {
             return "cannot shrink, because the failure does not recur when only the test method is rerun: "
                     + e.getMessage() + "\n";

@@ -25,7 +25,7 @@ class ClusterAssertionsTest {
         assertThatExceptionOfType(AssertionError.class)
                 .isThrownBy(assertion)
                 .withMessageContainingAll(parts)
-                .withMessageContainingAll("Redis state at assertion failure:", "node-1 127.0.0.1:", "active faults");
+                .withMessageContainingAll("Redis state at assertion failure:", "node-1 127.0.0.1:", "faults");
     }
 
     @Test

@@ -87,7 +87,7 @@ class JournalAssertTest {
                         .times(2),
                 "[lookups]",
                 "Expecting " + master.name() + " to have received GET cart:42 2 times, but it was once:\n",
-                " > " + master.name() + ": GET cart:42 -> nil\nrecorded requests:\n");
+                " > " + master.name() + ": GET cart:42 -> nil\nrecorded requests, the last 4 of ");
         assertFails(() -> assertThat(journal).received("GET").onKey("cart:43"), "GET cart:43", "GET cart:42 -> nil");
         assertFails(() -> assertThat(journal).didNotReceive("GET"), "the nodes not to have received GET:\n");
         assertFails(

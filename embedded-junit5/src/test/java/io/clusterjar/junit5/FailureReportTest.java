@@ -48,7 +48,7 @@ class FailureReportTest {
     }
 
     @Test
-    void shouldKeepTheFailureAndReportRolesEpochsFaultsAndEvents() {
+    void shouldKeepTheFailureAndReportRolesEpochsAndFaults() {
         Throwable failure = CaseRunner.failure(ComparingCase.class);
 
         assertThat(failure).isExactlyInstanceOf(AssertionFailedError.class);
@@ -58,9 +58,8 @@ class FailureReportTest {
         assertThat(error.getMessage())
                 .startsWith("expected: <expected> but was: <actual>\nRedis state at test failure:\n")
                 .contains("node-1", "master", "replica of", "epoch", "down")
-                .containsPattern("active faults:\n  .*node-1")
-                .containsPattern("last events:\n")
-                .containsOnlyOnce("active faults");
+                .containsPattern("faults:\n  at .*, active: crash of node-.*\n  at .*, active: isolation of .*node-1")
+                .containsOnlyOnce("faults:");
         assertThat(error.getStackTrace())
                 .anySatisfy(frame -> assertThat(frame.getMethodName()).isEqualTo("fails"));
     }
@@ -94,8 +93,8 @@ class FailureReportTest {
     @Test
     void shouldReportTheStateOnceWhenTheAssertionIncludesIt() {
         assertThat(CaseRunner.failure(OwnAssertionCase.class).getMessage())
-                .contains("2 masters", "see the state above", "VIOLATION")
-                .containsOnlyOnce("active faults");
+                .contains("2 masters", "Full timeline")
+                .containsOnlyOnce("nodes:");
     }
 
     @RedisStandalone

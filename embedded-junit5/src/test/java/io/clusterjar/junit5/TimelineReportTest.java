@@ -86,17 +86,18 @@ class TimelineReportTest {
     }
 
     @Test
-    void shouldReportEventsAndThePagePathWhenATestFails() throws IOException {
+    void shouldReportFaultsAndThePagePathWhenATestFails() throws IOException {
         String message = failures(CrashCase.class, directory.toString()).get(0).getMessage();
 
         Path page = directory.resolve(CrashCase.class.getName()).resolve("losesItsMaster.html");
         assertThat(message)
                 .startsWith("the cart is empty\nRedis state at test failure:")
-                .containsPattern("node-\\d: crashed\n")
-                .containsPattern("node-\\d: is elected master, epoch \\d+")
-                .contains("VIOLATION: losesItsMaster(")
-                .endsWith("Full timeline: " + page.toAbsolutePath() + "\n");
-        assertThat(Files.readString(page)).startsWith("<!DOCTYPE html>").contains("the cart is empty");
+                .containsPattern("active: crash of node-\\d\n")
+                .endsWith("Full timeline: " + page.toAbsolutePath());
+        assertThat(Files.readString(page))
+                .startsWith("<!DOCTYPE html>")
+                .contains("<title>CrashCase.losesItsMaster</title>", "\"assertion\":\"the cart is empty\"")
+                .containsPattern("node-\\d: is elected master, epoch \\d+");
         assertThat(Files.readString(page.resolveSibling("losesItsMaster.jsonl")))
                 .contains("\"kind\":\"crashed\"", "\"kind\":\"elected\"", "\"kind\":\"violation\"");
     }
@@ -130,7 +131,8 @@ class TimelineReportTest {
         String sentence = "sells no more than there is ".repeat(10);
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             for (String name : List.of(sentence + "-1", sentence + "-2", "\uc7a5\ubc14", "\uad6c\ub2c8")) {
-                new FailedTest(null, name, name).report(redis.timeline(), new AssertionError(), directory.toString());
+                new FailedTest(null, name, name, directory.toString())
+                        .writePage(redis.timeline(), new AssertionError(), "");
             }
         }
         assertThat(written()).hasSize(2 * 4);
@@ -152,7 +154,7 @@ class TimelineReportTest {
     void shouldWriteNothingWhenFilesAreDisabled() {
         String message = failures(CrashCase.class, "none").get(0).getMessage();
 
-        assertThat(message).contains("crashed").doesNotContain("Full timeline");
+        assertThat(message).contains("crash of").doesNotContain("Full timeline");
     }
 
     @Test

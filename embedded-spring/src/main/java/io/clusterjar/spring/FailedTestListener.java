@@ -38,8 +38,11 @@ final class FailedTestListener implements TestExecutionListener {
         RedisDeployment deployment = DeploymentBeans.deploymentIn(context);
         if (deployment != null) {
             String method = test.getTestMethod().getName();
+            List<String> advice = FailoverAdvice.of(deployment, context.getEnvironment())
+                    .lines()
+                    .toList();
             new FailedTest(test.getTestClass(), method, method + numberOf(method))
-                    .attach(failure, List.of(deployment), FailoverAdvice.of(deployment, context.getEnvironment()));
+                    .attach(failure, List.of(new FailedTest.Subject("", deployment, advice)));
         }
     }
 

@@ -11,6 +11,7 @@ import io.clusterjar.RedisErrorException;
 import io.clusterjar.RequestFault;
 import io.clusterjar.ServerNode;
 import io.clusterjar.StartFailedException;
+import io.clusterjar.Timeline;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.StreamPlane;
@@ -20,6 +21,7 @@ import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.settings.SystemSettings;
+import io.clusterjar.internal.timeline.Recording;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
@@ -51,6 +53,10 @@ public final class Internals {
         FaultRegistry faults(RedisDeployment deployment);
 
         ClusterjarException failure(String message, @Nullable Throwable cause);
+
+        void replaceMessage(ClusterjarException failure, String message);
+
+        Recording recording(Timeline timeline);
 
         EngineLimitException engineLimit(String message);
 
@@ -89,6 +95,15 @@ public final class Internals {
 
     public static ManagedNode managedNode(ServerNode node) {
         return ACCESS.managedNode(node);
+    }
+
+    public static void replaceMessage(ClusterjarException failure, String message) {
+        ACCESS.replaceMessage(failure, message);
+    }
+
+    /** Returns a snapshot of the timeline, with the recorded client requests. */
+    public static Recording recording(Timeline timeline) {
+        return ACCESS.recording(timeline);
     }
 
     /** Creates the handle of a client view. */

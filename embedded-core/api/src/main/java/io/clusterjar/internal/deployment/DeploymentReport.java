@@ -17,6 +17,7 @@ import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.fault.NodeFault;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -38,7 +39,7 @@ public final class DeploymentReport {
         }
         List<String> hints = versionHints(deployment);
         if (!hints.isEmpty()) {
-            appendSection(out, "unsupported requests", hints);
+            appendSection(out, "unsupported requests", abridge(hints));
         }
         out.append("nodes:\n");
         Internals.launcher(deployment).query(() -> {
@@ -71,19 +72,39 @@ public final class DeploymentReport {
         return out.toString();
     }
 
+    /** Returns a line for each node, sentinel and proxy, in start order. Must be called in a query. */
+    public static Map<ServerNode, String> serverLines(RedisDeployment deployment) {
+        Map<ServerNode, String> lines = new LinkedHashMap<>();
+        for (ServerNode server : deployment.servers()) {
+            StringBuilder line = new StringBuilder();
+            if (server instanceof ClusterNode node) {
+                append(line, node);
+            } else if (server instanceof SentinelNode sentinel && deployment instanceof EmbeddedSentinel monitored) {
+                append(line, sentinel, monitored.masterNames());
+            } else {
+                line.append("proxy ").append(server).append(' ').append(Internals.stateText(server));
+            }
+            lines.put(server, line.toString().strip());
+        }
+        return lines;
+    }
+
     /** Explains the failed requests that need another server version or a module. */
-    private static List<String> versionHints(RedisDeployment deployment) {
+    public static List<String> versionHints(RedisDeployment deployment) {
         List<Map<ServerProfile, List<List<String>>>> failed = Internals.launcher(deployment)
                 .query(() -> deployment.nodes().stream()
                         .map(node -> Internals.managedNode(node).failedRequests())
                         .toList());
         VersionHints hints = new VersionHints();
-        List<String> all = failed.stream()
+        return failed.stream()
                 .flatMap(byProfile -> byProfile.entrySet().stream())
                 .flatMap(entry ->
                         entry.getValue().stream().flatMap(request -> hints.explain(entry.getKey(), request).stream()))
                 .distinct()
                 .toList();
+    }
+
+    private static List<String> abridge(List<String> all) {
         List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_HINTS)));
         if (all.size() > MAX_HINTS) {
             shown.add("and " + (all.size() - MAX_HINTS) + " more");

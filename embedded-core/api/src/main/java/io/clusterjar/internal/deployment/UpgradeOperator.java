@@ -9,6 +9,7 @@ import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.settings.Versions;
 import java.time.Duration;
@@ -111,7 +112,7 @@ public final class UpgradeOperator {
                         + "): the full synchronisation did not complete. Either " + version.id()
                         + " cannot load that master's snapshots, or a fault interrupted it. " + replica.name()
                         + " now runs " + replica.version().id() + ", and " + master.name() + " is unchanged\n"
-                        + cluster.describe(),
+                        + InlineState.of(cluster),
                 null);
     }
 
@@ -147,7 +148,7 @@ public final class UpgradeOperator {
             if (attempt == MAX_FAILOVER_ATTEMPTS) {
                 throw failure(
                         successor.name() + " did not replace " + master.name() + " in " + attempt
-                                + " manual failovers\n" + cluster.describe(),
+                                + " manual failovers\n" + InlineState.of(cluster),
                         null);
             }
             requireAllWrites(successor, master);
@@ -171,7 +172,7 @@ public final class UpgradeOperator {
             throw failure(
                     "promoting " + replica.name() + " (" + replica.version().id() + ") would lose writes, because it"
                             + " could not execute " + failed + " replicated command(s) of " + master.name() + " ("
-                            + master.version().id() + ")\n" + cluster.describe(),
+                            + master.version().id() + ")\n" + InlineState.of(cluster),
                     null);
         }
     }
@@ -210,7 +211,7 @@ public final class UpgradeOperator {
         if (!await(condition, STEP_TIMEOUT)) {
             throw failure(
                     "timed out after " + Durations.format(STEP_TIMEOUT) + " waiting until " + description + "\n"
-                            + cluster.describe(),
+                            + InlineState.of(cluster),
                     null);
         }
     }

@@ -63,6 +63,9 @@ public final class FaultRegistry {
             }
             all.add(index, new Entry(++lastId, category, injected.get(0)));
             entries = all;
+            launcher.recorder()
+                    .faultHistory()
+                    .onInjected(injected.get(0), launcher.recorder().sinceStartNs());
         });
         return injected.get(0);
     }
@@ -70,8 +73,14 @@ public final class FaultRegistry {
     /** Unregisters a fault without healing it. Must be called at a safepoint. */
     public void remove(Fault fault) {
         List<Entry> all = new ArrayList<>(entries);
-        all.removeIf(entry -> entry.fault == fault);
+        if (all.removeIf(entry -> entry.fault == fault)) {
+            recordHealed(fault);
+        }
         entries = all;
+    }
+
+    private void recordHealed(Fault fault) {
+        launcher.recorder().faultHistory().onHealed(fault, launcher.recorder().sinceStartNs());
     }
 
     /** Returns the active faults by category, each oldest first. Empty once the deployment is closed. */
@@ -115,6 +124,8 @@ public final class FaultRegistry {
     /** Heals request faults, then all link and message faults together, then TCP faults. Called at a safepoint. */
     public void healNetwork() {
         active(Category.REQUEST).forEach(Fault::close);
+        active(Category.LINK).forEach(this::recordHealed);
+        active(Category.MESSAGE).forEach(this::recordHealed);
         launcher.runtime().network().heal();
         List<Entry> all = new ArrayList<>(entries);
         all.removeIf(entry -> entry.category == Category.LINK || entry.category == Category.MESSAGE);

@@ -14,18 +14,35 @@ public final class DeploymentState extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    public DeploymentState(String description) {
-        super(text(description), null, false, false);
+    private volatile String text;
+
+    /** @param text a report, or the state from an assertion's message, which a later report replaces */
+    public DeploymentState(String text) {
+        super(null, null, false, false);
+        this.text = text;
     }
 
-    /** Returns the description with its heading, for use in an assertion message. */
-    public static String text(String description) {
-        return TITLE + "\n" + description;
+    @Override
+    public String getMessage() {
+        return text;
     }
 
-    /** Returns true if the failure already includes the state, in its message or as a suppressed exception. */
+    /** Adds the report to the failure as a suppressed exception. */
+    static void attach(Throwable failure, String report) {
+        for (Throwable suppressed : failure.getSuppressed()) {
+            if (suppressed instanceof DeploymentState state) {
+                state.text = report;
+                return;
+            }
+        }
+        failure.addSuppressed(new DeploymentState(report));
+    }
+
+    /** Returns true if the failure already includes the report, in its message or as a suppressed exception. */
     public static boolean isIncludedIn(Throwable failure) {
         return String.valueOf(failure.getMessage()).contains(TITLE)
-                || Arrays.stream(failure.getSuppressed()).anyMatch(DeploymentState.class::isInstance);
+                || Arrays.stream(failure.getSuppressed())
+                        .anyMatch(suppressed ->
+                                suppressed instanceof DeploymentState state && state.text.startsWith(TITLE));
     }
 }

@@ -9,6 +9,7 @@ import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import java.util.Comparator;
@@ -195,7 +196,7 @@ public final class ClusterOperator {
             throw InternalCalls.failure(node + " is " + Internals.stateText(node)
                     + " and still owns or imports slots, so it cannot be removed. "
                     + "Restart it, or wait for a failover.\n"
-                    + cluster.describe());
+                    + InlineState.of(cluster));
         }
     }
 

@@ -5,6 +5,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.integration.InlineState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -110,7 +111,7 @@ final class MigrationRollback {
                 throw InternalCalls.failure(node.name() + " is " + Internals.stateText(node)
                         + " and may hold the only copy of keys in slot "
                         + move.slot() + ". Restart or resume it, or wait for a failover.\n"
-                        + cluster.describe());
+                        + InlineState.of(cluster));
             }
         }
     }

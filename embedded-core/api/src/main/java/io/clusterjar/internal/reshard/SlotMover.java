@@ -7,6 +7,7 @@ import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeLifecycle;
@@ -193,7 +194,7 @@ public final class SlotMover implements AutoCloseable {
             throw InternalCalls.failure(
                     node.name() + " is " + (node.isRunning() ? "a replica now" : Internals.stateText(node))
                             + "; slots can only migrate between running masters\n"
-                            + node.deployment().describe());
+                            + InlineState.of(node.deployment()));
         }
     }
 

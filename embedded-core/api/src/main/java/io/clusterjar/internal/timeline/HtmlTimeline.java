@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** Renders a recording as a self-contained HTML page that embeds its style, scripts and data, and works offline. */
 public final class HtmlTimeline {
@@ -13,6 +15,28 @@ public final class HtmlTimeline {
 
     public static String of(Recording recording) {
         return of(recording, JsonLines.of(recording));
+    }
+
+    /**
+     * Writes {@code base.html} and {@code base.jsonl}, and returns the path of the page.
+     *
+     * @throws UncheckedIOException if a file cannot be written
+     */
+    public static Path write(Recording recording, Path base) {
+        String stem = String.valueOf(base.getFileName()).replaceFirst("\\.(html|jsonl)$", "");
+        Path page = base.resolveSibling(stem + ".html");
+        try {
+            Path directory = base.toAbsolutePath().getParent();
+            if (directory != null) {
+                Files.createDirectories(directory);
+            }
+            String lines = JsonLines.of(recording);
+            Files.writeString(base.resolveSibling(stem + ".jsonl"), lines);
+            Files.write(page, of(recording, lines).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return page;
     }
 
     /** Renders the page from a recording that has already been converted to JSON Lines. */
@@ -28,7 +52,7 @@ public final class HtmlTimeline {
             int end = piece.indexOf('%');
             out.append(
                     switch (piece.substring(0, end)) {
-                        case "TITLE" -> escaped(recording.name()) + " timeline";
+                        case "TITLE" -> escaped(title(recording));
                         case "STYLE" -> resource("page.css");
                         case "RECORDING" -> jsonLines;
                         case "GROUPS" -> groups();
@@ -37,6 +61,11 @@ public final class HtmlTimeline {
             out.append(piece, end + 1, piece.length());
         }
         return out.toString();
+    }
+
+    private static String title(Recording recording) {
+        TestFailure failure = recording.failure();
+        return failure == null ? recording.name() + " timeline" : failure.test();
     }
 
     private static String groups() {

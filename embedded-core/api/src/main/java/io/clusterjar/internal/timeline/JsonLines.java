@@ -22,6 +22,10 @@ public final class JsonLines {
     public static String of(Recording recording) {
         JsonLines lines = new JsonLines(recording.events().size());
         lines.head(recording);
+        TestFailure failure = recording.failure();
+        if (failure != null) {
+            lines.failure(failure);
+        }
         recording.lanes().forEach(lines::lane);
         recording.faults().forEach(lines::fault);
         recording.packets().forEach(lines::traffic);
@@ -38,6 +42,15 @@ public final class JsonLines {
         json.field("startedMs", recording.startedMs())
                 .field("endedAt", recording.endedNs())
                 .field("forgotten", recording.evicted());
+        end();
+    }
+
+    private void failure(TestFailure failure) {
+        json.open()
+                .field("kind", "failure")
+                .field("test", failure.test())
+                .field("assertion", failure.assertion())
+                .field("report", failure.report());
         end();
     }
 

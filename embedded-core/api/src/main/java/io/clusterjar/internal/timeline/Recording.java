@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param events oldest first
  * @param faults the network faults, in order of injection
  * @param packets the number of delivered bus packets by sender and type
+ * @param failure the failed test for which the snapshot was taken, if any
  */
 public record Recording(
         String name,
@@ -25,4 +26,9 @@ public record Recording(
         List<TimelineLane> lanes,
         List<RecordedEvent> events,
         List<FaultSpan> faults,
-        Map<TimelineLane, Map<String, Long>> packets) {}
+        Map<TimelineLane, Map<String, Long>> packets,
+        @Nullable TestFailure failure) {
+    public Recording withFailure(TestFailure newFailure) {
+        return new Recording(name, seed, startedMs, endedNs, evicted, lanes, events, faults, packets, newFailure);
+    }
+}

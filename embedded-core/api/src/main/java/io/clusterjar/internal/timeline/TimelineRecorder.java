@@ -54,6 +54,7 @@ public final class TimelineRecorder {
     private final Map<Long, FaultCounter> faults = new LinkedHashMap<>();
     private final IdentityHashMap<InjectedFault, FaultCounter> activeFaults = new IdentityHashMap<>();
     private final Map<TimelineLane, long[]> packets = new LinkedHashMap<>();
+    private final FaultHistory faultHistory = new FaultHistory();
     private long startNs;
     private long nextNumber;
     private long faultNumber;
@@ -187,6 +188,7 @@ public final class TimelineRecorder {
         lines.clear();
         retainedStates.clear();
         packets.clear();
+        faultHistory.clear();
         nextNumber = 0;
         startNs = nowNs.getAsLong();
         List<FaultCounter> active = new ArrayList<>(faults.values());
@@ -197,6 +199,10 @@ public final class TimelineRecorder {
             faults.put(fault.number, fault);
             record(EventKind.FAULT_BEGUN, null, null, fault.number, 0, 0, fault.description);
         }
+    }
+
+    public FaultHistory faultHistory() {
+        return faultHistory;
     }
 
     // ---- network
@@ -310,7 +316,8 @@ public final class TimelineRecorder {
                 List.copyOf(includedLanes),
                 List.copyOf(events),
                 spans(),
-                packetsByType());
+                packetsByType(),
+                null);
     }
 
     /**

@@ -1,0 +1,105 @@
+package io.clusterjar.internal.report;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerNode;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.DeploymentReport;
+import io.clusterjar.internal.report.Section.Item;
+import io.clusterjar.internal.timeline.FaultHistory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Builds the report sections that describe the state of a deployment. */
+public final class DeploymentSummary {
+    private DeploymentSummary() {}
+
+    /** Returns the seed and plan of a running fault plan, in at most two lines. */
+    public static List<String> chaosLines(RedisDeployment deployment) {
+        return List.of();
+    }
+
+    /** Returns the version hints, if there are any, and the nodes. */
+    public static List<Section> hintsAndNodes(RedisDeployment deployment) {
+        List<String> hints = DeploymentReport.versionHints(deployment);
+        if (hints.isEmpty()) {
+            return List.of(nodes(deployment));
+        }
+        return List.of(
+                Section.of("unsupported requests", ReportText.count(hints.size(), "unsupported request"), hints),
+                nodes(deployment));
+    }
+
+    private static Section nodes(RedisDeployment deployment) {
+        Set<String> faultWords = history(deployment).entries().stream()
+                .flatMap(entry -> Arrays.stream(entry.fault().description().split("[^\\w-]+")))
+                .collect(Collectors.toSet());
+        return Internals.launcher(deployment).query(() -> {
+            Map<ServerNode, String> lines = DeploymentReport.serverLines(deployment);
+            List<Item> items = new ArrayList<>();
+            lines.forEach((server, line) -> items.add(new Item(line, priority(server, faultWords))));
+            long running = lines.keySet().stream().filter(ServerNode::isRunning).count();
+            String total = ReportText.count(items.size(), "node");
+            return Internals.launcher(deployment).isClosed()
+                    ? new Section("nodes (closed; final state)", total + ", closed", items)
+                    : new Section("nodes", total + ", " + running + " running", items);
+        });
+    }
+
+    /** Prefers the nodes that are down, have changed their role or are named by a fault, then the masters. */
+    private static int priority(ServerNode server, Set<String> faultWords) {
+        int priority = (server.isRunning() ? 0 : 8) + (faultWords.contains(server.name()) ? 2 : 0);
+        if (server instanceof ClusterNode node) {
+            boolean isMaster = Internals.managedNode(node).status().master();
+            priority += (isMaster == Internals.managedNode(node).startsAsMaster() ? 0 : 4) + (isMaster ? 1 : 0);
+        }
+        return priority;
+    }
+
+    /** Returns the faults since the last reset. Prefers the active ones, then the latest. */
+    public static Section faults(RedisDeployment deployment) {
+        FaultHistory history = history(deployment);
+        List<FaultHistory.Entry> entries = history.entries();
+        if (entries.isEmpty()) {
+            return new Section("faults: none", "no faults", List.of());
+        }
+        List<Item> items = new ArrayList<>();
+        int active = 0;
+        for (FaultHistory.Entry entry : entries) {
+            boolean isActive = entry.endNs() < 0 && entry.fault().isActive();
+            String end = isActive
+                    ? ", active"
+                    : entry.endNs() < 0 ? ", ended" : ", healed at " + ReportText.seconds(entry.endNs());
+            String line = "at " + ReportText.seconds(entry.startNs()) + end + ": "
+                    + entry.fault().description();
+            items.add(new Item(line, items.size() + (isActive ? entries.size() : 0)));
+            active += isActive ? 1 : 0;
+        }
+        long total = entries.size() + history.evicted();
+        return new Section(
+                history.evicted() == 0 ? "faults" : "faults (the last " + entries.size() + " of " + total + ")",
+                ReportText.count(total, "fault") + ", " + active + " active",
+                items);
+    }
+
+    /**
+     * Returns the steps of a simulation's fault plan. Prefers the last steps before the failure.
+     *
+     * @param begun the number of steps that began before the failure
+     */
+    public static Section plan(List<String> steps, int begun) {
+        List<Item> items = new ArrayList<>();
+        for (int i = 0; i < steps.size(); i++) {
+            items.add(new Item("fault " + steps.get(i), i < begun ? i : -i - 1));
+        }
+        return new Section("fault plan", "fault plan of " + ReportText.count(steps.size(), "step"), items);
+    }
+
+    private static FaultHistory history(RedisDeployment deployment) {
+        return Internals.launcher(deployment).recorder().faultHistory();
+    }
+}

@@ -1,0 +1,96 @@
+package io.clusterjar.junit5;
+
+import io.clusterjar.EngineLimitException;
+import io.clusterjar.internal.integration.DeploymentState;
+import io.clusterjar.internal.integration.FailedTest;
+import io.clusterjar.internal.integration.FailedTest.Subject;
+import io.clusterjar.internal.integration.InlineState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.AssertionFailedError;
+import org.opentest4j.MultipleFailuresError;
+import org.opentest4j.TestAbortedException;
+
+/** Adds the failure report to the failures of JUnit tests. */
+final class FailureHandler {
+    private FailureHandler() {}
+
+    /**
+     * Returns {@code failure} with the report. A plain assertion error is copied with an extended message. An engine
+     * limit aborts the test.
+     */
+    static Throwable withReport(Throwable failure, ExtensionContext context) {
+        if (failure instanceof EngineLimitException limit) {
+            return new TestAbortedException(String.valueOf(limit.getMessage()), limit);
+        }
+        List<Subject> subjects = subjects(failure, context);
+        return subjects.isEmpty() ? failure : withReport(failure, FailedTests.of(context), subjects, context);
+    }
+
+    /** Attaches the report to a failure that can no longer be replaced. */
+    static void attachReport(Throwable failure, ExtensionContext context) {
+        List<Subject> subjects = subjects(failure, context);
+        if (!subjects.isEmpty()) {
+            attach(failure, FailedTests.of(context), subjects, context);
+        }
+    }
+
+    /** Returns the running deployments, or none if the failure needs no report. */
+    private static List<Subject> subjects(Throwable failure, ExtensionContext context) {
+        if (!FailedTest.needsReport(failure)) {
+            return List.of();
+        }
+        return DeploymentStore.running(context).stream()
+                .map(holder -> new Subject(holder.request().toString(), holder.deployment(), List.of()))
+                .toList();
+    }
+
+    static Throwable withReport(Throwable failure, FailedTest test, List<Subject> subjects, ExtensionContext context) {
+        if (failure.getClass() == AssertionFailedError.class || failure.getClass() == AssertionError.class) {
+            String message = failure.getMessage() == null ? null : InlineState.strip(failure.getMessage());
+            String report = test.report(copy(failure, message), subjects);
+            return copy(failure, message == null || message.isEmpty() ? report : message + "\n" + report);
+        }
+        Throwable bare = failure.getClass() == MultipleFailuresError.class
+                ? withoutStates((MultipleFailuresError) failure)
+                : failure;
+        attach(bare, test, subjects, context);
+        return bare;
+    }
+
+    private static void attach(Throwable failure, FailedTest test, List<Subject> subjects, ExtensionContext context) {
+        String report = test.attach(failure, subjects);
+        if (!DeploymentState.isIncludedIn(failure)) { // Suppression can be disabled.
+            context.publishReportEntry("redis", report);
+        }
+    }
+
+    /** Removes the state from each failure of an {@code assertAll}, which would otherwise repeat it. */
+    private static Throwable withoutStates(MultipleFailuresError all) {
+        String message = String.valueOf(all.getMessage());
+        int count = message.indexOf(" (" + all.getFailures().size() + " failure");
+        List<Throwable> failures =
+                all.getFailures().stream().map(InlineState::removeFrom).toList();
+        if (count < 0 || failures.equals(all.getFailures())) {
+            return all;
+        }
+        MultipleFailuresError copy = new MultipleFailuresError(message.substring(0, count), failures);
+        copy.setStackTrace(all.getStackTrace());
+        failures.stream()
+                .filter(one -> !List.of(copy.getSuppressed()).contains(one))
+                .forEach(copy::addSuppressed);
+        return copy;
+    }
+
+    private static AssertionError copy(Throwable failure, @Nullable String message) {
+        AssertionError copy = failure instanceof AssertionFailedError compared
+                        && compared.isExpectedDefined()
+                        && compared.isActualDefined()
+                ? new AssertionFailedError(message, compared.getExpected(), compared.getActual(), failure.getCause())
+                : failure instanceof AssertionFailedError
+                        ? new AssertionFailedError(message, failure.getCause())
+                        : new AssertionError(message, failure.getCause());
+        return InlineState.withTraceOf(failure, copy);
+    }
+}
