@@ -12,6 +12,7 @@ import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.StandaloneLayout;
+import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
 import io.clusterjar.internal.settings.Certificates;
@@ -49,10 +50,11 @@ public final class DeploymentSpec {
     private final LaunchSpec launch;
     private final @Nullable SentinelGroupSpec sentinels;
     private final EngineOptions engine;
+    private final @Nullable ManagedOptions managed;
 
     /** Creates the specification of a Sentinel deployment. */
     DeploymentSpec(ClusterLayout shape, LaunchSpec launch, SentinelGroupSpec sentinels, EngineOptions engine) {
-        this(false, shape, launch, sentinels, engine);
+        this(false, shape, launch, sentinels, engine, null);
     }
 
     DeploymentSpec(
@@ -60,12 +62,14 @@ public final class DeploymentSpec {
             ClusterLayout shape,
             LaunchSpec launch,
             @Nullable SentinelGroupSpec sentinels,
-            EngineOptions engine) {
+            EngineOptions engine,
+            @Nullable ManagedOptions managed) {
         this.cluster = cluster;
         this.shape = shape;
         this.launch = launch;
         this.sentinels = sentinels;
         this.engine = engine;
+        this.managed = managed;
     }
 
     /** Returns true for a cluster, and false for a standalone or Sentinel deployment. */
@@ -141,7 +145,8 @@ public final class DeploymentSpec {
                 other,
                 launch.onFreePorts(other.nodes()),
                 sentinels == null ? null : sentinels.resized(masters, replicasPerMaster),
-                engine);
+                engine,
+                managed);
     }
 
     /** Returns the version with which the nodes start. */
@@ -193,6 +198,9 @@ public final class DeploymentSpec {
 
     private RedisDeployment startRedisServers() {
         NodeEngine selectedEngine = engine();
+        if (managed != null) {
+            throw EngineLimits.embeddedOnly(managed.feature(), selectedEngine);
+        }
         RedisServerSpecs.requireSupported(selectedEngine, launch, shape, sentinels != null);
         boolean external = selectedEngine == NodeEngine.EXTERNAL;
         LaunchSpec servers = external
@@ -256,6 +264,9 @@ public final class DeploymentSpec {
             Launcher launcher = Launcher.start(resolved, runtime, formation);
             try {
                 RedisDeployment deployment = newDeployment(launcher, tls);
+                if (managed != null) {
+                    deployment.startControlPlane(managed);
+                }
                 deployment.awaitReady();
                 return deployment;
             } catch (RuntimeException | Error e) {
@@ -309,6 +320,7 @@ public final class DeploymentSpec {
                 && shape.equals(that.shape)
                 && launch.equals(that.launch)
                 && engine.equals(that.engine)
+                && Objects.equals(managed, that.managed)
                 && Objects.equals(sentinels, that.sentinels);
     }
 
@@ -337,6 +349,9 @@ public final class DeploymentSpec {
         }
         if (sentinels != null) {
             out.append(' ').append(sentinels);
+        }
+        if (managed != null) {
+            out.append(' ').append(managed);
         }
         ServerProfile profile = config().profile();
         if (profile != ServerProfile.REDIS_7_2) {

@@ -1,9 +1,12 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.managed.ManagedOptions;
 import java.time.Duration;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A builder for {@link EmbeddedCluster}. Arguments are validated immediately, and nothing runs before {@link #start()}.
@@ -21,6 +24,8 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     private int replicasPerMaster;
     /** The number of unformed nodes, or 0 to form a cluster. */
     private int unformed;
+
+    private @Nullable ManagedOptions managed;
 
     EmbeddedClusterBuilder() {}
 
@@ -113,10 +118,22 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
         return config("cluster-node-timeout", Long.toString(capped.toMillis()));
     }
 
+    /**
+     * Opens a {@linkplain RedisDeployment#stableEndpoints configuration endpoint}, which leads to each available
+     * node in turn. Injected clients and Spring use it as their only seed address. It requires engine {@code EMBEDDED}.
+     *
+     * @param lag the cluster time after which the endpoint follows a change, like a DNS TTL; zero to 50 years
+     * @since 0.1.0
+     */
+    public EmbeddedClusterBuilder stableEndpoints(Duration lag) {
+        managed = new ManagedOptions(TimeLimits.check("lag", Objects.requireNonNull(lag, "lag")), null);
+        return this;
+    }
+
     @Override
     public DeploymentSpec spec() {
         ClusterLayout shape = unformed == 0 ? shape(masters, replicasPerMaster) : new ClusterLayout(unformed, 0, false);
-        return new DeploymentSpec(true, shape, launchSpec(shape.nodes(), true), null, engine());
+        return new DeploymentSpec(true, shape, launchSpec(shape.nodes(), true), null, engine(), managed);
     }
 
     static ClusterLayout shape(int masters, int replicas) {

@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.StandaloneLayout;
+import io.clusterjar.internal.managed.ControlPlane;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,10 @@ public final class EmbeddedRedis extends RedisDeployment {
      * reopened {@linkplain EmbeddedRedisBuilder#directory directory} records a failover.
      */
     public ClusterNode initialMaster() {
+        ControlPlane control = managed().control();
+        if (control != null) {
+            return (ClusterNode) serverOf(control.initialMaster());
+        }
         return nodes().stream()
                 .filter(node -> node.managedNode().startsAsMaster())
                 .findFirst()
@@ -70,9 +75,59 @@ public final class EmbeddedRedis extends RedisDeployment {
         return master().client(user, password);
     }
 
+    /**
+     * Returns the endpoint that leads to the master.
+     *
+     * @throws ClusterjarException if the builder did not enable {@link EmbeddedRedisBuilder#stableEndpoints}
+     * @since 0.1.0
+     */
+    public StableEndpoint primaryEndpoint() {
+        return managed().endpoint(ControlPlane.PRIMARY);
+    }
+
+    /**
+     * Returns the endpoint that leads to each available replica in turn, or to the master if there is none.
+     *
+     * @throws ClusterjarException if the builder did not enable {@link EmbeddedRedisBuilder#stableEndpoints}
+     * @since 0.1.0
+     */
+    public StableEndpoint readerEndpoint() {
+        return managed().endpoint(ControlPlane.READER);
+    }
+
+    /**
+     * Runs a planned failover to the replica with the most data. The master pauses writes until the replica has caught
+     * up, so none are lost, and then becomes a replica. Its clients stay connected. The endpoints follow after their
+     * lag.
+     *
+     * @return the new master
+     * @throws ClusterjarException if the builder did not enable {@link EmbeddedRedisBuilder#managedFailover}, the master
+     *     or all replicas are unavailable, or the replica does not catch up within 10 seconds of cluster time
+     * @since 0.1.0
+     */
+    public ClusterNode failover() {
+        return managed().failover(null);
+    }
+
+    /**
+     * Runs a planned failover to the given replica, like {@link #failover()}.
+     *
+     * @return {@code replica}
+     * @since 0.1.0
+     */
+    public ClusterNode failover(ClusterNode replica) {
+        ClusterNode.requireIn(this, "replica", replica);
+        return managed().failover(replica);
+    }
+
     @Override
     @Nullable
     ClusterNode masterOrNull(String key) {
+        ControlPlane control = managed().control();
+        if (control != null && control.managesFailover()) { // an isolated old master still reports its role
+            ClusterNode master = (ClusterNode) serverOf(control.master());
+            return master.isRunning() && master.isMaster() ? master : null;
+        }
         return nodes().stream()
                 .filter(ClusterNode::isRunning)
                 .filter(ClusterNode::isMaster)
@@ -113,8 +168,19 @@ public final class EmbeddedRedis extends RedisDeployment {
     boolean converged() {
         return masterOrNull("") != null
                 && everyGroupHasRunningNode()
+                && followManagedMaster()
                 && nodes().stream().noneMatch(EmbeddedRedis::isOrphanedReplica)
                 && replicated();
+    }
+
+    /** Returns false while a managed failover has yet to reconfigure a running node. */
+    private boolean followManagedMaster() {
+        ControlPlane control = managed().control();
+        if (control == null || !control.managesFailover()) {
+            return true;
+        }
+        ClusterNode master = (ClusterNode) serverOf(control.master());
+        return nodes().stream().allMatch(node -> node == master || !node.isRunning() || node.isLinkedTo(master));
     }
 
     /** A group consists of an initial master and its initial replicas. */

@@ -1,6 +1,11 @@
 package io.clusterjar;
 
+import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.managed.ManagedOptions;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A builder for {@link EmbeddedRedis}. This class is not thread-safe.
@@ -13,6 +18,8 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
 
     private int masters = 1;
     private int replicas;
+    private @Nullable Duration endpointLag;
+    private @Nullable Duration detectionTime;
 
     EmbeddedRedisBuilder() {}
 
@@ -48,10 +55,44 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
         return this;
     }
 
+    /**
+     * Opens a {@linkplain EmbeddedRedis#primaryEndpoint primary} and a {@linkplain EmbeddedRedis#readerEndpoint reader
+     * endpoint}. Injected clients and Spring connect to the primary endpoint. This requires one master and engine
+     * {@code EMBEDDED}.
+     *
+     * @param lag the cluster time after which an endpoint follows a change, like a DNS TTL; zero to 50 years
+     * @since 0.1.0
+     */
+    public EmbeddedRedisBuilder stableEndpoints(Duration lag) {
+        endpointLag = TimeLimits.check("lag", Objects.requireNonNull(lag, "lag"));
+        return this;
+    }
+
+    /**
+     * Promotes a replica when the master is down, paused or isolated, as a managed service does, and enables
+     * {@link EmbeddedRedis#failover()}. The old master becomes a replica when it returns, and loses the writes that it
+     * had not replicated. This implies {@link #stableEndpoints}, by default without lag.
+     *
+     * @param detectionTime the cluster time for which the master must be unavailable; zero to 50 years
+     * @since 0.1.0
+     */
+    public EmbeddedRedisBuilder managedFailover(Duration detectionTime) {
+        this.detectionTime = TimeLimits.check("detectionTime", Objects.requireNonNull(detectionTime, "detectionTime"));
+        return this;
+    }
+
     @Override
     public DeploymentSpec spec() {
+        ManagedOptions managed = ManagedOptions.of(endpointLag, detectionTime);
+        if (managed != null && masters > 1) {
+            throw new IllegalArgumentException(
+                    "masters=" + masters + ": " + managed.feature() + " requires one master");
+        }
+        if (detectionTime != null && replicas == 0) {
+            throw new IllegalArgumentException("replicas=0: managedFailover(..) requires a replica to promote");
+        }
         ClusterLayout shape = EmbeddedClusterBuilder.shape(masters, replicas);
-        return new DeploymentSpec(false, shape, launchSpec(shape.nodes(), false), null, engine());
+        return new DeploymentSpec(false, shape, launchSpec(shape.nodes(), false), null, engine(), managed);
     }
 
     /**

@@ -15,6 +15,8 @@ import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.internal.managed.ControlPlane;
+import io.clusterjar.internal.managed.ManagedOptions;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +50,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     private volatile List<ServerNode> servers = List.of();
     private volatile List<ClusterNode> nodes = List.of();
     private final ClientViews views = new ClientViews(this);
+    private volatile ManagedService managed = new ManagedService(this, null);
 
     private final Network network;
     private final ClusterClock clock;
@@ -221,6 +224,24 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     /** Returns the addresses of all Redis nodes as {@code host:port}, for configuring a client. */
     public List<String> addresses() {
         return nodes.stream().map(ClusterNode::address).toList();
+    }
+
+    /**
+     * Returns the stable endpoints: the primary and then the reader endpoint, or a cluster's configuration endpoint.
+     * The list is empty unless the builder enabled them.
+     *
+     * @since 0.1.0
+     */
+    public List<StableEndpoint> stableEndpoints() {
+        return managed.endpoints();
+    }
+
+    ManagedService managed() {
+        return managed;
+    }
+
+    void startControlPlane(ManagedOptions options) {
+        managed = new ManagedService(this, ControlPlane.start(launcher, options, this instanceof EmbeddedCluster));
     }
 
     /** Returns the nodes' initial password, or an empty string if there is none. */
@@ -491,6 +512,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
             faultRegistry.active(Category.MIGRATION).forEach(held -> ((AtomicResharding) held).release());
             views.resetPlacements();
             launcher.reset();
+            managed.onReset();
             refreshServers();
             allServers.forEach(nodeController::clearProcessFaults); // also clears the crash faults of removed nodes
         });

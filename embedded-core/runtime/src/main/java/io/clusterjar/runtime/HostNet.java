@@ -63,7 +63,8 @@ final class HostNet implements Net {
             String self = host.endpoint();
             return SocketStream.connect(host, runtime.network(), self, nextLocal(), to.address(), to.plane(), handler);
         }
-        ListenerRegistry.Entry entry = runtime.registry().find(to.address());
+        ListenerRegistry.Entry entry =
+                runtime.registry().find(runtime.registry().resolve(to.address()));
         Address local = nextLocal();
         if (entry == null && to.transport() != Transport.VIRTUAL && loop.poller != null) {
             Function<StreamHandler, Stream> opening = inner -> SocketStream.connect(
@@ -211,6 +212,17 @@ final class HostNet implements Net {
             }
         }
         releasePorts();
+    }
+
+    /** Returns the socket of an open listener for the clients of a view, or null. Called on the node's loop. */
+    @Nullable
+    SocketListener socketOf(ListenerRegistry.Entry registered, String clientEndpoint) {
+        return listeners.stream()
+                .filter(listener -> listener.registered == registered)
+                .flatMap(listener -> listener.sockets.stream())
+                .filter(socket -> socket.clientEndpoint().equals(clientEndpoint))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Updates the sockets after the node was paused or resumed. */

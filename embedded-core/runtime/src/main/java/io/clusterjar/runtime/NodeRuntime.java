@@ -56,6 +56,7 @@ public abstract class NodeRuntime implements AutoCloseable {
     private Runnable onClose = () -> {};
     private final Map<String, Integer> incarnations = new LinkedHashMap<>();
     private final Map<String, ViewPorts> views = new LinkedHashMap<>();
+    private final List<FloatingAddress> floatingAddresses = new ArrayList<>();
     /** Maps the source address of a server process to its node's endpoint. Changed at safepoints. */
     private final Map<String, String> sourceEndpoints = new LinkedHashMap<>();
 
@@ -320,6 +321,10 @@ public abstract class NodeRuntime implements AutoCloseable {
         return views;
     }
 
+    final List<FloatingAddress> floatingAddresses() {
+        return floatingAddresses;
+    }
+
     final List<NodeHost> liveHosts() {
         return new ArrayList<>(hosts.values());
     }
@@ -340,6 +345,9 @@ public abstract class NodeRuntime implements AutoCloseable {
     final void killAll() {
         CleanupSteps steps = new CleanupSteps();
         steps.run(onClose);
+        for (FloatingAddress floating : floatingAddresses) {
+            steps.run(floating::close);
+        }
         new ArrayList<>(hosts.values()).forEach(host -> steps.run(host::shutdown));
         lingeringHosts.forEach(host -> steps.run(host::releaseSockets));
         lingeringHosts.clear();

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and classifies lost writes by the rules that {@link io.clusterjar.check.LossChecker} documents. */
@@ -24,6 +25,7 @@ public final class LossAnalysis {
     private final List<Succession> successions;
     private final List<SlotHandoff> handoffs;
     private final BiPredicate<String, String> migrated;
+    private final Function<Succession, @Nullable Long> demotedNs;
 
     /** The period in which a master received a write, from a client or by a handoff, and its place in the stream. */
     private record Arrival(long fromNs, long toNs, Receipt receipt) {}
@@ -47,6 +49,21 @@ public final class LossAnalysis {
             List<Succession> successions,
             List<SlotHandoff> handoffs,
             BiPredicate<String, String> migrated) {
+        this(windows, successions, handoffs, migrated, succession -> null);
+    }
+
+    /**
+     * Creates an analysis that also follows managed failovers.
+     *
+     * @param demotedNs returns when a managed failover's old master was demoted, or null for another succession
+     */
+    LossAnalysis(
+            LossWindows windows,
+            List<Succession> successions,
+            List<SlotHandoff> handoffs,
+            BiPredicate<String, String> migrated,
+            Function<Succession, @Nullable Long> demotedNs) {
+        this.demotedNs = demotedNs;
         this.handoffs = handoffs;
         this.migrated = migrated;
         this.windows = windows;
@@ -222,6 +239,10 @@ public final class LossAnalysis {
     private boolean isWithin(Succession succession, long sinceNs, long atNs) {
         if (succession.isEmptyRestart()) {
             return sinceNs <= succession.atNs();
+        }
+        Long endNs = demotedNs.apply(succession);
+        if (endNs != null) {
+            return sinceNs <= endNs;
         }
         if (sinceNs <= latestNs(succession)) {
             return true;

@@ -48,6 +48,7 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     private final Map<String, Long> manualFailoverMs = new ConcurrentHashMap<>();
 
     private final MigratedSlots migrated;
+    private final ManagedPromotions managed;
     private final SlotReclaimDetector reclaims;
     private final SlotHandoffTracker handoffs = new SlotHandoffTracker();
 
@@ -58,6 +59,7 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
                     + " EmbeddedCluster and EmbeddedRedis");
         }
         this.migrated = MigratedSlots.of(scene);
+        this.managed = new ManagedPromotions(scene);
         this.reclaims = new SlotReclaimDetector(scene);
         this.scene = scene;
         this.windows = new LossWindows(contract);
@@ -85,6 +87,7 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     public void onEvent(String node, String event) {
         long now = scene.nowMs();
         pauses.onEvent(node, event, now * NANOS_PER_MS);
+        managed.onEvent(node, event, now * NANOS_PER_MS, successions);
         switch (event) {
             case "started" -> successions.add(Succession.emptyRestart(now * NANOS_PER_MS, node));
             case "manual-failover" -> manualFailoverMs.put(node, now);
@@ -146,7 +149,8 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
         for (Succession succession : successions) {
             withPauses.add(succession.withPause(Duration.ofNanos(pausedNs(succession))));
         }
-        return new LossAnalysis(windows, withPauses, handoffs.handoffs(), migrated::involves).report(history);
+        return new LossAnalysis(windows, withPauses, handoffs.handoffs(), migrated::involves, managed::endNs)
+                .report(history);
     }
 
     /**
@@ -176,8 +180,9 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
     private void read(History history, String key, Kind kind) {
         History.Pending pending = history.invoke("at the end", kind, key, null);
         RedisDeployment deployment = scene.deployment();
-        Optional<ClusterNode> master = deployment instanceof EmbeddedRedis // clients use the first running master
-                ? deployment.masters().stream().findFirst()
+        Optional<ClusterNode> master = deployment instanceof EmbeddedRedis
+                        && deployment.stableEndpoints().isEmpty()
+                ? deployment.masters().stream().findFirst() // clients use the first running master
                 : deployment.findMasterOf(key);
         ClusterNode owner =
                 master.orElseThrow(() -> new InvariantViolation(NAME, "no running master serves key " + key));

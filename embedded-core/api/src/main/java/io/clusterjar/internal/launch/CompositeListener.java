@@ -10,11 +10,6 @@ import java.util.List;
 final class CompositeListener implements DeploymentListener {
     private volatile DeploymentListener[] listeners = {};
 
-    /** Replaces all listeners. */
-    void set(DeploymentListener listener) {
-        listeners = new DeploymentListener[] {listener};
-    }
-
     /** Adds a listener and removes expired ones. */
     void add(DeploymentListener listener) {
         List<DeploymentListener> all = new ArrayList<>(List.of(listeners));

@@ -253,7 +253,7 @@ public final class ManagedNode {
     }
 
     /** Sets the master for later incarnations only. */
-    void setInitialMaster(@Nullable Address master) {
+    public void setInitialMaster(@Nullable Address master) {
         initialMaster = master;
     }
 

@@ -55,14 +55,15 @@ public final class NodeLifecycle {
 
     // ---- listeners
 
-    /** Replaces all listeners. */
-    public void setListener(DeploymentListener newListener) {
-        runtime.atSafepoint(() -> listener.set(newListener));
-    }
-
     /** Adds a listener and removes expired ones. */
     public void addListener(DeploymentListener another) {
         runtime.atSafepoint(() -> listener.add(another));
+    }
+
+    /** Passes a named event of a node to the listeners. Called at a safepoint. */
+    public void publishEvent(ManagedNode managedNode, String event) {
+        listener.onEvent(managedNode.name(), event);
+        listener.onChange(managedNode.name());
     }
 
     void recordEvent(ManagedNode managedNode, EventKind event, String text) {

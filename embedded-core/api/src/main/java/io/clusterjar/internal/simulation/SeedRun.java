@@ -91,7 +91,7 @@ public final class SeedRun implements Run, DeploymentListener {
         this.threads = new WorkloadThreads(runtime.threads());
         shared.put(History.class, history);
         runtime.threads().onFailure(this::handleFailure);
-        launcher.lifecycle().setListener(this);
+        launcher.lifecycle().addListener(this);
         runtime.afterIteration(this::afterIteration);
     }
 

@@ -50,7 +50,7 @@ class CompositeListenerTest {
     @Test
     void shouldDispatchEveryPublicEventWhenListenerPassesEventsOn() throws ReflectiveOperationException {
         List<Consumer<ClusterListener>> events = new ArrayList<>();
-        composite.set(new DeploymentListener() {
+        composite.add(new DeploymentListener() {
             @Override
             public void dispatch(Consumer<ClusterListener> event) {
                 events.add(event);

@@ -5,6 +5,7 @@ import io.clusterjar.engine.port.net.Net;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The listeners of one runtime, by address. Any thread may look one up; each opens and closes on its owner's loop. */
@@ -12,6 +13,7 @@ public final class ListenerRegistry {
     private static final List<String> WILDCARD_HOSTS = List.of("0.0.0.0", "::");
 
     private final Map<Address, Entry> entries = new ConcurrentHashMap<>();
+    private final Map<Address, Supplier<Address>> routes = new ConcurrentHashMap<>();
 
     /** Registers a listener, or returns null if the address is in use. */
     public synchronized @Nullable Entry open(Address at, StreamOwner owner, Net.StreamAcceptor acceptor) {
@@ -34,6 +36,17 @@ public final class ListenerRegistry {
 
     public void removeAlias(Address alias) {
         entries.remove(canonical(alias));
+    }
+
+    /** Sends each connection to {@code at} to the address that the thread-safe {@code target} supplies. */
+    public void route(Address at, Supplier<Address> target) {
+        routes.put(canonical(at), target);
+    }
+
+    /** Returns the address that a new connection to {@code at} reaches. */
+    public Address resolve(Address at) {
+        Supplier<Address> target = routes.isEmpty() ? null : routes.get(canonical(at));
+        return target == null ? at : target.get();
     }
 
     /** Returns the open or closed listener at an address, or null if there has never been one. */

@@ -25,7 +25,7 @@ final class ClientTopology {
         if (deployment instanceof EmbeddedRedis redis) {
             nodes.add(new Address(redis.initialMaster().host(), redis.port())); // standalone has no discovery
         } else if (deployment instanceof EmbeddedSentinel) {
-            nodes.add(addressOf(deployment.node(0))); // updated by refreshFromSentinels()
+            nodes.add(addressOf(deployment.node(0))); // updated by refreshMaster()
         } else {
             deployment.nodes().forEach(node -> nodes.add(addressOf(node)));
             loadSlotMap();
@@ -45,8 +45,15 @@ final class ClientTopology {
         }
     }
 
-    /** Updates the master's address from the sentinels, if any. Keeps the last address while the master is down. */
-    private void refreshFromSentinels() {
+    /**
+     * Updates the master's address from the primary endpoint or the sentinels, if any. Keeps the last address while the
+     * master is down.
+     */
+    private void refreshMaster() {
+        if (deployment instanceof EmbeddedRedis redis
+                && !redis.stableEndpoints().isEmpty()) {
+            redis.primaryEndpoint().nodes().forEach(master -> nodes.set(0, addressOf(master)));
+        }
         if (deployment instanceof EmbeddedSentinel) {
             Internals.findMasterOfSlot(deployment, 0).ifPresent(master -> nodes.set(0, addressOf(master)));
         }
@@ -54,7 +61,7 @@ final class ClientTopology {
 
     /** Returns the cached owner of a slot, or the first node if the owner is unknown. */
     Address ownerOf(int slot) {
-        refreshFromSentinels();
+        refreshMaster();
         Address owner = slot < 0 ? null : owners[slot];
         return owner == null ? nodes.get(0) : owner;
     }
@@ -75,7 +82,7 @@ final class ClientTopology {
     /** Returns the next node after {@code address} that is not excluded, or null if there is none. */
     @Nullable
     Address nextAfter(Address address, Set<Address> excluded) {
-        refreshFromSentinels();
+        refreshMaster();
         int start = nodes.indexOf(address) + 1;
         for (int i = 0; i < nodes.size(); i++) {
             Address candidate = nodes.get((start + i) % nodes.size());

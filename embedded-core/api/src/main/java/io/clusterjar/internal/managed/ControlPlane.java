@@ -1,0 +1,185 @@
+package io.clusterjar.internal.managed;
+
+import io.clusterjar.internal.launch.DeploymentListener;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Monitors the nodes of a deployment, keeps its stable endpoints up to date and drives its managed failover. It polls in
+ * cluster time and never fails itself. Used only at safepoints.
+ */
+public final class ControlPlane implements DeploymentListener {
+    public static final String PRIMARY = "primary-endpoint";
+    public static final String READER = "reader-endpoint";
+    public static final String CONFIGURATION = "configuration-endpoint";
+
+    private static final Duration POLL_PERIOD = Duration.ofMillis(100);
+    private static final Set<String> PROCESS_EVENTS = Set.of("started", "stopped", "crashed", "failed", "paused");
+
+    private final Launcher launcher;
+    private final HealthCheck health;
+    private final List<EndpointRecord> endpoints = new ArrayList<>();
+    /** Null in a cluster. */
+    private final @Nullable ReplicationGroup group;
+
+    private final @Nullable ManagedFailover failover;
+    private volatile ManagedNode initialMaster;
+
+    private ControlPlane(Launcher launcher, ManagedOptions options, boolean cluster) {
+        this.launcher = launcher;
+        this.health = new HealthCheck(launcher.runtime());
+        this.group = cluster ? null : new ReplicationGroup(launcher, health);
+        Duration detectionTime = options.detectionTime();
+        this.failover = group == null || detectionTime == null
+                ? null
+                : new ManagedFailover(launcher, health, group, detectionTime);
+        this.initialMaster = master();
+        for (String name : cluster ? List.of(CONFIGURATION) : List.of(PRIMARY, READER)) {
+            endpoints.add(new EndpointRecord(launcher, name, options.lag(), initialTargetsOf(name)));
+        }
+    }
+
+    /** Opens the endpoints and starts monitoring, until the deployment closes. Callable from any thread. */
+    public static ControlPlane start(Launcher launcher, ManagedOptions options, boolean cluster) {
+        ControlPlane[] started = new ControlPlane[1];
+        launcher.atSafepoint(() -> {
+            started[0] = new ControlPlane(launcher, options, cluster);
+            launcher.lifecycle().addListener(started[0]);
+            started[0].schedulePoll();
+        });
+        return started[0];
+    }
+
+    /** Returns the endpoints, starting with the one that clients use by default. Thread-safe. */
+    public List<EndpointRecord> endpoints() {
+        return List.copyOf(endpoints);
+    }
+
+    /** Returns the node that the control plane regards as the master of a standalone deployment. */
+    public ManagedNode master() {
+        return group == null ? launcher.nodes().get(0) : group.master();
+    }
+
+    /** Returns the master at the start or after the last reset. Thread-safe. */
+    public ManagedNode initialMaster() {
+        return initialMaster;
+    }
+
+    public boolean managesFailover() {
+        return failover != null;
+    }
+
+    private void schedulePoll() {
+        launcher.after(
+                POLL_PERIOD,
+                () -> launcher.ifOpen(() -> {
+                    schedulePoll();
+                    poll();
+                }));
+    }
+
+    /** Checks the nodes and performs the steps that are due. */
+    public void poll() {
+        if (group != null) {
+            group.update();
+            if (failover != null) {
+                failover.step();
+            } else {
+                followMaster(group);
+            }
+        }
+        updateEndpoints();
+    }
+
+    /** Follows a promotion by the test once the old master is a replica or unavailable. */
+    private static void followMaster(ReplicationGroup group) {
+        List<ManagedNode> masters = group.availableMasters();
+        if (!masters.isEmpty() && !masters.contains(group.master())) {
+            group.setMaster(masters.get(0));
+        }
+    }
+
+    /** Makes the endpoints' ports change together with the node's own. Also called on a node's loop. */
+    @Override
+    public void onEvent(String node, String event) {
+        if (PROCESS_EVENTS.contains(event)) {
+            launcher.ifOpen(() -> {
+                if (group != null) {
+                    group.update();
+                }
+                if (failover != null) {
+                    failover.onProcessEvent();
+                }
+                updateEndpoints();
+            });
+        }
+    }
+
+    private void updateEndpoints() {
+        endpoints.forEach(endpoint -> endpoint.follow(targetsOf(endpoint.name())));
+    }
+
+    private List<ManagedNode> targetsOf(String endpoint) {
+        if (group == null) {
+            return launcher.nodes().stream().filter(health::passes).toList();
+        }
+        List<ManagedNode> replicas = endpoint.equals(READER) ? group.availableReplicas() : List.of();
+        return replicas.isEmpty() ? List.of(group.master()) : replicas;
+    }
+
+    private List<ManagedNode> initialTargetsOf(String endpoint) {
+        return group == null ? launcher.nodes() : targetsOf(endpoint);
+    }
+
+    /** Restores the initial endpoints without lag. Called after the nodes were reset. */
+    public void onReset() {
+        if (failover != null) {
+            failover.onReset();
+        }
+        if (group != null) {
+            group.reset();
+        }
+        initialMaster = master();
+        endpoints.forEach(endpoint -> endpoint.reset(initialTargetsOf(endpoint.name())));
+    }
+
+    // ---- planned failover
+
+    /**
+     * Starts a planned failover. It completes at once if the replica has caught up, and otherwise in a later poll.
+     *
+     * @param replica the replica to promote, or null for the one with the most data
+     * @throws IllegalStateException if the failover cannot start
+     */
+    public ManagedFailover.Planned planFailover(@Nullable ManagedNode replica) {
+        poll();
+        ManagedFailover.Planned planned = requireFailover().plan(replica);
+        poll();
+        return planned;
+    }
+
+    /** Returns true if a planned failover is over, or if a {@link #poll} can complete it. */
+    public boolean isDue(ManagedFailover.Planned planned) {
+        return planned.isOver() || requireFailover().hasCaughtUp(planned);
+    }
+
+    /** Aborts a planned failover unless it is over. */
+    public void abort(ManagedFailover.Planned planned, String reason) {
+        if (!planned.isOver()) {
+            requireFailover().abort(reason);
+        }
+    }
+
+    private ManagedFailover requireFailover() {
+        if (failover == null) {
+            throw new IllegalStateException(
+                    launcher.name() + " has no managed failover: call managedFailover(..) on the builder");
+        }
+        return failover;
+    }
+}
