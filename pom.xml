@@ -348,6 +348,7 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
+                <include>src/test/frameworks/*/src/**/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${palantir.version}</version>

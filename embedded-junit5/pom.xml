@@ -111,6 +111,7 @@
                 <clusterjar.test.jedis>${jedis.version}</clusterjar.test.jedis>
                 <clusterjar.test.lettuce-core>${lettuce.version}</clusterjar.test.lettuce-core>
                 <clusterjar.test.redisson>${redisson.version}</clusterjar.test.redisson>
+                <maven.home>${maven.home}</maven.home>
               </systemPropertyVariables>
             </configuration>
           </execution>

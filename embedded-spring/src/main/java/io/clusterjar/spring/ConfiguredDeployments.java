@@ -1,7 +1,9 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import java.lang.annotation.Annotation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +24,10 @@ import org.springframework.util.ClassUtils;
  * package or as a {@code @ServiceConnection} bean. Runs after all bean definitions are loaded.
  */
 record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) implements BeanFactoryPostProcessor {
+    /** Named, because {@code spring-boot-testcontainers} is not a dependency. */
+    private static final String SERVICE_CONNECTION =
+            "org.springframework.boot.testcontainers.service.connection.ServiceConnection";
+
     /** How the context was started. */
     enum Mode {
         /** By Spring's test framework. An annotation on the test class takes precedence. */
@@ -42,7 +48,7 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
             return;
         }
         Set<Class<?>> classes = annotatedClasses(beans);
-        List<String> serviceBeans = ServiceConnector.deploymentBeans(beans);
+        List<String> serviceBeans = serviceBeans(beans);
         requireAtMostOne(classes, serviceBeans);
         if (!classes.isEmpty()) {
             start(classes.iterator().next(), beans);
@@ -69,6 +75,19 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
         return definition.getFactoryMethodName() == null
                 && (definition instanceof AnnotatedBeanDefinition
                         || (definition instanceof AbstractBeanDefinition resolved && resolved.hasBeanClass()));
+    }
+
+    /** Returns the names of the deployment beans that have {@code @ServiceConnection}. */
+    private static List<String> serviceBeans(DefaultListableBeanFactory beans) {
+        ClassLoader loader = beans.getBeanClassLoader();
+        if (!ClassUtils.isPresent(SERVICE_CONNECTION, loader)) {
+            return List.of();
+        }
+        Class<? extends Annotation> annotation =
+                ClassUtils.resolveClassName(SERVICE_CONNECTION, loader).asSubclass(Annotation.class);
+        return Arrays.stream(beans.getBeanNamesForType(RedisDeployment.class, true, false))
+                .filter(name -> beans.findAnnotationOnBean(name, annotation, false) != null)
+                .toList();
     }
 
     private void requireAtMostOne(Set<Class<?>> classes, List<String> serviceBeans) {

@@ -1,9 +1,6 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import java.lang.annotation.Annotation;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +11,6 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -28,10 +24,6 @@ import org.springframework.util.StringUtils;
 final class ServiceConnector implements BeanFactoryInitializer<ListableBeanFactory> {
     static final String NAME = "embeddedRedisServiceConnector";
 
-    /** Named, because {@code spring-boot-testcontainers} is not a dependency. */
-    private static final String ANNOTATION =
-            "org.springframework.boot.testcontainers.service.connection.ServiceConnection";
-
     /** The start of the name of the bean that binds {@code spring.data.redis.*}. */
     private static final String PROPERTIES_BEAN_PREFIX = "spring.data.redis-";
 
@@ -39,19 +31,6 @@ final class ServiceConnector implements BeanFactoryInitializer<ListableBeanFacto
 
     private ServiceConnector(@Nullable Object details) {
         this.details = details;
-    }
-
-    /** Returns the names of the deployment beans that have the annotation. */
-    static List<String> deploymentBeans(DefaultListableBeanFactory beans) {
-        ClassLoader loader = beans.getBeanClassLoader();
-        if (!ClassUtils.isPresent(ANNOTATION, loader)) {
-            return List.of();
-        }
-        Class<? extends Annotation> annotation =
-                ClassUtils.resolveClassName(ANNOTATION, loader).asSubclass(Annotation.class);
-        return Arrays.stream(beans.getBeanNamesForType(RedisDeployment.class, true, false))
-                .filter(name -> beans.findAnnotationOnBean(name, annotation, false) != null)
-                .toList();
     }
 
     /** Defines the connector and the connection details. The deployment bean is not created yet. */

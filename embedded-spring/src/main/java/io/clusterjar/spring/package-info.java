@@ -33,6 +33,12 @@
  * {@code target/clusterjar/<class>/<method>.html}. Set the system property {@code clusterjar.timeline.directory} to
  * another directory, or to {@code none} to write no files.
  *
+ * <h2>Development time</h2>
+ *
+ * The annotations also work on a configuration class, such as a {@code @TestConfiguration} that is passed to
+ * {@code SpringApplication.from(..).with(..)}. So does a deployment {@code @Bean} with Spring Boot's
+ * {@code @ServiceConnection}. Outside tests, both log the addresses. An annotation on the test class takes precedence.
+ *
  * <h2>Embedding Redis in an application</h2>
  *
  * Outside tests, properties start an embedded Redis with the same beans:
