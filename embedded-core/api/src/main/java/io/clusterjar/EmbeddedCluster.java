@@ -12,6 +12,7 @@ import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.reshard.ClusterOperator;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -53,6 +54,11 @@ public final class EmbeddedCluster extends RedisDeployment {
     /** Returns a new builder. The default is three masters without replicas. */
     public static EmbeddedClusterBuilder builder() {
         return new EmbeddedClusterBuilder();
+    }
+
+    /** Returns the endpoint that leads to each node in turn. Needs {@link EmbeddedClusterBuilder#stableEndpoints}. */
+    public StableEndpoint configurationEndpoint() {
+        return managed().endpoint(ControlPlane.CONFIGURATION);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.ClientView;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.StableEndpoint;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.integration.MasterSuccessor;
 import java.lang.reflect.ParameterizedType;
@@ -10,6 +11,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -144,6 +146,13 @@ final class ClientParameters {
     }
 
     private static List<String> addresses(ParameterRequest request, ClientKind kind) {
+        if (kind == ClientKind.CLUSTER) {
+            request.cluster(request.type().getSimpleName(), "use a standalone client");
+        }
+        Optional<StableEndpoint> named = request.namedEndpoint();
+        if (named.isPresent()) {
+            return List.of(named.get().address());
+        }
         boolean singleNode = kind == ClientKind.STANDALONE || kind == ClientKind.MASTER;
         if (request.isCluster() && singleNode) {
             // A single-node client of a cluster needs a node qualifier.
@@ -153,11 +162,12 @@ final class ClientParameters {
                             + " @Node(\"node-1\"), or use a cluster client"))
                     .address());
         }
-        if (kind == ClientKind.CLUSTER) {
-            request.cluster(request.type().getSimpleName(), "use a standalone client");
-        }
         if (request.isCluster() && request.node().isPresent()) {
             throw request.error("is a cluster client; remove @Master, @Replica or @Node");
+        }
+        if (!request.deployment().stableEndpoints().isEmpty() && request.node().isEmpty()) {
+            StableEndpoint endpoint = request.deployment().stableEndpoints().get(0);
+            return List.of(request.view().map(endpoint::addressIn).orElseGet(endpoint::address));
         }
         return request.view()
                 .map(view -> view.addresses())

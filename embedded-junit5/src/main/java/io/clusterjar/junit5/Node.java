@@ -18,7 +18,8 @@ import java.lang.annotation.Target;
 public @interface Node {
     /**
      * The node name, such as {@code node-1} or {@code sentinel-1}. Masters are numbered first. For a Redis node, its
-     * address or ID is also accepted.
+     * address or ID is also accepted. A client parameter also accepts the name of a
+     * {@link io.clusterjar.StableEndpoint}, such as {@code reader-endpoint}.
      */
     String value();
 }

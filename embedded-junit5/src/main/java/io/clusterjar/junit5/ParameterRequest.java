@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.StableEndpoint;
 import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.annotation.Annotation;
@@ -141,6 +142,13 @@ final class ParameterRequest {
     /** Returns true if a qualifier selects a fixed node rather than a master name. */
     boolean selectsFixedNode() {
         return parameter.isAnnotated(Node.class) || parameter.isAnnotated(Replica.class);
+    }
+
+    /** Returns the stable endpoint that {@code @Node} names, if it names one. */
+    Optional<StableEndpoint> namedEndpoint() {
+        return parameter.findAnnotation(Node.class).flatMap(node -> deployment().stableEndpoints().stream()
+                .filter(endpoint -> endpoint.name().equals(node.value()))
+                .findFirst());
     }
 
     Optional<String> masterName() {

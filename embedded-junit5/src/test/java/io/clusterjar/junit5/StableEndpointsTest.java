@@ -206,7 +206,7 @@ class StableEndpointsTest {
     void shouldLeadToAvailableNodesWhenTheDeploymentIsACluster() {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().stableEndpoints(LAG).start()) {
-            StableEndpoint endpoint = cluster.stableEndpoints().get(0);
+            StableEndpoint endpoint = cluster.configurationEndpoint();
             assertThat(reached(endpoint, 3))
                     .isEqualTo(cluster.nodes().stream().map(ClusterNode::port).toList());
 

@@ -19,6 +19,7 @@ final class AddressLog {
                     .append(" on ")
                     .append(String.join(", ", redis.sentinelAddresses()));
         }
+        deployment.stableEndpoints().forEach(endpoint -> line.append("; ").append(endpoint));
         if (!deployment.password().isEmpty()) {
             line.append("; password required");
         }

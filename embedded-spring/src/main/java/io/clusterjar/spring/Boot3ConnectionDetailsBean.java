@@ -1,10 +1,8 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashMap;
@@ -32,17 +30,17 @@ final class Boot3ConnectionDetailsBean {
         Map<String, @Nullable Object> topology = new LinkedHashMap<>();
         topology.put("getSslBundle", SslBundleFactory.of(deployment));
         if (deployment instanceof EmbeddedCluster) {
-            topology.put("getNodes", nodes(deployment.nodes()));
+            topology.put("getNodes", nodes(SeedAddress.of(deployment)));
             details.put("getCluster", proxy(TYPE + "$Cluster", topology));
         } else if (deployment instanceof EmbeddedSentinel redis) {
             topology.put("getMaster", redis.masterNames().get(0));
-            topology.put("getNodes", nodes(redis.sentinels()));
+            topology.put("getNodes", nodes(SeedAddress.of(redis.sentinels())));
             topology.put("getDatabase", database);
             topology.put("getUsername", null); // Sentinel credentials.
             topology.put("getPassword", redis.sentinelPassword().isEmpty() ? null : redis.sentinelPassword());
             details.put("getSentinel", proxy(TYPE + "$Sentinel", topology));
         } else {
-            ClusterNode master = deployment.node(0);
+            SeedAddress master = SeedAddress.of(deployment).get(0);
             topology.put("getHost", master.host());
             topology.put("getPort", master.port());
             topology.put("getDatabase", database);
@@ -51,7 +49,7 @@ final class Boot3ConnectionDetailsBean {
         return proxy(TYPE, details);
     }
 
-    private static List<Object> nodes(List<? extends ServerNode> servers) {
+    private static List<Object> nodes(List<SeedAddress> servers) {
         Class<?> type = ClassUtils.resolveClassName(TYPE + "$Node", LOADER);
         return servers.stream()
                 .<Object>map(server -> BeanUtils.instantiateClass(

@@ -1,6 +1,5 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
@@ -23,13 +22,13 @@ final class ConnectionDetailsBean {
             details = new ClusterDetails(
                     credentials,
                     ssl,
-                    deployment.nodes().stream()
+                    SeedAddress.of(deployment).stream()
                             .map(node -> new DataRedisConnectionDetails.Node(node.host(), node.port()))
                             .toList());
         } else if (deployment instanceof EmbeddedSentinel redis) {
             details = new SentinelDetails(credentials, ssl, new SentinelGroup(redis, database));
         } else {
-            ClusterNode master = deployment.node(0);
+            SeedAddress master = SeedAddress.of(deployment).get(0);
             details = new StandaloneDetails(
                     credentials, ssl, DataRedisConnectionDetails.Standalone.of(master.host(), master.port(), database));
         }

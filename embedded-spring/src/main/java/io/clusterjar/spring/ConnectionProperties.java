@@ -1,6 +1,5 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
@@ -75,9 +74,15 @@ final class ConnectionProperties {
             int database,
             ConfigurableEnvironment environment) {
         Map<String, Object> properties = new LinkedHashMap<>();
-        ClusterNode first = deployment.node(0);
+        List<SeedAddress> seeds = SeedAddress.of(deployment);
+        SeedAddress first = seeds.get(0);
+        deployment
+                .stableEndpoints()
+                .forEach(endpoint -> properties.put("clusterjar." + endpoint.name(), endpoint.address()));
         if (deployment instanceof EmbeddedCluster) {
-            properties.put(PREFIX + "cluster.nodes", String.join(",", deployment.addresses()));
+            properties.put(
+                    PREFIX + "cluster.nodes",
+                    String.join(",", seeds.stream().map(SeedAddress::address).toList()));
         } else if (deployment instanceof EmbeddedSentinel redis) {
             properties.put(PREFIX + "sentinel.master", redis.masterNames().get(0));
             properties.put(PREFIX + "sentinel.nodes", String.join(",", redis.sentinelAddresses()));
@@ -136,7 +141,7 @@ final class ConnectionProperties {
         }
     }
 
-    private static String url(ClusterNode node, ClientCredentials credentials, boolean tls) {
+    private static String url(SeedAddress node, ClientCredentials credentials, boolean tls) {
         String user = credentials.user() == null ? "" : encoded(credentials.user());
         String userInfo = credentials.password().isEmpty() ? "" : user + ":" + encoded(credentials.password()) + "@";
         return (tls ? "rediss://" : "redis://") + userInfo + node.address();
