@@ -8,7 +8,9 @@ import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.ConfigDraft;
 import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.internal.settings.RedisServerSpecs;
+import io.clusterjar.internal.settings.UserFile;
 import io.clusterjar.internal.settings.Versions;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -32,7 +34,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
             "tls-port", "use tls(), and port(..) or ports(..); to open a second port, use CONFIG SET on a running node",
             "cluster-enabled", "use EmbeddedCluster for yes and EmbeddedRedis for no");
 
-    private final ConfigDraft parameters = new ConfigDraft();
+    private final NodeSettings settings = new NodeSettings();
+    private final ConfigDraft parameters = settings.parameters();
     private int[] ports = {};
     private boolean consecutivePorts;
     private Storage storage = Storage.memory();
@@ -41,12 +44,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     private boolean seeded;
     private int eventLoops = 1;
     private boolean journal;
-    private boolean tls;
     private boolean openBus;
     private EngineOptions engine = EngineOptions.DEFAULT;
-    private boolean hasTlsAuthClients;
-    private boolean hasAppendOnly;
-    private boolean hasSavePoints;
 
     DeploymentBuilder() {}
 
@@ -93,9 +92,6 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
             throw new IllegalArgumentException(name + "=" + value + ": " + hint);
         }
         parameters.add(name, value);
-        hasTlsAuthClients |= name.equalsIgnoreCase(ConfigKey.TLS_AUTH_CLIENTS.configName());
-        hasAppendOnly |= name.equalsIgnoreCase(ConfigKey.APPENDONLY.configName());
-        hasSavePoints |= name.equalsIgnoreCase(ConfigKey.SAVE.configName());
         return self();
     }
 
@@ -103,6 +99,38 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     public B config(Map<String, String> values) {
         Objects.requireNonNull(values, "values");
         values.forEach(this::config);
+        return self();
+    }
+
+    /**
+     * Applies a {@code redis.conf} or {@code valkey.conf} to every node, or a {@code sentinel.conf} to every sentinel.
+     * Each call adds a file. Other builder options take precedence in any order. Addresses, paths and scripts are
+     * {@linkplain RedisDeployment#overriddenDirectives overridden}. {@link #spec()} and the start read the file, and
+     * throw {@link IllegalArgumentException} with file, line and cause if it is missing or invalid.
+     */
+    public B configFile(Path file) {
+        settings.addConfigFile(UserFile.of(Objects.requireNonNull(file, "file")));
+        return self();
+    }
+
+    /** Same as {@link #configFile(Path)}, for a path or a {@code classpath:} location. */
+    public B configFile(String location) {
+        settings.addConfigFile(UserFile.of(Objects.requireNonNull(location, "location")));
+        return self();
+    }
+
+    /**
+     * Loads an ACL file on every Redis node. The file is read like a {@link #configFile(Path)} and never written.
+     * Clients log in as {@link RedisDeployment#username()}; {@link #password} selects the user with that password.
+     */
+    public B aclFile(Path file) {
+        settings.aclFile(UserFile.of(Objects.requireNonNull(file, "file")));
+        return self();
+    }
+
+    /** Same as {@link #aclFile(Path)}, for a path or a {@code classpath:} location. */
+    public B aclFile(String location) {
+        settings.aclFile(UserFile.of(Objects.requireNonNull(location, "location")));
         return self();
     }
 
@@ -133,8 +161,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * clients.
      *
      * <p>Certificates are generated at the start and deleted on close. They are valid for {@code localhost}, the
-     * loopback addresses, the {@code bind} addresses and the announced hosts. To use your own, set
-     * {@code tls-cert-file}, {@code tls-key-file} and {@code tls-ca-cert-file}.
+     * loopback addresses, the {@code bind} addresses and the announced hosts. To use your own, call
+     * {@link #tls(String, String, String)}.
      *
      * <p>Client certificates are optional unless you set {@code tls-auth-clients} to {@code yes}, Redis' default.
      *
@@ -142,7 +170,13 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * connect without TLS as well.
      */
     public B tls() {
-        tls = true;
+        settings.enableTls();
+        return self();
+    }
+
+    /** Same as {@link #tls()}, with your own PEM files. Each is the path or {@code classpath:} location of a file. */
+    public B tls(String certificate, String key, String caCertificate) {
+        settings.enableTls(UserFile.of(certificate), UserFile.of(key), UserFile.of(caCertificate));
         return self();
     }
 
@@ -305,20 +339,23 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return self();
     }
 
+    /** Reads the configuration files and merges them with the parameters. */
+    final NodeSettings.Resolved resolveSettings(boolean hasSentinels) {
+        return settings.resolve(
+                Versions.profileOf(engine().version()),
+                hasSentinels,
+                storage.disks().directory());
+    }
+
     LaunchSpec launchSpec(int nodes, boolean clusterMode) {
-        ServerConfig config = parameters.resolve(Versions.profileOf(engine().version()));
-        ServerConfig effective = effectiveConfig(config);
-        effective.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
-        applyPersistenceDefaults(effective);
-        if (!config.text(ConfigKey.REQUIREPASS).isEmpty()
-                && config.text(ConfigKey.MASTERAUTH).isEmpty()) {
-            throw new IllegalArgumentException(
-                    "requirepass without masterauth: replicas cannot authenticate to their masters; use password(..)");
-        }
-        if (nodes > 1 && config.text(ConfigKey.MASTERAUTH).isEmpty() && !isDefaultUserOpen(config.users())) {
-            throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas "
-                    + "cannot authenticate. Set masterauth, and masteruser for a user other than default");
-        }
+        return launchSpec(nodes, clusterMode, resolveSettings(false));
+    }
+
+    LaunchSpec launchSpec(int nodes, boolean clusterMode, NodeSettings.Resolved resolved) {
+        ServerConfig config = resolved.config();
+        config.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
+        applyPersistenceDefaults(resolved);
+        resolved.checkReplication(nodes);
         if (clusterMode && nodes > 1 && config.number(ConfigKey.CLUSTER_PORT) != 0) {
             throw new IllegalArgumentException("cluster-port=" + config.number(ConfigKey.CLUSTER_PORT)
                     + " cannot be shared by " + nodes + " nodes. Remove it: each bus port is then "
@@ -329,51 +366,22 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         if (clusterMode && config.number(ConfigKey.CLUSTER_PORT) == 0) {
             checkBusPorts(nodePorts);
         }
-        List<NodeDefinition> definitions = LaunchSpec.uniformNodes(effective, nodePorts);
+        List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
         return new LaunchSpec(name, definitions, storage.disks(), seeded ? seed : null, eventLoops, journal, openBus);
     }
 
     /** Enables persistence by default if the storage is a directory. */
-    private void applyPersistenceDefaults(ServerConfig effective) {
+    private void applyPersistenceDefaults(NodeSettings.Resolved resolved) {
+        ServerConfig effective = resolved.config();
         if (storage instanceof ChronicleStorage) {
-            if (!hasAppendOnly) {
+            if (!resolved.sets(ConfigKey.APPENDONLY)) {
                 effective.set(ConfigKey.APPENDONLY, true);
             }
-        } else if (!hasSavePoints
+        } else if (!resolved.sets(ConfigKey.SAVE)
                 && !effective.flag(ConfigKey.APPENDONLY)
                 && storage.disks().directory().isPresent()) {
             effective.set(ConfigKey.SAVE, ConfigKey.SAVE.defaultValue());
         }
-    }
-
-    /** Returns a copy with the settings of {@link #tls()} applied. */
-    ServerConfig effectiveConfig(ServerConfig configured) {
-        ServerConfig effective = configured.copy();
-        if (tls) {
-            applyTls(effective);
-        }
-        return effective;
-    }
-
-    /** A node with {@code port 0} listens for clients on a {@code tls-port}. */
-    private void applyTls(ServerConfig effective) {
-        effective.set(ConfigKey.PORT, 0);
-        effective.set(ConfigKey.TLS_CLUSTER, true);
-        effective.set(ConfigKey.TLS_REPLICATION, true);
-        if (!hasTlsAuthClients) {
-            effective.set(ConfigKey.TLS_AUTH_CLIENTS, "optional");
-        }
-    }
-
-    /** Returns true if the default user needs no password. */
-    private static boolean isDefaultUserOpen(List<String> users) {
-        for (String user : users) {
-            List<String> rules = List.of(user.toLowerCase(Locale.ROOT).split("\\s+"));
-            if (rules.get(0).equals("default")) {
-                return rules.contains("on") && rules.contains("nopass");
-            }
-        }
-        return true;
     }
 
     private static void checkBusPorts(int[] ports) {

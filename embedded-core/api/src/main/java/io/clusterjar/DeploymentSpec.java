@@ -15,6 +15,7 @@ import io.clusterjar.internal.launch.StandaloneLayout;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
+import io.clusterjar.internal.settings.CertificateCopies;
 import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.EngineOptions;
 import io.clusterjar.internal.settings.RedisServerSpecs;
@@ -171,6 +172,7 @@ public final class DeploymentSpec {
         }
         Long seed = launch.seed();
         KeyRing ring = needsCertificates() ? Certificates.generate(config()) : null;
+        CertificateCopies copies = config().text(ConfigKey.TLS_CERT_FILE).isEmpty() ? null : new CertificateCopies();
         try {
             LaunchSpec all = launchWithSentinels(true);
             if (ring != null) {
@@ -178,12 +180,15 @@ public final class DeploymentSpec {
             }
             LaunchSpec resolved =
                     all.with(ring == null ? this::shareCertificates : config -> Certificates.apply(ring, config));
+            if (copies != null) {
+                resolved = resolved.with(copies::resolve);
+            }
             RedisDeployment deployment = start(
                     resolved,
                     formation(),
                     new RealTimeRuntime(
                             launch.name(), seed == null ? RealTimeRuntime.randomSeed() : seed, launch.eventLoops()),
-                    ring == null ? userCertificates() : new Tls(ring));
+                    ring != null ? new Tls(ring) : copies == null ? null : new Tls(config(), copies));
             if (ring == null) {
                 StartChecks.checkCertificates(resolved, cluster, shape.replicasPerMaster() > 0);
             }
@@ -191,6 +196,9 @@ public final class DeploymentSpec {
         } catch (RuntimeException | Error e) {
             if (ring != null) {
                 ring.delete();
+            }
+            if (copies != null) {
+                copies.delete();
             }
             throw e;
         }
@@ -224,10 +232,6 @@ public final class DeploymentSpec {
 
     private LaunchSpec launchWithSentinels(boolean realTime) {
         return sentinels == null ? launch : launch.withAdded(sentinels.definitions(realTime));
-    }
-
-    private @Nullable Tls userCertificates() {
-        return config().text(ConfigKey.TLS_CERT_FILE).isEmpty() ? null : new Tls(config());
     }
 
     /** Gives the user's certificates to the sentinels, unless they have their own. */

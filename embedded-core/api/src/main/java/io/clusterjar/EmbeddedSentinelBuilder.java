@@ -12,8 +12,9 @@ import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.SentinelLayout;
 import io.clusterjar.internal.settings.ConfigDraft;
 import io.clusterjar.internal.settings.ConfigValues;
+import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
-import io.clusterjar.internal.settings.Versions;
+import io.clusterjar.internal.settings.SentinelImport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,13 +57,14 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     private static final String AUTH_USER = "auth-user";
     private static final String AUTH_PASS = "auth-pass";
 
-    private List<String> masters = List.of("mymaster");
+    /** Empty unless set, because a configuration file may name the masters. */
+    private List<String> masters = List.of();
+
     private int replicas = 1;
     private int sentinels = 3;
     private int quorum;
     private int sentinelPort;
     private boolean runsScripts;
-    private boolean hasTlsAuthClients;
     private final Map<String, String> options = new LinkedHashMap<>();
     private final ConfigDraft sentinelParameters = new ConfigDraft();
 
@@ -74,7 +76,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * Sets the master names. One master is started per name. The default is {@code mymaster}.
+     * Sets the master names. One master is started per name. The default is those that a {@link #configFile(String)}
+     * monitors, or else {@code mymaster}.
      *
      * @param names one or more distinct names of letters, digits, {@code .}, {@code -} and {@code _}
      */
@@ -121,7 +124,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * Sets the number of sentinels that must agree that a master is down. The default is a majority.
+     * Sets the number of sentinels that must agree that a master is down. The default is the quorum in a
+     * {@link #configFile(String)}, or else a majority.
      *
      * @param quorum 1 to the number of sentinels
      */
@@ -191,7 +195,6 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
             options.put(option, unquoted);
         } else {
             sentinelParameters.add(name, value);
-            hasTlsAuthClients |= option.equals(ConfigKey.TLS_AUTH_CLIENTS.configName());
         }
         return this;
     }
@@ -241,41 +244,38 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
 
     @Override
     public DeploymentSpec spec() {
-        int effectiveQuorum = quorum == 0 ? sentinels / 2 + 1 : quorum;
-        if (effectiveQuorum > sentinels) {
-            throw new IllegalArgumentException("quorum=" + effectiveQuorum + " is more than sentinels=" + sentinels
-                    + ": the quorum could never be reached");
+        NodeSettings.Resolved resolved = resolveSettings(true);
+        SentinelImport file = resolved.sentinelDirectives(options.keySet(), EmbeddedSentinelBuilder::checkOption);
+        List<String> names =
+                !masters.isEmpty() ? masters : file.masterNames().isEmpty() ? List.of("mymaster") : file.masterNames();
+        List<Integer> quorums = new ArrayList<>();
+        for (String name : names) {
+            int effectiveQuorum = quorum == 0 ? file.quorum(name, sentinels / 2 + 1) : quorum;
+            if (effectiveQuorum > sentinels) {
+                throw new IllegalArgumentException(
+                        "quorum=" + effectiveQuorum + (quorum == 0 ? " of the configFile" : "")
+                                + " is more than sentinels=" + sentinels + ": the quorum could never be reached");
+            }
+            quorums.add(effectiveQuorum);
         }
         if (sentinelPort + sentinels - 1 > Address.MAX_PORT) {
             throw new IllegalArgumentException("sentinelPort=" + sentinelPort + " is too high for " + sentinels
                     + " sentinels: ports end at " + Address.MAX_PORT);
         }
-        ClusterLayout shape = EmbeddedClusterBuilder.shape(masters.size(), replicas);
-        LaunchSpec launch = launchSpec(shape.nodes(), false);
+        ClusterLayout shape = EmbeddedClusterBuilder.shape(names.size(), replicas);
+        LaunchSpec launch = launchSpec(shape.nodes(), false, resolved);
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < sentinels; i++) {
             ports.add(sentinelPort == 0 ? 0 : sentinelPort + i);
         }
+        ServerConfig sentinelConfig = resolved.sentinelConfig(sentinelParameters);
+        sentinelConfig.imported(sentinelConfig.imported().withOverridden(file.overridden()));
+        List<String> lines = new ArrayList<>();
+        names.forEach(name -> lines.addAll(masterLines(name, file, resolved.config())));
+        lines.addAll(globalLines(file, sentinelConfig));
         SentinelGroupSpec plan = new SentinelGroupSpec(
-                new SentinelLayout(
-                        masters,
-                        replicas,
-                        effectiveQuorum,
-                        configLines(launch.definitions().get(0).config())),
-                effectiveSentinelConfig(),
-                ports,
-                runsScripts);
+                new SentinelLayout(names, replicas, quorums, lines), sentinelConfig, ports, runsScripts);
         return new DeploymentSpec(shape, launch, plan, engine());
-    }
-
-    /** An explicit {@code tls-auth-clients} takes precedence over the default of {@link #tls()}. */
-    private ServerConfig effectiveSentinelConfig() {
-        ServerConfig sentinelConfig = sentinelParameters.resolve(Versions.profileOf(engine().version()));
-        ServerConfig effective = effectiveConfig(sentinelConfig);
-        if (hasTlsAuthClients) {
-            effective.set(ConfigKey.TLS_AUTH_CLIENTS, sentinelConfig.text(ConfigKey.TLS_AUTH_CLIENTS));
-        }
-        return effective;
     }
 
     /** Injects the bug into the sentinels as well. */
@@ -285,38 +285,52 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         return super.injectBug(bug);
     }
 
-    /** Returns the initial {@code sentinel.conf} lines: options, credentials and renamed commands. */
-    private List<String> configLines(ServerConfig nodeConfig) {
-        String password = options.getOrDefault(AUTH_PASS, nodeConfig.decodedText(ConfigKey.MASTERAUTH));
-        String user = options.getOrDefault(
-                AUTH_USER, options.containsKey(AUTH_PASS) ? "" : nodeConfig.decodedText(ConfigKey.MASTERUSER));
-        if (password.isEmpty() && !user.isEmpty() && options.containsKey(AUTH_USER)) {
+    /** Returns a master's initial {@code sentinel.conf} lines: options, credentials and renamed commands. */
+    private List<String> masterLines(String master, SentinelImport file, ServerConfig nodeConfig) {
+        Map<String, String> all = file.options(master);
+        all.putAll(options);
+        String password = all.getOrDefault(AUTH_PASS, nodeConfig.decodedText(ConfigKey.MASTERAUTH));
+        String user = all.getOrDefault(
+                AUTH_USER, all.containsKey(AUTH_PASS) ? "" : nodeConfig.decodedText(ConfigKey.MASTERUSER));
+        if (password.isEmpty() && !user.isEmpty() && all.containsKey(AUTH_USER)) {
             throw new IllegalArgumentException(
                     "auth-user=" + user + " has no effect without a password: set sentinelConfig(\"auth-pass\", ..)");
         }
         List<String> lines = new ArrayList<>();
-        for (String master : masters) {
-            options.forEach((name, value) -> {
-                if (MASTER_OPTIONS.contains(name)) {
-                    lines.add(name + " " + master + " " + quoted(value));
-                }
-            });
-            if (!password.isEmpty()) {
-                lines.add("auth-pass " + master + " " + quoted(password));
-                if (!user.isEmpty()) {
-                    lines.add("auth-user " + master + " " + quoted(user));
-                }
+        all.forEach((name, value) -> {
+            if (MASTER_OPTIONS.contains(name)) {
+                lines.add(name + " " + master + " " + quoted(value));
             }
-            Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-            for (CommandRename renaming : nodeConfig.commandRenames()) {
-                String name = CommandRename.nameOf(
-                        renaming.from(), nodeConfig.commandRenames()); // it may be renamed more than once
-                if (!name.isEmpty() && seen.add(renaming.from())) {
-                    lines.add("rename-command " + master + " " + renaming.from() + " " + quoted(name));
-                }
+        });
+        if (!password.isEmpty()) {
+            lines.add("auth-pass " + master + " " + quoted(password));
+            if (!user.isEmpty()) {
+                lines.add("auth-user " + master + " " + quoted(user));
             }
         }
-        options.forEach((name, value) -> {
+        Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (CommandRename renaming : nodeConfig.commandRenames()) {
+            // A command may be renamed more than once.
+            String name = CommandRename.nameOf(renaming.from(), nodeConfig.commandRenames());
+            if (!name.isEmpty() && seen.add(renaming.from())) {
+                lines.add("rename-command " + master + " " + renaming.from() + " " + quoted(name));
+            }
+        }
+        return lines;
+    }
+
+    /** Returns the initial {@code sentinel.conf} lines that do not belong to a master. */
+    private List<String> globalLines(SentinelImport file, ServerConfig sentinelConfig) {
+        Map<String, String> all = file.globalOptions();
+        all.putAll(options);
+        // If a file defines the sentinels' users, masteruser and masterauth hold a login that may use all commands.
+        String password = sentinelConfig.decodedText(ConfigKey.MASTERAUTH);
+        if (sentinelConfig.imported().password() != null && !password.isEmpty() && !all.containsKey("sentinel-pass")) {
+            all.put("sentinel-pass", password);
+            all.put("sentinel-user", sentinelConfig.decodedText(ConfigKey.MASTERUSER));
+        }
+        List<String> lines = new ArrayList<>();
+        all.forEach((name, value) -> {
             if (GLOBAL_OPTIONS.contains(name)) {
                 lines.add(name + " " + quoted(value));
             }

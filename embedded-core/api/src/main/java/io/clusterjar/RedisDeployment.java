@@ -11,6 +11,7 @@ import io.clusterjar.internal.deployment.DeploymentReport;
 import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -242,6 +243,16 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     void startControlPlane(ManagedOptions options) {
         managed = new ManagedService(this, ControlPlane.start(launcher, options, this instanceof EmbeddedCluster));
+    }
+
+    /** Returns the ACL user to whom {@link #password()} belongs, or an empty string for the default user. */
+    public String username() {
+        return ImportedSettings.username(launcher);
+    }
+
+    /** Returns each directive of a {@code configFile(..)} that was not applied, as {@code file:line: text (reason)}. */
+    public List<String> overriddenDirectives() {
+        return ImportedSettings.overridden(launcher);
     }
 
     /** Returns the nodes' initial password, or an empty string if there is none. */

@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.internal.settings.CertificateCopies;
 import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.runtime.tls.KeyRing;
 import io.clusterjar.runtime.tls.LazyKeyRing;
@@ -27,17 +28,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Tls {
     private final @Nullable UserCertificates userCertificates;
+    private final @Nullable CertificateCopies copies;
     private final LazyKeyRing ring;
     private volatile @Nullable SSLContext context;
 
     Tls(KeyRing ring) {
         this.ring = new LazyKeyRing(ring);
         userCertificates = null;
+        copies = null;
     }
 
     /** Uses the certificates that {@code config} names. */
-    Tls(ServerConfig config) {
-        userCertificates = Certificates.of(config);
+    Tls(ServerConfig config, CertificateCopies copies) {
+        this.copies = copies;
+        ServerConfig resolved = config.copy();
+        copies.resolve(resolved);
+        userCertificates = Certificates.of(resolved);
         ring = new LazyKeyRing(userCertificates);
     }
 
@@ -116,6 +122,9 @@ public final class Tls {
 
     void delete() {
         ring.delete();
+        if (copies != null) {
+            copies.delete();
+        }
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.clusterjar.server;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.FatalConfigException;
+import io.clusterjar.engine.config.RedisConfParser;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.InvalidRenameException;
 import io.clusterjar.engine.profile.ServerProfile;
@@ -169,7 +171,7 @@ public final class Main {
         if (sentinel) {
             SentinelRunner.applyDefaults(config);
         }
-        RedisConfParser directives = new RedisConfParser(config, workingDirectory, sentinel);
+        ServerConfReader directives = new ServerConfReader(config, workingDirectory, sentinel);
         if (file != null) {
             directives.read(file);
         }

@@ -2,6 +2,7 @@ package io.clusterjar.server;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.RedisConfParser;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.NodePorts;
 import io.clusterjar.engine.port.disk.Disk;

@@ -23,7 +23,7 @@ record InProcessServer(ServerRunner server, int port, ByteArrayOutputStream outp
         ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
         config.setLenient(true);
         config.set(ConfigKey.BIND, "127.0.0.1");
-        RedisConfParser directives = new RedisConfParser(config, file.resolveSibling(""), sentinel);
+        ServerConfReader directives = new ServerConfReader(config, file.resolveSibling(""), sentinel);
         directives.read(file);
         config.filePath(file.toString());
         config.set(ConfigKey.DIR, directives.directory().toString());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.clusterjar.engine.acl.AclSyntax;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.FatalConfigException;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.io.IOException;
@@ -25,12 +26,12 @@ class RedisConfParserTest {
 
     private final ServerConfig config = ServerConfig.redisDefaults(ServerProfile.REDIS_7_2);
 
-    private RedisConfParser parser() {
+    private ServerConfReader parser() {
         config.setLenient(true);
-        return new RedisConfParser(config, directory);
+        return new ServerConfReader(config, directory);
     }
 
-    private static void read(RedisConfParser parser, String text) {
+    private static void read(ServerConfReader parser, String text) {
         parser.read(ConfigSource.of("redis.conf", text));
     }
 
@@ -39,7 +40,7 @@ class RedisConfParserTest {
         Files.createDirectory(directory.resolve("data"));
         Files.writeString(directory.resolve("b.conf"), "timeout 7\nport 7002\n");
         Files.writeString(directory.resolve("a.conf"), "port 7001\n");
-        RedisConfParser parser = parser();
+        ServerConfReader parser = parser();
 
         read(parser, """
                 # a comment
@@ -94,7 +95,7 @@ class RedisConfParserTest {
 
     @Test
     void shouldRefuseALogThatItCannotWrite() throws IOException {
-        RedisConfParser parser = parser();
+        ServerConfReader parser = parser();
         read(parser, "logfile logs/redis.log\n");
         assertThatExceptionOfType(FatalConfigException.class)
                 .isThrownBy(parser::validate)
@@ -227,7 +228,7 @@ class RedisConfParserTest {
 
     @Test
     void shouldRejectReplicaofInClusterMode() {
-        RedisConfParser parser = parser();
+        ServerConfReader parser = parser();
         read(parser, "cluster-enabled yes\nreplicaof 127.0.0.1 7000\n");
         assertThatExceptionOfType(FatalConfigException.class)
                 .isThrownBy(parser::validate)

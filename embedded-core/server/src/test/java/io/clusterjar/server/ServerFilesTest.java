@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.engine.config.FatalConfigException;
 import io.clusterjar.engine.sentinel.monitor.ScriptProcess;
 import io.clusterjar.runtime.os.SystemSentinelEnvironment;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.clusterjar.internal.launch;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.runtime.DiskFactory;
 import io.clusterjar.runtime.os.ConfigFiles;
 import java.io.IOException;
@@ -64,9 +65,17 @@ public final class HostFiles {
         return findShared(name).map(ConfigFiles::readBytes).orElse(null);
     }
 
-    /** Reads the ACL file that a node will start with. Returns null if there is none. */
+    /** Returns the content of the builder's {@code aclFile(..)} if it has this name, or else null. */
+    static byte @Nullable [] importedAclFile(ServerConfig config, String name) {
+        String content = config.imported().acl();
+        return content != null && name.equals(config.text(ConfigKey.ACLFILE)) ? Bytes.latin1(content) : null;
+    }
+
+    /** Reads the file that the parameter {@code aclfile} names. Returns null if there is none, or it is imported. */
     public byte @Nullable [] readAclFile(NodeDefinition definition) {
-        return findAclFile(definition).map(ConfigFiles::readBytes).orElse(null);
+        return definition.config().imported().acl() != null
+                ? null
+                : findAclFile(definition).map(ConfigFiles::readBytes).orElse(null);
     }
 
     private Optional<Path> findAclFile(NodeDefinition definition) {
@@ -96,7 +105,10 @@ public final class HostFiles {
         Set<String> aclFiles = new LinkedHashSet<>();
         for (NodeDefinition definition : definitions) {
             String name = definition.config().text(ConfigKey.ACLFILE);
-            if (!name.isEmpty() && aclFiles.add(name) && findAclFile(definition).isEmpty()) {
+            if (!name.isEmpty()
+                    && aclFiles.add(name)
+                    && definition.config().imported().acl() == null
+                    && findAclFile(definition).isEmpty()) {
                 warnings.add("aclfile=" + name + " was not found in " + workingDirectory
                         + directory.map(root -> " or " + root).orElse("") + ". " + definition.name()
                         + " starts with only the default user. ACL SAVE creates the file.");
@@ -112,11 +124,13 @@ public final class HostFiles {
         List<String> warnings = new ArrayList<>();
         for (String name : list(root)) {
             String ignored = root.resolve(name) + " is ignored. ";
-            if (aclFiles.contains(name)) {
+            boolean hasFiles = first.config().imported().password() != null;
+            if (aclFiles.contains(name) || (hasFiles && CONFIG_FILES.contains(name))) {
                 continue;
             }
             if (CONFIG_FILES.contains(name)) {
-                warnings.add(ignored + "Set parameters with config(..) or sentinelConfig(..).");
+                warnings.add(ignored
+                        + "Set parameters with config(..) or sentinelConfig(..), or load it with configFile(..).");
             } else if (name.matches(REDIS_FILE) || isDataFile(first.config(), name)) {
                 warnings.add(ignored
                         + (name.endsWith(".acl")

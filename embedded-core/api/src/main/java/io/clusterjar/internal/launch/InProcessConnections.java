@@ -141,7 +141,11 @@ public final class InProcessConnections implements AutoCloseable {
         if (login != null) {
             setupCommands.add(new byte[][] {auth, Bytes.utf8(login.user()), Bytes.utf8(login.password())});
         } else if (!password.isEmpty() && !administrative) {
-            link.send(auth, Bytes.utf8(password));
+            String user = node.definition().config().imported().username();
+            link.send(
+                    user.isEmpty()
+                            ? new byte[][] {auth, Bytes.utf8(password)}
+                            : new byte[][] {auth, Bytes.utf8(user), Bytes.utf8(password)});
             node.endIteration();
             if (reply(link) == null) { // if the password has changed, the next reply reports that
                 link.discardNextReply();

@@ -46,7 +46,10 @@ final class NodeProcess implements ProcessControl, FaultyDisk.Owner {
 
     @Override
     public byte @Nullable [] readFile(String path) {
-        return HostFiles.forNode(managedNode.disk()).readShared(path);
+        byte[] imported = HostFiles.importedAclFile(managedNode.definition().config(), path);
+        return imported != null
+                ? imported
+                : HostFiles.forNode(managedNode.disk()).readShared(path);
     }
 
     @Override

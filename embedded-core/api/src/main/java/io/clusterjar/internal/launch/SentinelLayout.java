@@ -17,15 +17,16 @@ import java.util.List;
  *
  * @param names the master names
  * @param replicas the number of replicas per master
- * @param quorum the number of sentinels that must agree that a master is down
+ * @param quorums for each master, the number of sentinels that must agree that a master is down
  * @param options extra lines for each sentinel.conf
  */
-public record SentinelLayout(List<String> names, int replicas, int quorum, List<String> options)
+public record SentinelLayout(List<String> names, int replicas, List<Integer> quorums, List<String> options)
         implements DeploymentLayout {
     private static final String KIND = "sentinels of ";
 
     public SentinelLayout {
         names = List.copyOf(names);
+        quorums = List.copyOf(quorums);
         options = List.copyOf(options);
     }
 
@@ -108,7 +109,7 @@ public record SentinelLayout(List<String> names, int replicas, int quorum, List<
     }
 
     private String monitor(int group, List<ManagedNode> masters) {
-        return "monitor " + names.get(group) + " " + monitored(masters.get(group)) + " " + quorum;
+        return "monitor " + names.get(group) + " " + monitored(masters.get(group)) + " " + quorums.get(group);
     }
 
     /** Returns the master's announced host name if sentinels report host names, as they would after a failover. */

@@ -1,11 +1,13 @@
 package io.clusterjar.internal.settings;
 
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigNames;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +22,15 @@ public final class ConfigDraft {
     private final ServerConfig baseline = new ServerConfig();
 
     private boolean baselineComplete = true;
+    private boolean skipsModules;
     private @Nullable InjectedBug bug;
 
     /** Adds a parameter in {@code redis.conf} syntax. Ignores the deprecated directives that Redis ignores. */
     public void add(String name, String value) {
-        if (!ConfigNames.isDeprecated(name)) {
+        if (name.equalsIgnoreCase("loadmodule")
+                && ConfigValues.unquote(name, value).isEmpty()) {
+            skipsModules = true;
+        } else if (!ConfigNames.isDeprecated(name)) {
             addLiteral(name, ConfigValues.unquote(name, value));
         }
     }
@@ -61,6 +67,30 @@ public final class ConfigDraft {
             }
         }
         return fallback;
+    }
+
+    /** Returns true if a setting names this parameter or its alias. */
+    public boolean sets(ConfigKey key) {
+        for (Map.Entry<String, String> setting : settings) {
+            String name = setting.getKey().toLowerCase(Locale.ROOT);
+            if (ConfigNames.find(name) == key || ConfigNames.find(name.replace("primary", "master")) == key) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns true if an empty {@code loadmodule} overrides those of configuration files. */
+    boolean skipsModules() {
+        return skipsModules;
+    }
+
+    /** Applies all settings, which {@link #resolve} has validated, on top of those of configuration files. */
+    void applyTo(ServerConfig config) {
+        settings.forEach(setting -> config.set(setting.getKey(), setting.getValue()));
+        if (bug != null) {
+            config.inject(bug);
+        }
     }
 
     public void inject(InjectedBug injected) {

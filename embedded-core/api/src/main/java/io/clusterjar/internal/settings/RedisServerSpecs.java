@@ -3,6 +3,7 @@ package io.clusterjar.internal.settings;
 import io.clusterjar.ExternalData;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ImportedFiles;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ServerProfile;
@@ -111,6 +112,7 @@ public final class RedisServerSpecs {
         String password = SystemSettings.find(NodeEngine.EXTERNAL_PASSWORD_PROPERTY);
         if (password != null) {
             config.set(ConfigKey.REQUIREPASS.configName(), password);
+            config.imported(new ImportedFiles(null, "", null, config.imported().overridden()));
         }
         ExternalServers.DataPolicy policy =
                 switch (data) {
@@ -174,6 +176,9 @@ public final class RedisServerSpecs {
                 throw EngineLimits.embeddedOnly(feature, engine);
             }
         });
+        if (engine == NodeEngine.EXTERNAL && config.imported().acl() != null) {
+            throw EngineLimits.managedOnly("aclFile(..)");
+        }
         if (engine == NodeEngine.PROCESS) {
             StartChecks.requireNoAddressParameters(config);
         }

@@ -56,7 +56,8 @@ public record SentinelGroupSpec(SentinelLayout shape, ServerConfig config, List<
         if (masters > names.size()) {
             throw new IllegalArgumentException("masters=" + masters + " exceeds the number of master names " + names);
         }
-        SentinelLayout other = new SentinelLayout(names.subList(0, masters), replicas, shape.quorum(), shape.options());
+        SentinelLayout other = new SentinelLayout(
+                names.subList(0, masters), replicas, shape.quorums().subList(0, masters), shape.options());
         return new SentinelGroupSpec(
                 other, config, ports.stream().map(port -> 0).toList(), runsScripts);
     }
@@ -77,6 +78,6 @@ public record SentinelGroupSpec(SentinelLayout shape, ServerConfig config, List<
 
     @Override
     public String toString() {
-        return "sentinels=" + ports.size() + " quorum=" + shape.quorum();
+        return "sentinels=" + ports.size() + " quorum=" + shape.quorums().get(0);
     }
 }

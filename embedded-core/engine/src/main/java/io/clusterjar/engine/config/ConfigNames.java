@@ -56,7 +56,7 @@ public final class ConfigNames {
     private static @Nullable String unsupportedReason(String name) {
         return switch (name) {
             case "loadmodule" -> "modules cannot be loaded";
-            case "include" -> "set the parameters of the included file directly";
+            case "include" -> "use configFile(..), or set the parameters of the included file directly";
             default -> null;
         };
     }

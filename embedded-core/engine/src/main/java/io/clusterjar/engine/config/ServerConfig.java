@@ -55,6 +55,7 @@ public final class ServerConfig {
     /** The bytes of values that were not UTF-8, so that {@code CONFIG GET} and {@code CONFIG REWRITE} return them. */
     private Map<ConfigKey, String> latin1Values = Map.of();
 
+    private ImportedFiles imported = ImportedFiles.NONE;
     private @Nullable InjectedBug injectedBug;
     /** If true, unsupported parameters are accepted. */
     private boolean lenient;
@@ -84,6 +85,7 @@ public final class ServerConfig {
         latin1Values = other.latin1Values;
         injectedBug = other.injectedBug;
         lenient = other.lenient;
+        imported = other.imported;
     }
 
     private ServerConfig(ParameterSet parameters) {
@@ -134,6 +136,7 @@ public final class ServerConfig {
             converted.set(key, BINARY_VALUES.contains(key) ? text(key) : decodedText(key));
         }
         converted.users = users;
+        converted.imported = imported;
         converted.commandRenames = commandRenames;
         converted.filePath = filePath;
         converted.workingDirectory = workingDirectory;
@@ -148,6 +151,7 @@ public final class ServerConfig {
                 && Arrays.equals(numbers, other.numbers)
                 && Arrays.equals(texts, other.texts)
                 && users.equals(other.users)
+                && imported.hasSameEffect(other.imported)
                 && commandRenames.equals(other.commandRenames)
                 && Objects.equals(filePath, other.filePath)
                 && injectedBug == other.injectedBug;
@@ -209,9 +213,19 @@ public final class ServerConfig {
         return text(ConfigKey.MAXMEMORY_POLICY).endsWith("-lfu");
     }
 
-    /** Returns the decoded {@code requirepass}, or an empty string. */
+    /** Returns the decoded password of the deployment's clients, normally {@code requirepass}, or an empty string. */
     public String password() {
-        return decodedText(ConfigKey.REQUIREPASS);
+        String password = imported.password();
+        return password != null ? password : decodedText(ConfigKey.REQUIREPASS);
+    }
+
+    /** Returns what an embedded node has taken from the user's files, other than parameters. */
+    public ImportedFiles imported() {
+        return imported;
+    }
+
+    public void imported(ImportedFiles files) {
+        imported = files;
     }
 
     /** Returns a value as decoded text, in configuration file syntax. */

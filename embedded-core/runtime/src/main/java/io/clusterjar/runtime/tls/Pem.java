@@ -135,7 +135,9 @@ public final class Pem {
     }
 
     private static List<Block> blocks(Path file) throws IOException {
-        Matcher matcher = BLOCK.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+        // PEM is ASCII, so dropping NUL bytes decodes the UTF-16 that PowerShell writes.
+        Matcher matcher = BLOCK.matcher(
+                Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", ""));
         List<Block> blocks = new ArrayList<>();
         while (matcher.find()) {
             try {

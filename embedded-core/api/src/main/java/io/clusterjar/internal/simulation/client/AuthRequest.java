@@ -6,11 +6,14 @@ import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
 
 /** The AUTH request of a new connection. Its reply is ignored; the next command reports any authentication error. */
-record AuthRequest(String password) implements RespLink.Request {
+record AuthRequest(String username, String password) implements RespLink.Request {
     @Override
     public void write(RespWriter out) {
-        out.array(2);
+        out.array(username.isEmpty() ? 2 : 3);
         out.bulk("AUTH");
+        if (!username.isEmpty()) {
+            out.bulk(Bytes.utf8(username));
+        }
         out.bulk(Bytes.utf8(password));
     }
 

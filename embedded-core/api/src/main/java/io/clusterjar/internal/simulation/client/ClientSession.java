@@ -190,7 +190,7 @@ public final class ClientSession {
                     .connectWithin(process.timers(), connectMs);
             links.put(address, link);
             if (!deployment.password().isEmpty()) {
-                link.submit(new AuthRequest(deployment.password()));
+                link.submit(new AuthRequest(deployment.username(), deployment.password()));
             }
         }
         return link;

@@ -1,7 +1,7 @@
-package io.clusterjar.server;
+package io.clusterjar.engine.config;
 
 /** Thrown for an invalid configuration line, or for conflicting lines. */
-final class FatalConfigException extends RuntimeException {
+public final class FatalConfigException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String source;
@@ -22,12 +22,17 @@ final class FatalConfigException extends RuntimeException {
     }
 
     /** Reports a conflict between lines. */
-    FatalConfigException(String reason) {
+    public FatalConfigException(String reason) {
         this("", 0, "", reason);
     }
 
+    /** Returns {@code file:line: reason}. Omits the text of the line, which may contain a password. */
+    public String summary() {
+        return (line == 0 ? "" : source + ":" + line + ": ") + getMessage();
+    }
+
     /** Returns the report of {@code redis-server}, followed by the file of the line, which Redis omits. */
-    String report(String version) {
+    public String report(String version) {
         String where = line == 0 ? "" : "Reading the configuration file, at line " + line + "\n>>> '" + text + "'\n";
         String file = line == 0 ? "" : "The line is in " + source + "\n";
         return "\n*** FATAL CONFIG FILE ERROR (Redis " + version + ") ***\n" + where + getMessage() + "\n" + file;

@@ -1,34 +1,26 @@
-package io.clusterjar.server;
+package io.clusterjar.engine.config;
 
 import static io.clusterjar.engine.config.ConfigSource.readable;
 
-import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ConfigNames;
-import io.clusterjar.engine.config.ConfigSource;
-import io.clusterjar.engine.config.IncludeStack;
-import io.clusterjar.engine.config.InvalidConfigException;
-import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.InlineArgs;
 import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.QuotedText;
-import io.clusterjar.runtime.os.ConfigFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Parses {@code redis.conf} and the equivalent command-line options into a node's parameters. Supports {@code include}
- * and quoting, and reports errors with line numbers.
+ * and quoting, and reports errors with line numbers. The server and the builders share it; each supplies a {@link Host}.
+ * Used by one thread.
  */
-final class RedisConfParser {
+public final class RedisConfParser {
     private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
     private static final String WRONG_ARGUMENT_COUNT = "wrong number of arguments";
     private static final int MAX_PORT = 65_535;
@@ -41,7 +33,24 @@ final class RedisConfParser {
 
     private final List<Line> sentinelLines = new ArrayList<>();
     private final IncludeStack files = new IncludeStack();
-    private final ServerDirectory directory;
+    private final Host host;
+
+    /** The file access of the parser's user. Its methods throw {@link IllegalArgumentException} to reject the line. */
+    public interface Host {
+        /** Passes the files that an {@code include} directive names to {@code reader}, in order. */
+        void include(String pattern, Consumer<IncludeStack.File> reader);
+
+        /** Applies a {@code dir} directive and returns the new working directory. */
+        String changeDirectory(String path);
+
+        /** Returns the way to select a server version, to complete "select one with". */
+        String versionOption();
+
+        /** Returns true if the host has consumed the line, which the parser then skips. */
+        default boolean intercept(Line line) {
+            return false;
+        }
+    }
 
     /**
      * A configuration line.
@@ -49,58 +58,47 @@ final class RedisConfParser {
      * @param source the file or other origin of the line
      * @param text the line with one char per byte
      */
-    record Line(String source, int number, String text) {
-        FatalConfigException error(String reason) {
+    public record Line(String source, int number, String text) {
+        public FatalConfigException error(String reason) {
             return new FatalConfigException(source, number, readable(text), reason);
         }
 
+        /** Returns the directive name in lower case. */
+        public String name() {
+            return split(text).get(0).toLowerCase(Locale.ROOT);
+        }
+
         /** Returns the arguments after the directive name. */
-        List<String> arguments() {
+        public List<String> arguments() {
             List<String> args = split(text);
             return args.subList(1, args.size());
         }
     }
 
-    /** Parses into {@code config}. Paths are relative to {@code directory} until a {@code dir} directive changes it. */
-    RedisConfParser(ServerConfig config, Path directory) {
-        this(config, directory, false);
-    }
-
-    /** Also accepts {@code sentinel} directives if {@code forSentinel} is true. */
-    RedisConfParser(ServerConfig config, Path directory, boolean forSentinel) {
+    /** Parses into {@code config}. Accepts {@code sentinel} directives if {@code forSentinel} is true. */
+    public RedisConfParser(ServerConfig config, Host host, boolean forSentinel) {
         this.config = config;
         this.forSentinel = forSentinel;
-        this.directory = new ServerDirectory(directory);
-    }
-
-    /** Returns the working directory after applying {@code dir}. */
-    Path directory() {
-        return directory.path();
+        this.host = host;
     }
 
     /** Returns the {@code rename-command} lines in order. */
-    List<Line> renameLines() {
+    public List<Line> renameLines() {
         return List.copyOf(renameLines);
     }
 
     /** Returns the {@code sentinel} directives of all sources, in the order in which they were read. */
-    List<Line> sentinelLines() {
+    public List<Line> sentinelLines() {
         return List.copyOf(sentinelLines);
     }
 
     /**
      * Applies a file and the files that it includes.
      *
-     * @throws IllegalArgumentException if the file cannot be read, or may not be included
+     * @throws IllegalArgumentException if the file may not be included
      * @throws FatalConfigException if a line is invalid
      */
-    void read(Path file) {
-        IncludeStack.File opened;
-        try {
-            opened = ConfigFiles.read(file);
-        } catch (UncheckedIOException e) {
-            throw new IllegalArgumentException("Can't open config file '" + file + "': " + Disk.reason(e), e);
-        }
+    public void read(IncludeStack.File opened) {
         files.push(opened);
         read(opened.source());
         files.pop();
@@ -111,51 +109,34 @@ final class RedisConfParser {
      *
      * @throws FatalConfigException if a line is invalid
      */
-    void read(ConfigSource source) {
+    public void read(ConfigSource source) {
         int number = 0;
         for (String text : source.lines()) {
             Line line = new Line(source.name(), ++number, text.strip());
-            if (line.text().isEmpty() || line.text().startsWith("#")) {
-                continue;
-            }
-            try {
-                apply(line);
-            } catch (IllegalArgumentException e) {
-                throw line.error(String.valueOf(e.getMessage()));
+            if (!line.text().isEmpty() && !line.text().startsWith("#")) {
+                read(line);
             }
         }
     }
 
     /**
-     * Validates the complete configuration.
+     * Applies one line that is neither blank nor a comment.
      *
-     * @throws FatalConfigException if directives conflict or the log file cannot be opened
+     * @throws FatalConfigException if it is invalid
      */
-    void validate() {
-        if (config.flag(ConfigKey.CLUSTER_ENABLED)
-                && !config.text(ConfigKey.REPLICAOF).isEmpty()) {
-            throw new FatalConfigException("replicaof directive not allowed in cluster mode");
-        }
-        String log = config.text(ConfigKey.LOGFILE);
-        if (!log.isEmpty()) {
-            checkLog(directory().resolve(log));
-        }
-    }
-
-    /** Checks the log file early, because a later failure could not be logged. */
-    private static void checkLog(Path log) {
+    public void read(Line line) {
         try {
-            Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
-                    .close();
-        } catch (IOException e) {
-            throw new FatalConfigException("Can't open the log file: " + ConfigFiles.reason(e));
+            if (!host.intercept(line)) {
+                apply(line);
+            }
+        } catch (IllegalArgumentException e) {
+            throw line.error(String.valueOf(e.getMessage()));
         }
     }
 
     private void apply(Line line) {
-        List<String> args = split(line.text());
-        String name = args.get(0).toLowerCase(Locale.ROOT);
-        List<String> values = args.subList(1, args.size());
+        String name = line.name();
+        List<String> values = line.arguments();
         ConfigKey key = config.find(name);
         if (key != null) {
             parameter(key, name, values);
@@ -181,7 +162,7 @@ final class RedisConfParser {
         String value = String.join(" ", values);
         switch (key) {
             case SAVE -> save(value);
-            case DIR -> changeTo(readable(value));
+            case DIR -> config.set(key, host.changeDirectory(readable(value)));
             case REPLICAOF -> replicate(values.size() == 1 ? split(value) : values);
             case CLIENT_OUTPUT_BUFFER_LIMIT -> set(name, values.isEmpty() ? config.text(key) : value);
             default -> set(name, value);
@@ -212,12 +193,25 @@ final class RedisConfParser {
             String reason = String.valueOf(e.getMessage());
             String valuePrefix = "=" + readable(value) + ": "; // omitted, because the report already shows the line
             int end = reason.indexOf(valuePrefix);
-            throw new IllegalArgumentException(
-                    reason.startsWith("Unknown parameter ")
-                            ? BAD_DIRECTIVE + ": " + reason
-                            : end < 0 ? reason : reason.substring(end + valuePrefix.length()),
-                    e);
+            String problem = end < 0 ? reason : reason.substring(end + valuePrefix.length());
+            if (reason.startsWith("Unknown parameter ")) {
+                List<String> others = versionsWhere(other -> other.find(name) != null);
+                problem = BAD_DIRECTIVE + ": "
+                        + (others.isEmpty()
+                                ? reason
+                                : name + " is not a parameter of "
+                                        + config.profile().id() + ". It exists in " + String.join(", ", others)
+                                        + "; select one with " + host.versionOption());
+            }
+            throw new IllegalArgumentException(problem, e);
         }
+    }
+
+    private static List<String> versionsWhere(Predicate<ServerConfig> condition) {
+        return Stream.of(ServerProfile.values())
+                .filter(profile -> condition.test(ServerConfig.redisDefaults(profile)))
+                .map(ServerProfile::id)
+                .toList();
     }
 
     /** Splits a line into arguments, with one char per byte. */
@@ -264,19 +258,10 @@ final class RedisConfParser {
         renameLines.add(line);
     }
 
-    private void changeTo(String path) {
-        try {
-            directory.changeTo(Path.of(directory.checkDirectory(path)));
-        } catch (InvalidConfigException e) {
-            throw new IllegalArgumentException("Can't chdir to '" + path + "': " + e.reason(), e);
-        }
-        config.set(ConfigKey.DIR, directory().toString());
-    }
-
     private void include(List<String> patterns) {
         if (patterns.size() != 1) {
             throw new IllegalArgumentException(BAD_DIRECTIVE);
         }
-        IncludePattern.expand(directory(), readable(patterns.get(0))).forEach(this::read);
+        host.include(readable(patterns.get(0)), this::read);
     }
 }

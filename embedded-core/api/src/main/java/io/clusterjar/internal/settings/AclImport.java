@@ -1,0 +1,197 @@
+package io.clusterjar.internal.settings;
+
+import io.clusterjar.engine.acl.AclSyntax;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ImportedFiles;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.util.Bytes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the user's ACL file, and chooses the credentials of replicas and of the deployment's clients.
+ *
+ * <p>Both use the default user if they can. Production files often disable or restrict that user, or contain only
+ * password hashes. The user {@value #USER} is then added. Its password is derived from the rules, so that equal files
+ * give equal specifications and equal simulations. All strings here are byte strings.
+ */
+final class AclImport {
+    private static final String USER = "clusterjar";
+    private static final String ALL = " ~* &* +@all";
+    private static final String DEFAULT = "default";
+
+    /** Credentials. The name of the default user is empty. */
+    private record Login(String user, String password) {}
+
+    private AclImport() {}
+
+    /**
+     * Sets the users and credentials in {@code config}.
+     *
+     * @param file null if the users are those of {@code user} directives
+     * @param hasExplicitPassword true if the builder sets {@code requirepass}, which then selects the clients' user
+     */
+    static void apply(ServerConfig config, @Nullable UserFile file, boolean hasExplicitPassword) {
+        if (file == null && !config.text(ConfigKey.ACLFILE).isEmpty()) {
+            return; // config("aclfile", ..) names a file that each node looks up
+        }
+        String required = config.text(ConfigKey.REQUIREPASS);
+        List<String> lines = new ArrayList<>(
+                file == null
+                        ? config.users().stream().map(user -> "user " + user).toList()
+                        : ConfigFile.text(file).lines());
+        Map<String, UserRules> users = parse(lines, file == null);
+        boolean selects = hasExplicitPassword && file != null && !required.isEmpty();
+        Login selected = selects ? loginWith(required, users) : null;
+        UserRules defaultUser = users.get(DEFAULT);
+        if (defaultUser == null) {
+            boolean isOpen = required.isEmpty() || selected != null;
+            String rules = "on " + (isOpen ? "nopass" : "#" + sha256(required)) + ALL;
+            defaultUser = new UserRules(List.of(rules.split(" ")));
+            if (file != null && !isOpen) { // an ACL file would otherwise disable requirepass
+                lines.add("user default " + rules);
+            }
+        } else if (selects && selected == null) {
+            throw new IllegalArgumentException("The password is not that of an enabled user in " + file
+                    + ". Remove it, or set the password of the user that clients should log in as");
+        }
+
+        String masterAuth = config.text(ConfigKey.MASTERAUTH);
+        String password = defaultUser.password(List.of(required, masterAuth));
+        String ownName = USER;
+        while (users.containsKey(ownName)) {
+            ownName += "-test";
+        }
+        Login own = new Login(ownName, sha256(String.join("\n", lines)));
+        Login asDefault = password == null ? own : new Login("", password);
+        Login client = selected != null ? selected : defaultUser.hasCommands && defaultUser.hasKeys ? asDefault : own;
+        Login replica = null;
+        if (config.text(ConfigKey.MASTERUSER).isEmpty() && (masterAuth.isEmpty() || masterAuth.equals(required))) {
+            replica = defaultUser.hasAllCommands ? asDefault : own;
+            config.set(ConfigKey.MASTERUSER, replica.user());
+            config.set(ConfigKey.MASTERAUTH, replica.password());
+        }
+        if (own.equals(client) || own.equals(replica)) {
+            String definition = own.user() + " on >" + own.password() + ALL;
+            lines.add("user " + definition);
+            if (file == null) {
+                config.setByteString("user", definition);
+            }
+        }
+        if (file != null) {
+            config.set(ConfigKey.ACLFILE.configName(), file.fileName());
+        }
+        config.imported(new ImportedFiles(
+                file == null ? null : String.join("\n", lines) + "\n",
+                ConfigSource.readable(client.user()),
+                ConfigSource.readable(client.password()),
+                List.of()));
+    }
+
+    /** Returns the default user if it has this password, or else the first user that has it, or null. */
+    private static @Nullable Login loginWith(String password, Map<String, UserRules> users) {
+        Login first = null;
+        for (Map.Entry<String, UserRules> user : users.entrySet()) {
+            if (password.equals(user.getValue().password(List.of(password)))) {
+                if (user.getKey().equals(DEFAULT)) {
+                    return new Login("", password);
+                }
+                first = first != null ? first : new Login(user.getKey(), password);
+            }
+        }
+        return first;
+    }
+
+    /** Returns the users by name, and skips invalid lines. Only directives can contain quotes. */
+    private static Map<String, UserRules> parse(List<String> lines, boolean quoted) {
+        Map<String, UserRules> users = new LinkedHashMap<>();
+        for (String line : lines) {
+            List<String> words =
+                    quoted ? AclSyntax.split(line) : List.of(line.strip().split(" +"));
+            if (words != null && words.size() > 1 && words.get(0).equals("user")) {
+                users.putIfAbsent(words.get(1), new UserRules(words.subList(2, words.size())));
+            }
+        }
+        return users;
+    }
+
+    private static String sha256(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Bytes.latin1(text)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("Every JVM has SHA-256", e);
+        }
+    }
+
+    /** What the rules of a user allow. The nodes validate the rules at the start. */
+    private static final class UserRules {
+        /** The password of each hash, or null if only the hash is known. */
+        private final Map<String, @Nullable String> passwords = new LinkedHashMap<>();
+
+        private boolean enabled;
+        private boolean noPassword;
+        private boolean hasCommands;
+        private boolean hasAllCommands;
+        private boolean hasKeys;
+
+        UserRules(List<String> rules) {
+            rules.stream().filter(rule -> !rule.isEmpty()).forEach(this::apply);
+        }
+
+        private void apply(String rule) {
+            String rest = rule.substring(1);
+            switch (rule.toLowerCase(Locale.ROOT)) {
+                case "on", "off" -> enabled = rule.equalsIgnoreCase("on");
+                case "nopass", "resetpass" -> {
+                    noPassword = rule.equalsIgnoreCase("nopass");
+                    passwords.clear();
+                }
+                case "+@all", "allcommands" -> hasCommands = hasAllCommands = true;
+                case "-@all", "nocommands" -> hasCommands = hasAllCommands = false;
+                case "allkeys", "resetkeys" -> hasKeys = rule.equalsIgnoreCase("allkeys");
+                case "reset" ->
+                    List.of("off", "resetpass", "-@all", "resetkeys").forEach(this::apply);
+                default -> {
+                    switch (rule.charAt(0)) {
+                        case '>' -> passwords.put(sha256(rest), rest);
+                        case '#' -> passwords.putIfAbsent(rest, null);
+                        case '<' -> passwords.remove(sha256(rest));
+                        case '!' -> passwords.remove(rest);
+                        case '+' -> hasCommands = true;
+                        case '-' -> hasAllCommands = false;
+                        case '~', '%' -> hasKeys = true;
+                        default -> {}
+                    }
+                    noPassword &= passwords.isEmpty();
+                }
+            }
+        }
+
+        /** Returns a password that logs in: empty if none is needed, or null if none is known. */
+        @Nullable
+        String password(List<String> candidates) {
+            if (!enabled || noPassword) {
+                return enabled ? "" : null;
+            }
+            for (String candidate : candidates) {
+                if (!candidate.isEmpty() && passwords.containsKey(sha256(candidate))) {
+                    return candidate;
+                }
+            }
+            for (String known : passwords.values()) {
+                if (known != null && !known.isEmpty()) {
+                    return known;
+                }
+            }
+            return null;
+        }
+    }
+}

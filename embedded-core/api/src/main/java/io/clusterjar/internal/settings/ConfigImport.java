@@ -1,0 +1,241 @@
+package io.clusterjar.internal.settings;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.IncludeStack;
+import io.clusterjar.engine.config.RedisConfParser;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.TlsConfigurer;
+import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.internal.settings.ConfigFile.Directive;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges configuration files with the builder's parameters, which take precedence, into the configuration of a node or
+ * sentinel. Used once, by one thread.
+ */
+final class ConfigImport implements RedisConfParser.Host {
+    private static final String EXPLICIT = "the builder sets it";
+
+    /** The use of the files' {@code tls-*} directives. */
+    enum TlsMode {
+        /** The builder requests TLS, so missing certificates are replaced with generated ones. */
+        REQUESTED,
+        /** The files decide whether TLS is used. */
+        AS_IN_FILES,
+        /** Sentinels use the settings of the nodes. */
+        INHERITED
+    }
+
+    private final ConfigDraft draft;
+    private final ServerConfig explicit;
+    private final ServerConfig config;
+    private final TlsMode tlsMode;
+    private final Map<Directive, ConfigFile> directives = new LinkedHashMap<>();
+    private final List<Directive> order = new ArrayList<>();
+    private final List<String> overridden = new ArrayList<>();
+    private final Set<ConfigKey> applied = EnumSet.noneOf(ConfigKey.class);
+    private final boolean hasExplicitAcl;
+    private @Nullable UserFile aclFile;
+
+    /** @param aclFile the builder's ACL file, or null */
+    ConfigImport(
+            List<ConfigFile> files,
+            @Nullable UserFile aclFile,
+            ConfigDraft draft,
+            ServerProfile profile,
+            TlsMode tlsMode) {
+        this.draft = draft;
+        this.aclFile = aclFile;
+        this.tlsMode = tlsMode;
+        explicit = draft.resolve(profile);
+        config = new ServerConfig(profile);
+        hasExplicitAcl = aclFile != null || !explicit.text(ConfigKey.ACLFILE).isEmpty();
+        for (ConfigFile file : files) {
+            for (Directive directive : file.directives()) {
+                directives.put(directive, file);
+                order.add(directive);
+            }
+        }
+    }
+
+    /** Returns true if clients must use TLS: on request, or because the files open only a TLS port. */
+    boolean usesTls() {
+        return tlsMode == TlsMode.REQUESTED
+                || (tlsMode == TlsMode.AS_IN_FILES
+                        && hasTlsPort()
+                        && last("port", "6379").equals("0"));
+    }
+
+    private boolean hasTlsPort() {
+        return !last("tls-port", "0").equals("0");
+    }
+
+    private String last(String name, String defaultValue) {
+        String value = defaultValue;
+        for (Directive directive : order) {
+            value = directive.name().equals(name) ? directive.argument(0) : value;
+        }
+        return value;
+    }
+
+    /** Returns the parameters that the files determine. Call after {@link #merge}. */
+    Set<ConfigKey> applied() {
+        return applied;
+    }
+
+    /**
+     * Returns the merged configuration.
+     *
+     * @throws io.clusterjar.engine.config.FatalConfigException if a line is invalid
+     */
+    ServerConfig merge() {
+        RedisConfParser parser = new RedisConfParser(config, this, true);
+        boolean tls = usesTls();
+        String certificateReason = tls ? certificateReason() : null;
+        for (Directive directive : order) {
+            ConfigKey key = config.find(directive.name());
+            String reason = key == null ? reason(directive) : reason(key, tls, certificateReason);
+            if (reason != null) {
+                overridden.add(directive.overridden(reason));
+            } else if (key != null && namesFile(key, directive)) {
+                useFile(key, directive);
+            } else {
+                parser.read(directive.line());
+                if (key != null) {
+                    applied.add(key);
+                }
+            }
+        }
+        if (tls && hasTlsPort()) {
+            applied.add(ConfigKey.TLS_AUTH_CLIENTS); // Redis' default applies, as in production
+        }
+        draft.applyTo(config);
+        AclImport.apply(config, aclFile, draft.sets(ConfigKey.REQUIREPASS));
+        config.imported(config.imported().withOverridden(overridden));
+        return config;
+    }
+
+    private @Nullable String reason(ConfigKey key, boolean tls, @Nullable String certificateReason) {
+        // The builder's output limits replace only those of the client classes that it names.
+        if ((draft.sets(key) && key != ConfigKey.CLIENT_OUTPUT_BUFFER_LIMIT)
+                || (key == ConfigKey.ACLFILE && hasExplicitAcl)) {
+            return EXPLICIT;
+        }
+        if (key == ConfigKey.MASTERUSER && draft.sets(ConfigKey.MASTERAUTH) && draft.sets(ConfigKey.REQUIREPASS)) {
+            return "password(..) sets the credentials for replication";
+        }
+        String deployment = DeploymentDirectives.reason(key);
+        if (deployment != null || !key.configName().startsWith("tls-")) {
+            return deployment;
+        }
+        if (!tls) {
+            return tlsMode == TlsMode.INHERITED
+                    ? "sentinels use the TLS settings of the nodes"
+                    : "nodes use TLS only with port 0 or tls()";
+        }
+        return TlsConfigurer.CERTIFICATE_KEYS.contains(key) ? certificateReason : null;
+    }
+
+    /** Returns the reason why the files' certificates are not used, or null if they are. */
+    private @Nullable String certificateReason() {
+        if (draft.sets(ConfigKey.TLS_CERT_FILE)) {
+            return "the builder sets the certificates";
+        }
+        boolean missing = order.stream().anyMatch(directive -> {
+            ConfigKey key = config.find(directive.name());
+            return key != null
+                    && TlsConfigurer.CERTIFICATE_KEYS.contains(key)
+                    && !draft.sets(key)
+                    && namesFile(key, directive)
+                    && find(directive) == null;
+        });
+        return missing && tlsMode == TlsMode.REQUESTED ? "a file is missing, so tls() generates certificates" : null;
+    }
+
+    /** Returns the reason why a directive other than a parameter is not applied, or null. */
+    private @Nullable String reason(Directive directive) {
+        String subject = directive.argument(0);
+        boolean isExplicit =
+                switch (directive.name()) {
+                    case "user" ->
+                        hasExplicitAcl
+                                || (subject.equals("default") && draft.sets(ConfigKey.REQUIREPASS))
+                                || explicit.users().stream().anyMatch(user -> user.split(" ", 2)[0].equals(subject));
+                    case "rename-command" ->
+                        explicit.commandRenames().stream()
+                                .anyMatch(rename -> rename.from().equalsIgnoreCase(subject));
+                    case "loadmodule" -> {
+                        if (!draft.skipsModules()) {
+                            throw directive
+                                    .line()
+                                    .error("loadmodule " + subject + ": modules cannot be loaded. To start without"
+                                            + " them, set config(\"loadmodule\", \"\")");
+                        }
+                        yield true;
+                    }
+                    default -> false;
+                };
+        return isExplicit ? EXPLICIT : null;
+    }
+
+    private static boolean namesFile(ConfigKey key, Directive directive) {
+        return (key == ConfigKey.ACLFILE || key.namesFile())
+                && directive.line().arguments().size() == 1
+                && !directive.argument(0).isEmpty();
+    }
+
+    private @Nullable UserFile find(Directive directive) {
+        try {
+            return Objects.requireNonNull(directives.get(directive)).find(directive);
+        } catch (IllegalArgumentException e) {
+            throw directive.line().error(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void useFile(ConfigKey key, Directive directive) {
+        UserFile file = find(directive);
+        if (file == null) {
+            throw directive
+                    .line()
+                    .error(directive.name() + " " + directive.argument(0) + ": No such file. Put it beside "
+                            + directive.file() + ", or "
+                            + (key == ConfigKey.ACLFILE
+                                    ? "set it with aclFile(..)"
+                                    : "call tls() to use generated certificates"));
+        }
+        if (key == ConfigKey.ACLFILE) {
+            aclFile = file;
+        } else {
+            config.set(key, CertificateCopies.parameter(file));
+        }
+    }
+
+    /** Returns the ACL file in use, or null. Call after {@link #merge}. */
+    @Nullable
+    UserFile aclFile() {
+        return aclFile;
+    }
+
+    @Override
+    public void include(String pattern, Consumer<IncludeStack.File> reader) {
+        throw new AssertionError("includes are already expanded");
+    }
+
+    @Override
+    public String changeDirectory(String path) {
+        throw new AssertionError("dir is overridden");
+    }
+
+    @Override
+    public String versionOption() {
+        return "version(..)";
+    }
+}

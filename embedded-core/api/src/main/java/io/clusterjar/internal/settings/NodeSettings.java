@@ -1,0 +1,207 @@
+package io.clusterjar.internal.settings;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.FatalConfigException;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.internal.settings.ConfigFile.Directive;
+import io.clusterjar.internal.settings.ConfigImport.TlsMode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters, files and TLS options of a builder, from which the servers' configurations are resolved. */
+public final class NodeSettings {
+    private final ConfigDraft parameters = new ConfigDraft();
+    private final List<UserFile> configFiles = new ArrayList<>();
+    private @Nullable UserFile aclFile;
+    private boolean tls;
+
+    public ConfigDraft parameters() {
+        return parameters;
+    }
+
+    public void addConfigFile(UserFile file) {
+        configFiles.add(file);
+    }
+
+    public void aclFile(UserFile file) {
+        aclFile = file;
+    }
+
+    public void enableTls() {
+        tls = true;
+    }
+
+    /** Enables TLS with the user's certificates. */
+    public void enableTls(UserFile certificate, UserFile key, UserFile authority) {
+        List<String> values = List.of(certificate, key, authority).stream()
+                .map(CertificateCopies::parameter)
+                .toList();
+        parameters.addLiteral(ConfigKey.TLS_CERT_FILE.configName(), values.get(0));
+        parameters.addLiteral(ConfigKey.TLS_KEY_FILE.configName(), values.get(1));
+        parameters.addLiteral(ConfigKey.TLS_CA_CERT_FILE.configName(), values.get(2));
+        tls = true;
+    }
+
+    /**
+     * Reads the files and resolves the configuration of the Redis nodes.
+     *
+     * @param hasSentinels true if files may configure sentinels
+     * @param directory the storage directory
+     * @throws IllegalArgumentException if a file or parameter is invalid
+     */
+    public Resolved resolve(ServerProfile profile, boolean hasSentinels, Optional<Path> directory) {
+        if (configFiles.isEmpty() && aclFile == null) {
+            return new Resolved(parameters.resolve(profile), tls, Set.of(), List.of());
+        }
+        if (aclFile != null && parameters.sets(ConfigKey.ACLFILE)) {
+            throw new IllegalArgumentException(
+                    "aclFile=" + aclFile + " and the parameter aclfile are both set; remove one");
+        }
+        try {
+            List<ConfigFile> nodeFiles = new ArrayList<>();
+            List<ConfigFile> sentinelFiles = new ArrayList<>();
+            for (UserFile location : configFiles) {
+                ConfigFile file = new ConfigFile(location);
+                Directive sentinel = file.firstSentinelDirective();
+                if (sentinel != null && !hasSentinels) {
+                    throw sentinel.line()
+                            .error("sentinel directive in a deployment without sentinels; use EmbeddedSentinel");
+                }
+                boolean isNamedSo = hasSentinels && location.fileName().equals("sentinel.conf");
+                (sentinel != null || isNamedSo ? sentinelFiles : nodeFiles).add(file);
+            }
+            ConfigImport merger = new ConfigImport(
+                    nodeFiles, aclFile, parameters, profile, tls ? TlsMode.REQUESTED : TlsMode.AS_IN_FILES);
+            ServerConfig config = merger.merge();
+            requireOutsideNodeDirectories(merger.aclFile(), directory);
+            return new Resolved(config, merger.usesTls(), merger.applied(), sentinelFiles);
+        } catch (FatalConfigException e) {
+            throw new IllegalArgumentException(e.summary(), e);
+        }
+    }
+
+    /** {@code ACL SAVE} writes a file of the same name in the node's directory. */
+    private static void requireOutsideNodeDirectories(@Nullable UserFile file, Optional<Path> directory) {
+        if (file != null && directory.isPresent()) {
+            UserFile parent = file.child("..");
+            if (parent.fileName().matches("node-[0-9]+") && parent.child("..").equals(UserFile.of(directory.get()))) {
+                throw new IllegalArgumentException("aclFile=" + file
+                        + " is in the directory of a node, where ACL SAVE would overwrite it; move it elsewhere");
+            }
+        }
+    }
+
+    /** The settings after reading the files. */
+    public final class Resolved {
+        private final ServerConfig config;
+        private final boolean usesTls;
+        private final Set<ConfigKey> fromFiles;
+        private final List<ConfigFile> sentinelFiles;
+
+        private Resolved(
+                ServerConfig config, boolean usesTls, Set<ConfigKey> fromFiles, List<ConfigFile> sentinelFiles) {
+            this.config = config;
+            this.usesTls = usesTls;
+            this.fromFiles = fromFiles;
+            this.sentinelFiles = sentinelFiles;
+            applyTls(config, sets(ConfigKey.TLS_AUTH_CLIENTS));
+        }
+
+        /** Returns the configuration of the Redis nodes. */
+        public ServerConfig config() {
+            return config;
+        }
+
+        /** Returns true if the builder or a file determines the parameter. */
+        public boolean sets(ConfigKey key) {
+            return parameters.sets(key) || fromFiles.contains(key);
+        }
+
+        /** A server with {@code port 0} listens for clients on a {@code tls-port}. */
+        private void applyTls(ServerConfig server, boolean hasAuthClients) {
+            if (usesTls) {
+                server.set(ConfigKey.PORT, 0);
+                server.set(ConfigKey.TLS_CLUSTER, true);
+                server.set(ConfigKey.TLS_REPLICATION, true);
+                if (!hasAuthClients) {
+                    server.set(ConfigKey.TLS_AUTH_CLIENTS, "optional");
+                }
+            }
+        }
+
+        /** Rejects a configuration with which replicas could not authenticate. */
+        public void checkReplication(int nodes) {
+            if (!config.text(ConfigKey.MASTERAUTH).isEmpty()) {
+                return;
+            }
+            if (!config.text(ConfigKey.REQUIREPASS).isEmpty()
+                    && config.imported().password() == null) {
+                throw new IllegalArgumentException("requirepass without masterauth: replicas cannot authenticate to "
+                        + "their masters; use password(..)");
+            }
+            if (nodes > 1 && !isDefaultUserOpen()) {
+                throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas "
+                        + "cannot authenticate. Set masterauth, and masteruser for a user other than default");
+            }
+        }
+
+        private boolean isDefaultUserOpen() {
+            for (String user : config.users()) {
+                List<String> rules = List.of(user.toLowerCase(Locale.ROOT).split("\\s+"));
+                if (rules.get(0).equals("default")) {
+                    return rules.contains("on") && rules.contains("nopass");
+                }
+            }
+            return true;
+        }
+
+        /** Returns the configuration of the sentinels, in which {@code own} takes precedence over the files. */
+        public ServerConfig sentinelConfig(ConfigDraft own) {
+            try {
+                ServerConfig sentinel = sentinelFiles.isEmpty()
+                        ? own.resolve(config.profile())
+                        : new ConfigImport(sentinelFiles, null, own, config.profile(), TlsMode.INHERITED).merge();
+                applyTls(sentinel, own.sets(ConfigKey.TLS_AUTH_CLIENTS) || parameters.sets(ConfigKey.TLS_AUTH_CLIENTS));
+                if (usesTls
+                        && !own.sets(ConfigKey.TLS_AUTH_CLIENTS)
+                        && fromFiles.contains(ConfigKey.TLS_AUTH_CLIENTS)) {
+                    sentinel.set(ConfigKey.TLS_AUTH_CLIENTS, config.text(ConfigKey.TLS_AUTH_CLIENTS));
+                }
+                return sentinel;
+            } catch (FatalConfigException e) {
+                throw new IllegalArgumentException(e.summary(), e);
+            }
+        }
+
+        /**
+         * Returns the {@code sentinel} directives of the files.
+         *
+         * @param explicit the options that the builder sets
+         * @param validator throws {@link IllegalArgumentException} for an invalid option and value
+         */
+        public SentinelImport sentinelDirectives(Set<String> explicit, BiConsumer<String, String> validator) {
+            boolean hasLogin = explicit.contains("auth-pass") || parameters.sets(ConfigKey.REQUIREPASS);
+            Predicate<String> isExplicit =
+                    option -> explicit.contains(option) || (hasLogin && option.startsWith("auth-"));
+            List<Directive> directives = new ArrayList<>();
+            for (ConfigFile file : sentinelFiles) {
+                file.directives().stream()
+                        .filter(directive -> directive.name().equals("sentinel"))
+                        .forEach(directives::add);
+            }
+            try {
+                return new SentinelImport(directives, isExplicit, validator);
+            } catch (FatalConfigException e) {
+                throw new IllegalArgumentException(e.summary(), e);
+            }
+        }
+    }
+}

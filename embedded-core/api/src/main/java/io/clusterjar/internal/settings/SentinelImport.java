@@ -1,0 +1,149 @@
+package io.clusterjar.internal.settings;
+
+import io.clusterjar.internal.settings.ConfigFile.Directive;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/** The {@code sentinel} directives of the user's files, without addresses, scripts and saved state. */
+public final class SentinelImport {
+    private static final int MAX_QUORUM_DIGITS = 9;
+
+    private final Map<String, Master> masters = new LinkedHashMap<>();
+    private final Map<String, String> globalOptions = new LinkedHashMap<>();
+    private final List<String> overridden = new ArrayList<>();
+
+    private record Master(int quorum, Map<String, String> options) {}
+
+    /**
+     * Validates and sorts the directives.
+     *
+     * @param isExplicit tests whether the builder sets an option
+     * @param validator throws {@link IllegalArgumentException} for an invalid option and value
+     */
+    SentinelImport(List<Directive> directives, Predicate<String> isExplicit, BiConsumer<String, String> validator) {
+        // As in Redis, monitor lines are applied first.
+        for (boolean monitors : new boolean[] {true, false}) {
+            for (Directive directive : directives) {
+                String option = directive.argument(0).toLowerCase(Locale.ROOT);
+                try {
+                    if (monitors && option.equals("monitor")) {
+                        monitor(directive);
+                    } else if (!monitors && !option.equals("monitor") && !option.isEmpty()) {
+                        option(directive, option, isExplicit, validator);
+                    }
+                } catch (IllegalArgumentException e) {
+                    throw directive.line().error("sentinel " + option + ": " + e.getMessage());
+                }
+            }
+        }
+    }
+
+    private void monitor(Directive directive) {
+        requireArguments(directive, "NAME HOST PORT QUORUM");
+        String name = directive.argument(1);
+        String quorum = directive.argument(4);
+        if (!name.matches("[A-Za-z0-9._-]+")) {
+            throw new IllegalArgumentException("name=" + name + " may contain only letters, digits, '.', '-' and '_'");
+        }
+        if (!quorum.matches("0*[1-9][0-9]*") || quorum.length() > MAX_QUORUM_DIGITS) {
+            throw new IllegalArgumentException("quorum=" + quorum + " must be 1 or more");
+        }
+        if (masters.put(name, new Master(Integer.parseInt(quorum), new LinkedHashMap<>())) != null) {
+            throw new IllegalArgumentException("duplicate master name " + name);
+        }
+        overridden.add(directive.overridden("the address is that of the deployment's master"));
+    }
+
+    private void option(
+            Directive directive, String option, Predicate<String> isExplicit, BiConsumer<String, String> validator) {
+        String reason =
+                switch (option) {
+                    case "announce-ip", "announce-port" -> "each sentinel announces its own address";
+                    case "notification-script", "client-reconfig-script" -> "scripts in a file are never run";
+                    case "rename-command" -> "sentinels use the rename-command directives of the nodes";
+                    case "myid",
+                            "current-epoch",
+                            "config-epoch",
+                            "leader-epoch",
+                            "known-replica",
+                            "known-slave",
+                            "known-sentinel" -> "saved state of another deployment";
+                    default -> isExplicit.test(option) ? "the builder sets it" : "";
+                };
+        if (!reason.isEmpty()) {
+            overridden.add(directive.overridden(reason));
+            return;
+        }
+        switch (option) {
+            case "deny-scripts-reconfig",
+                    "resolve-hostnames",
+                    "announce-hostnames",
+                    "sentinel-user",
+                    "sentinel-pass" -> {
+                requireArguments(directive, "VALUE");
+                validator.accept(option, directive.argument(1));
+                globalOptions.put(option, directive.argument(1));
+            }
+            case "down-after-milliseconds",
+                    "failover-timeout",
+                    "parallel-syncs",
+                    "master-reboot-down-after-period",
+                    "primary-reboot-down-after-period",
+                    "auth-user",
+                    "auth-pass" -> {
+                requireArguments(directive, "NAME VALUE");
+                Master master = masters.get(directive.argument(1));
+                if (master == null) {
+                    throw new IllegalArgumentException("no sentinel monitor line names this master");
+                }
+                String name = option.replace("primary-", "master-");
+                validator.accept(name, directive.argument(2));
+                master.options().put(name, directive.argument(2));
+            }
+            default -> throw new IllegalArgumentException("Unrecognized sentinel configuration statement");
+        }
+    }
+
+    private static void requireArguments(Directive directive, String expected) {
+        if (directive.line().arguments().size() != 1 + expected.split(" ").length) {
+            throw new IllegalArgumentException("wrong number of arguments; expected " + expected);
+        }
+    }
+
+    /** Returns the names of the monitored masters, in order. */
+    public List<String> masterNames() {
+        return List.copyOf(masters.keySet());
+    }
+
+    /** Returns the quorum of a master, or {@code defaultValue} if the files have none. */
+    public int quorum(String name, int defaultValue) {
+        return master(name, defaultValue).quorum();
+    }
+
+    /** Returns a mutable copy of a master's options. */
+    public Map<String, String> options(String name) {
+        return new LinkedHashMap<>(master(name, 0).options());
+    }
+
+    /** The settings of a file's only master also apply to masters that the builder has named differently. */
+    private Master master(String name, int defaultQuorum) {
+        return masters.size() == 1
+                ? masters.values().iterator().next()
+                : masters.getOrDefault(name, new Master(defaultQuorum, Map.of()));
+    }
+
+    /** Returns a mutable copy of the options that do not belong to a master. */
+    public Map<String, String> globalOptions() {
+        return new LinkedHashMap<>(globalOptions);
+    }
+
+    /** Describes the directives that were not applied. */
+    public List<String> overridden() {
+        return List.copyOf(overridden);
+    }
+}
