@@ -3,6 +3,7 @@ package io.clusterjar;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -121,13 +122,40 @@ public final class ClusterNode extends ServerNode {
     /** Returns whether this node marks {@code other} as {@code FAIL}. */
     public boolean seesFailed(ClusterNode other) {
         requireIn(deployment(), "other", other);
-        return status().failed().contains(other.managedNode().address());
+        return deployment().queryEvenIfClosed(() -> status().failed()
+                .contains(managedNode().addressOf(other.managedNode())));
     }
 
     /** Returns whether this node marks {@code other} as {@code PFAIL} or {@code FAIL}. */
     public boolean suspects(ClusterNode other) {
         requireIn(deployment(), "other", other);
-        return status().suspected().contains(other.managedNode().address()) || seesFailed(other);
+        return deployment()
+                .queryEvenIfClosed(
+                        () -> status().suspected().contains(managedNode().addressOf(other.managedNode()))
+                                || seesFailed(other));
+    }
+
+    /**
+     * Makes the node load its data set, and keeps it in the {@code LOADING} state until the fault is closed. The node
+     * is loading when this method returns. The hold also applies to later restarts and full synchronisations.
+     *
+     * <pre>{@code
+     * try (Fault loading = replica.holdLoading(LoadCause.FULL_SYNC)) {
+     *     assertThrows(RedisErrorException.class, () -> replica.execute("DBSIZE"));
+     * }
+     * }</pre>
+     *
+     * @param cause the event that starts the load
+     * @return a fault that finishes the load when closed
+     * @throws IllegalStateException if the node was removed, or if the cause is {@code FULL_SYNC} and it is not a
+     *     running replica
+     * @throws AwaitTimeoutException if the master's snapshot does not arrive within {@link Await#DEFAULT_DEADLINE}
+     * @throws EngineLimitException unless the engine is {@link NodeEngine#EMBEDDED}
+     * @since 0.1.0
+     */
+    public Fault holdLoading(LoadCause cause) {
+        Objects.requireNonNull(cause, "cause");
+        return deployment().nodeController().loadingHolds().hold(this, cause);
     }
 
     NodeStatus status() {

@@ -342,7 +342,8 @@ public final class EmbeddedCluster extends RedisDeployment {
     boolean isStable() {
         return nodes().stream()
                         .filter(ClusterNode::isRunning)
-                        .noneMatch(node -> suspectsRunning(node.managedNode().status()))
+                        .noneMatch(
+                                node -> suspectsRunning(node, node.managedNode().status()))
                 && replicated();
     }
 
@@ -383,7 +384,7 @@ public final class EmbeddedCluster extends RedisDeployment {
                 continue;
             }
             NodeStatus status = node.managedNode().status();
-            if (!status.clusterOk() || suspectsRunning(status)) {
+            if (!status.clusterOk() || suspectsRunning(node, status)) {
                 return false;
             }
             long digest = node.managedNode().slotMapDigest();
@@ -395,12 +396,14 @@ public final class EmbeddedCluster extends RedisDeployment {
         return firstDigest != null;
     }
 
-    private boolean suspectsRunning(NodeStatus status) {
-        return nodes().stream()
-                .filter(ClusterNode::isRunning)
-                .map(node -> node.managedNode().address())
-                .anyMatch(address ->
-                        status.suspected().contains(address) || status.failed().contains(address));
+    /** Returns true if the observer suspects a running node, or knows it under an old address. */
+    private boolean suspectsRunning(ClusterNode observer, NodeStatus status) {
+        return nodes().stream().filter(ClusterNode::isRunning).anyMatch(node -> {
+            Address address = node.managedNode().address();
+            return status.suspected().contains(address)
+                    || status.failed().contains(address)
+                    || !observer.managedNode().addressOf(node.managedNode()).equals(address);
+        });
     }
 
     private ClusterOperator operator() {

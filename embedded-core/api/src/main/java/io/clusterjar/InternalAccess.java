@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -36,6 +37,11 @@ final class InternalAccess implements Internals.Access {
     @Override
     public FaultRegistry faults(RedisDeployment deployment) {
         return deployment.faultRegistry();
+    }
+
+    @Override
+    public NodeController nodeController(RedisDeployment deployment) {
+        return deployment.nodeController();
     }
 
     @Override

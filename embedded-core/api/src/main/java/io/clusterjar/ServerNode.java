@@ -72,7 +72,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         return bound.isWildcard() ? bound.connectable() : bound;
     }
 
-    /** Returns the client port. It does not change across crashes and restarts. */
+    /** Returns the client port. A crash or {@link #restart()} does not change it. */
     public int port() {
         return clientAddress().port();
     }
@@ -211,6 +211,42 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         Objects.requireNonNull(version, "version");
         requireServer("restartAs(..)");
         deployment.nodeController().restartAs(this, Versions.profileOf(version));
+    }
+
+    /**
+     * Restarts the node or sentinel on a new port with its identity and data, like a Kubernetes pod that gets a new IP
+     * address. A running node first saves its data, as with {@code SHUTDOWN SAVE}, and closes its connections. A node
+     * that is down starts from its files. {@link #address()} and client views return the new address at once.
+     *
+     * <p>Peers learn the address only as in Redis. Cluster nodes learn it by gossip. Sentinels discover a moved replica
+     * or sentinel, and fail over from a moved master. The replicas of a standalone master keep connecting to its old
+     * address until they get {@code REPLICAOF}.
+     *
+     * @param oldAddress the behaviour of the address that the node leaves
+     * @return a fault that restarts the node at its original address when closed; a node that is down stays down
+     * @throws IllegalStateException if the node was removed, or announces a fixed port
+     * @throws StartFailedException if the node cannot start; {@link RedisDeployment#healAll} restores its address
+     * @throws EngineLimitException unless the engine is {@link NodeEngine#EMBEDDED}
+     * @throws UnsupportedOperationException if this is a proxy
+     * @since 0.1.0
+     */
+    public Fault restartAtNewAddress(OldAddress oldAddress) {
+        Objects.requireNonNull(oldAddress, "oldAddress");
+        return deployment.nodeController().relocations().move(this, oldAddress);
+    }
+
+    /**
+     * Like {@link #restartAtNewAddress(OldAddress)}, but another node restarts at the old address, as when an IP
+     * address is reused. The address that the successor leaves refuses connections.
+     *
+     * @param successor another node or sentinel of this deployment; it also keeps its identity and data
+     * @return a fault that restarts both nodes at their original addresses when closed
+     * @throws IllegalArgumentException if the successor is this node or belongs to another deployment
+     * @since 0.1.0
+     */
+    public Fault restartAtNewAddress(ServerNode successor) {
+        requireIn(deployment, "successor", successor);
+        return deployment.nodeController().relocations().move(this, successor);
     }
 
     /** Restarts the node with an empty disk. A cluster node gets a new ID and knows no other nodes. */

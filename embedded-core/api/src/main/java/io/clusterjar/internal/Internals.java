@@ -15,6 +15,7 @@ import io.clusterjar.Timeline;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.DefaultRequestFault;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
@@ -51,6 +52,8 @@ public final class Internals {
         ClientView newView(RedisDeployment deployment, String name, ViewPorts ports);
 
         FaultRegistry faults(RedisDeployment deployment);
+
+        NodeController nodeController(RedisDeployment deployment);
 
         ClusterjarException failure(String message, @Nullable Throwable cause);
 
@@ -91,6 +94,10 @@ public final class Internals {
 
     public static FaultRegistry faults(RedisDeployment deployment) {
         return ACCESS.faults(deployment);
+    }
+
+    public static NodeController nodeController(RedisDeployment deployment) {
+        return ACCESS.nodeController(deployment);
     }
 
     public static ManagedNode managedNode(ServerNode node) {

@@ -9,13 +9,21 @@ final class ExternalEndpoint implements StreamOwner {
 
     private final NetworkLoop loop;
 
+    private final String name;
+
     ExternalEndpoint(NetworkLoop loop) {
+        this(ENDPOINT, loop);
+    }
+
+    /** Creates the owner of an address that needs faults of its own. */
+    ExternalEndpoint(String name, NetworkLoop loop) {
+        this.name = name;
         this.loop = loop;
     }
 
     @Override
     public String endpoint() {
-        return ENDPOINT;
+        return name;
     }
 
     @Override

@@ -16,10 +16,14 @@ import io.clusterjar.check.Operation;
 import io.clusterjar.check.Scene;
 import io.clusterjar.check.Succession;
 import io.clusterjar.check.Verdict;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.timeline.TimelineRecorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -122,6 +126,16 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
 
     private @Nullable String nameOfMaster(RedisNode replica) {
         NodeStatus status = replica.status();
+        Address address = status.masterAddress().orElse(null);
+        if (scene.deployment().nodes().stream()
+                .anyMatch(node -> Internals.managedNode(node).wasAt(address))) {
+            TimelineRecorder recorder = Internals.launcher(scene.deployment()).recorder();
+            KnownNode master = replica.inspector().config().flag(ConfigKey.CLUSTER_ENABLED)
+                    ? replica.cluster().state().myself().master()
+                    : null;
+            // The master may have moved, and another node may have its address.
+            return (master == null ? recorder.laneAt(String.valueOf(address)) : recorder.laneOfId(master.id())).name();
+        }
         for (ClusterNode clusterNode : scene.deployment().nodes()) {
             ManagedNode managedNode = Internals.managedNode(clusterNode);
             if (status.masterAddress().filter(managedNode.address()::equals).isPresent()) {

@@ -18,20 +18,73 @@ import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.TimelineLane;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Starts, stops, pauses and crashes nodes, and registers the corresponding faults. */
 public final class NodeController {
     private final RedisDeployment deployment;
     private final Launcher launcher;
     private final FaultRegistry faults;
+    /** Null until first used, like {@link #loadingHolds}. Both are set at a safepoint. */
+    private @Nullable Relocations relocations;
+
+    private @Nullable LoadingHolds loadingHolds;
 
     public NodeController(RedisDeployment deployment, Launcher launcher, FaultRegistry faults) {
         this.deployment = deployment;
         this.launcher = launcher;
         this.faults = faults;
+    }
+
+    public Relocations relocations() {
+        return launcher.query(() -> {
+            if (relocations == null) {
+                relocations = new Relocations(deployment, launcher, faults, this);
+            }
+            return relocations;
+        });
+    }
+
+    public LoadingHolds loadingHolds() {
+        return launcher.query(() -> {
+            if (loadingHolds == null) {
+                loadingHolds = new LoadingHolds(deployment, launcher, faults, this);
+            }
+            return loadingHolds;
+        });
+    }
+
+    void requirePresent(ServerNode node) {
+        if (!deployment.servers().contains(node)) {
+            throw new IllegalStateException(node.name() + " was removed from " + launcher.name());
+        }
+    }
+
+    /** Adds a note to the node's lane of the timeline. */
+    void note(ServerNode node, String text) {
+        launcher.recorder()
+                .record(EventKind.NOTE, launcher.recorder().lane(node.name(), TimelineLane.Type.NODE), null, text);
+    }
+
+    /** Stops a node like {@code SHUTDOWN SAVE}. Called at a safepoint. */
+    void stopKeepingData(ServerNode node) {
+        if (node instanceof ClusterNode && node.state() != NodeState.DOWN) {
+            Internals.managedNode(node).redisNode().loadControl().saveOnShutdown();
+        }
+        stop(node);
+    }
+
+    /** Starts nodes at a safepoint. If some cannot start, it starts the others and then throws. */
+    void startAll(List<ServerNode> nodes) {
+        List<RuntimeException> failures = new ArrayList<>();
+        nodes.forEach(node -> runCollectingFailure(() -> start(node, false), failures));
+        throwFirst(failures);
     }
 
     /** Rejects Redis nodes that this deployment did not start. */
@@ -175,7 +228,7 @@ public final class NodeController {
     /**
      * Waits until the node has loaded its data, while other nodes run. Returns false if the deployment closes first.
      */
-    private boolean awaitLoaded(ServerNode node) {
+    boolean awaitLoaded(ServerNode node) {
         boolean[] started = new boolean[1];
         boolean open = true;
         while (open && !started[0]) {
@@ -214,15 +267,41 @@ public final class NodeController {
     /** Heals all faults except paused migrations. If nodes cannot start, it starts the others and then throws. */
     public void healAll() {
         List<ServerNode> down = new ArrayList<>();
+        List<ServerNode> released = new ArrayList<>();
         List<RuntimeException> failures = new ArrayList<>();
         InternalCalls.atSafepoint(launcher, () -> {
-            healExceptCrashes();
+            healInPlace();
+            if (loadingHolds != null) {
+                released.addAll(loadingHolds.releaseAll());
+            }
+            if (relocations != null) {
+                relocations.returnAll();
+            }
             deployment.servers().stream()
                     .filter(node -> node.state() == NodeState.DOWN)
                     .forEach(down::add);
             down.forEach(node -> runCollectingFailure(() -> start(node, false), failures));
         });
-        down.forEach(node -> runCollectingFailure(() -> awaitLoaded(node), failures));
+        Stream.concat(down.stream(), released.stream())
+                .forEach(node -> runCollectingFailure(() -> awaitLoaded(node), failures));
+        throwFirst(failures);
+    }
+
+    /**
+     * Heals all faults except crashes, before a reset starts all nodes. Moved nodes are left down, at their original
+     * addresses. Called at a safepoint.
+     */
+    public void healExceptCrashes() {
+        healInPlace();
+        if (loadingHolds != null) {
+            var unused = loadingHolds.releaseAll();
+        }
+        if (relocations != null) {
+            relocations.reset();
+        }
+    }
+
+    private static void throwFirst(List<RuntimeException> failures) {
         if (!failures.isEmpty()) {
             RuntimeException first = failures.remove(0);
             failures.forEach(first::addSuppressed);
@@ -238,8 +317,8 @@ public final class NodeController {
         }
     }
 
-    /** Heals all faults except crashes. Called at a safepoint. */
-    public void healExceptCrashes() {
+    /** Heals the faults that need no start or load of a node. Called at a safepoint. */
+    private void healInPlace() {
         deployment.network().heal();
         faults.healDisksAndClocks();
         deployment.servers().forEach(this::resume);

@@ -165,10 +165,10 @@ public final class FaultRegistry {
         }
     }
 
-    /** Heals all node faults except pauses and crashes. Must be called at a safepoint. */
+    /** Heals the node faults that do not affect a process. Must be called at a safepoint. */
     public void healDisksAndClocks() {
         for (Fault fault : active(Category.NODE)) {
-            if (!((NodeFault) fault).isPauseOrCrash()) {
+            if (!((NodeFault) fault).affectsProcess()) {
                 fault.close();
             }
         }

@@ -21,7 +21,9 @@ public final class NodeFault implements Fault {
         DRIFT,
         SPEED,
         FREEZE,
-        TCP_RETRIES
+        TCP_RETRIES,
+        ADDRESS,
+        LOADING
     }
 
     private final FaultRegistry registry;
@@ -78,9 +80,9 @@ public final class NodeFault implements Fault {
         return kind == otherKind && node == otherNode;
     }
 
-    /** Returns whether this is a pause or a crash. */
-    boolean isPauseOrCrash() {
-        return kind == Kind.PAUSE || kind == Kind.CRASH;
+    /** Returns whether healing this fault resumes, starts or restarts the node's process. */
+    boolean affectsProcess() {
+        return kind == Kind.PAUSE || kind == Kind.CRASH || kind == Kind.ADDRESS || kind == Kind.LOADING;
     }
 
     /** Also checks the node's state, because a node can exit on its own while it is paused. */
@@ -93,6 +95,7 @@ public final class NodeFault implements Fault {
                             case PAUSE ->
                                 Internals.managedNode(node).state() == ManagedNode.State.PAUSED; // excludes DEBUG SLEEP
                             case CRASH -> node.state() == NodeState.DOWN;
+                            case ADDRESS, LOADING -> node.deployment().servers().contains(node); // until it is removed
                             default -> true;
                         });
     }

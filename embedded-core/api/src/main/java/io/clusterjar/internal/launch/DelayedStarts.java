@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Finishes the start of nodes that stay in the loading state because of {@code key-load-delay}. The delay is cluster
- * time, so a timer drives it. The state is accessed at safepoints only.
+ * Finishes the start of nodes that stay in the loading state because of {@code key-load-delay} or a hold. The delay
+ * is cluster time, so a timer drives it. The state is accessed at safepoints only.
  */
 public final class DelayedStarts {
     /** How long a restart waits in real time. After that it returns while the node is still loading. */
@@ -90,6 +90,7 @@ public final class DelayedStarts {
 
     private boolean needsNoWait(ManagedNode node) {
         return !node.isLoading()
+                || node.isLoadHeld()
                 || node.state() == ManagedNode.State.PAUSED
                 || runtime.time().isFrozen();
     }

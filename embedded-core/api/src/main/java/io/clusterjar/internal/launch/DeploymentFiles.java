@@ -182,7 +182,11 @@ final class DeploymentFiles {
                     return managedNode.name();
                 }
             }
-            return address == null ? null : address.toString();
+            return roster.present().stream()
+                    .filter(managedNode -> managedNode.wasAt(address))
+                    .map(ManagedNode::name)
+                    .findFirst()
+                    .orElse(address == null ? null : address.toString());
         }
     }
 }

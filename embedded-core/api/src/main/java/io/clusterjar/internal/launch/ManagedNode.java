@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,11 @@ public final class ManagedNode {
     private Address startAddress;
 
     private volatile Address address;
+    /** The addresses that the node has left since the last reset. */
+    private volatile List<Address> formerAddresses = List.of();
+    /** True while a test keeps the node loading. Applies to every incarnation. */
+    private volatile boolean loadHeld;
+
     private volatile State state = State.DOWN;
     /** The number of incarnations so far. */
     private int incarnations;
@@ -209,6 +215,57 @@ public final class ManagedNode {
 
     Address startAddress() {
         return startAddress;
+    }
+
+    /** Returns false if the next start selects a free port. */
+    public boolean hasAddress() {
+        return startAddress.port() != 0;
+    }
+
+    /** Returns the address of the last start, or the one that has been assigned since. */
+    public Address lastBoundAddress() {
+        return hasAddress() ? startAddress : address;
+    }
+
+    /** Sets the address of the next start. The node must be down. Port 0 selects a free port. */
+    public void moveTo(Address next) {
+        if (!wasAt(address)) {
+            formerAddresses = Stream.concat(formerAddresses.stream(), Stream.of(address.connectable()))
+                    .toList();
+        }
+        startAddress = next;
+        if (hasAddress()) {
+            address = next;
+        }
+    }
+
+    /** Returns true if the node has left {@code target} since the last reset. */
+    public boolean wasAt(@Nullable Address target) {
+        return target != null && formerAddresses.contains(target.connectable());
+    }
+
+    public void forgetFormerAddresses() {
+        formerAddresses = List.of();
+    }
+
+    /** Returns the address under which this node knows {@code peer}, which may have moved since. */
+    public Address addressOf(ManagedNode peer) {
+        Address known = !peer.formerAddresses.isEmpty() && redisInstance instanceof RedisNode embedded
+                ? embedded.addressOfPeer(peer.status().id())
+                : null;
+        return known == null ? peer.address : peer.address.withPort(known.port());
+    }
+
+    /** Sets whether this and later incarnations stay in the loading state once they load data. */
+    public void setLoadHeld(boolean held) {
+        loadHeld = held;
+        if (redisInstance instanceof RedisNode embedded) {
+            embedded.loadControl().setHeld(held);
+        }
+    }
+
+    boolean isLoadHeld() {
+        return loadHeld;
     }
 
     /** Refreshes the address from the instance, and returns true if it has changed. */
@@ -415,6 +472,9 @@ public final class ManagedNode {
         address = startAddress;
         started = false;
         state = State.RUNNING;
+        if (loadHeld) {
+            setLoadHeld(true);
+        }
     }
 
     void setPaused(boolean paused) {

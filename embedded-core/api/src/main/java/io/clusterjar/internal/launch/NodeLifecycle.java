@@ -5,6 +5,7 @@ import io.clusterjar.engine.intercept.InjectedCrashException;
 import io.clusterjar.engine.node.NodePorts;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.node.ServerInstance;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.LazyLogger;
@@ -115,6 +116,12 @@ public final class NodeLifecycle {
         if (managedNode.refreshAddress()) {
             recorder.setAddress(lane(managedNode), managedNode.address());
         }
+    }
+
+    /** Gives a stopped node the address of its next start. Called at a safepoint. */
+    public void assignAddress(ManagedNode managedNode, Address address) {
+        managedNode.moveTo(address);
+        recorder.setAddress(lane(managedNode), address);
     }
 
     /** Records state changes. If memory runs out, waits and records the full state instead of failing the node. */
@@ -312,6 +319,15 @@ public final class NodeLifecycle {
             await(managedNode, host, call);
         }
         return call.reply();
+    }
+
+    /** Runs {@code action} on a running node's loop, as one iteration. */
+    public void runOnNode(ManagedNode managedNode, Runnable action) {
+        callOnNode(managedNode, () -> {
+            action.run();
+            managedNode.endIteration();
+            return null;
+        });
     }
 
     /** Runs an internal command on a node, without access checks and without waiting for the disk. */

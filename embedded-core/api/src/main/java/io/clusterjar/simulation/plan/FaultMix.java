@@ -85,7 +85,11 @@ public final class FaultMix implements FaultSource {
         /** Closes client connections after a number of bytes. Off by default. */
         CLOSE(0),
         /** Silently drops idle client connections. Off by default. */
-        IDLE(0);
+        IDLE(0),
+        /** Restarts a node at a new address, and later at its original one. Off by default. */
+        RELOCATE(0),
+        /** Holds a node in {@code LOADING} after a restart or in a full synchronisation. Off by default. */
+        LOADING(0);
 
         private final int standardWeight;
 

@@ -43,6 +43,7 @@ public sealed interface FaultSpec
                 FaultSpec.Messages,
                 FaultSpec.DiskTrouble,
                 RequestTrouble,
+                Restart,
                 Order {
     /** Injects the fault. Closing the result heals it. If a selector matches nothing, the result is inactive. */
     Fault inject(RedisDeployment deployment);

@@ -3,7 +3,9 @@ package io.clusterjar.simulation.plan;
 import io.clusterjar.BusMessageType;
 import io.clusterjar.CrashMode;
 import io.clusterjar.CutMode;
+import io.clusterjar.LoadCause;
 import io.clusterjar.Moment;
+import io.clusterjar.OldAddress;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisError;
 import java.time.Duration;
@@ -41,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * idle all rest timeout=60000 planes=CLIENT
  * crash minority mode=POWER_LOSS
  * pause node-3
+ * relocate master(cart:42) old=SILENT
+ * reassign node-1 node-2
+ * loading replica(cart:42) cause=FULL_SYNC
  * skew node-2 by=-30000
  * drift node-2 rate=1.2
  * disk node-3 kind=SLOW by=300
@@ -149,6 +154,11 @@ public final class FaultText {
                 tokens.selector(0), tokens.enumOption(Order.Failover.Mode.class, "mode", Order.Failover.Mode.AGREED))),
         CONFIG(Tokens::setting),
         MOVE(tokens -> new Order.Move(tokens.selector(0), tokens.integer("from"))),
+        RELOCATE(tokens -> new Restart.Relocate(
+                tokens.selector(0), tokens.enumOption(OldAddress.class, "old", OldAddress.REFUSED))),
+        REASSIGN(tokens -> new Restart.Reassign(tokens.selector(0), tokens.selector(1))),
+        LOADING(tokens -> new Restart.Loading(
+                tokens.selector(0), tokens.enumOption(LoadCause.class, "cause", LoadCause.RESTART))),
         WIPE(tokens -> new Order.Wipe(tokens.selector(0)));
 
         private final Function<Tokens, FaultSpec> parser;

@@ -632,6 +632,16 @@ public final class RedisNode implements RedisInstance {
         return replication.fullSyncs();
     }
 
+    public LoadControl loadControl() {
+        return new LoadControl(config, loading, replication, checkpoints != null);
+    }
+
+    /** Returns the address under which this node knows the node with an ID, or null if it knows no such node. */
+    public @Nullable Address addressOfPeer(String id) {
+        KnownNode peer = cluster == null ? null : cluster.state().lookup(id);
+        return peer == null ? null : addressOf(peer);
+    }
+
     public NodeInspector inspector() {
         return new NodeInspector(
                 engine.env(), engine.dataset(), engine.access(), engine.commands(), replication, cluster);

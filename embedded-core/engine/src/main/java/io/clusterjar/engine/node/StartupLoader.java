@@ -84,7 +84,11 @@ final class StartupLoader {
         if (!load(SLICE_NS)) {
             return false;
         }
-        delayMs = delay == null ? 0 : delay.nextWaitMs();
+        if (loading.isHeld()) {
+            delayMs = SnapshotLoader.HELD_CHECK_MS;
+        } else {
+            delayMs = delay == null ? 0 : delay.nextWaitMs();
+        }
         return delayMs == 0;
     }
 

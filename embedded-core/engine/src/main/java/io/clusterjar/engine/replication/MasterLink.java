@@ -101,6 +101,11 @@ final class MasterLink implements StreamHandler {
          */
         void onSnapshot(ByteSource rdb, @Nullable String id, long offset, LoadCallback whenLoaded);
 
+        /** Returns true if a test keeps the load unfinished. */
+        default boolean isLoadHeld() {
+            return false;
+        }
+
         /** Finishes loading synchronously, because too much of the stream has been buffered. */
         void finishLoading();
 
@@ -534,7 +539,13 @@ final class MasterLink implements StreamHandler {
 
     private void buffer(byte[] bytes, int offset, int length) {
         buffered.raw(bytes, offset, length);
-        if (buffered.length() > MAX_BUFFERED_BYTES) {
+        if (buffered.length() <= MAX_BUFFERED_BYTES) {
+            return;
+        }
+        if (owner.isLoadHeld()) { // like a master that reaches its output buffer limit
+            deferredCloseReason = "";
+            stream.close();
+        } else {
             owner.finishLoading();
         }
     }

@@ -136,6 +136,16 @@ final class ReplicaRole implements MasterLink.Owner {
         connectIfNeeded();
     }
 
+    /** Reconnects to the master without attempting a partial resync. */
+    void requestFullResync() {
+        if (isLinkUp()) {
+            lostAtMs = replication.nowMs();
+        }
+        closeLink();
+        canPartialResync = false;
+        connectIfNeeded();
+    }
+
     /** Connects to the master, if there is one and replication has started. */
     void connectIfNeeded() {
         if (link == null && replication.isStarted()) {
@@ -307,6 +317,11 @@ final class ReplicaRole implements MasterLink.Owner {
             linkLog.loaded();
             whenLoaded.onLoaded(true);
         });
+    }
+
+    @Override
+    public boolean isLoadHeld() {
+        return replication.loader().isHeld();
     }
 
     @Override

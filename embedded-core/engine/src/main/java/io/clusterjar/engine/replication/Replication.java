@@ -436,6 +436,11 @@ public final class Replication implements Replicator, PropagationSink {
         replicas.disconnectAll();
     }
 
+    /** Makes this replica reconnect to its master without attempting a partial resync. */
+    public void requestFullResync() {
+        replicaRole.requestFullResync();
+    }
+
     /** Implements {@code DEBUG CHANGE-REPL-ID}, which prevents partial resyncs. */
     public void changeId() {
         replState.regenerateId();

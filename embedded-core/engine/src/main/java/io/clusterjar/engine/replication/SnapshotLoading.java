@@ -30,6 +30,7 @@ final class SnapshotLoading {
             return SnapshotLoader.Mode.FLUSH_FIRST;
         }
         return replication.replState().id().equalsIgnoreCase(id)
+                        && !replication.loader().isHeld()
                 ? SnapshotLoader.Mode.SWAP_ASYNC
                 : SnapshotLoader.Mode.SWAP;
     }

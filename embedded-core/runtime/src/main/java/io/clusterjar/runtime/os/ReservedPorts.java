@@ -88,7 +88,7 @@ public final class ReservedPorts {
         }
     }
 
-    synchronized void release(Address address) {
+    public synchronized void release(Address address) {
         Reservation port = reservations.remove(address.connectable());
         if (port != null) {
             Closeables.close(port.channel);

@@ -29,6 +29,14 @@ public final class ListenerRegistry {
         return entry;
     }
 
+    /** Gives an unused address to {@code owner}, which refuses the connections that reach it. */
+    public void openClosed(Address at, StreamOwner owner) {
+        Entry entry = open(at, owner, closedEntry(at, owner).acceptor);
+        if (entry != null) {
+            entry.close();
+        }
+    }
+
     /** Registers another address for a listener, such as the port of a client view. */
     public void alias(Address alias, Entry entry) {
         entries.put(canonical(alias), entry);

@@ -12,7 +12,10 @@ final class PowerOutage implements InjectedFault {
     final LinkRule rule = LinkRules.always(LinkCut.BLACKHOLE);
     private volatile boolean active = true;
 
-    PowerOutage(String endpoint) {
+    private final String description;
+
+    PowerOutage(String endpoint, String description) {
+        this.description = description;
         this.endpoint = endpoint;
     }
 
@@ -37,6 +40,6 @@ final class PowerOutage implements InjectedFault {
 
     @Override
     public String description() {
-        return endpoint + " is without power";
+        return description;
     }
 }

@@ -185,7 +185,12 @@ public final class VirtualNetwork {
      * safepoint.
      */
     public void powerOff(String endpoint) {
-        PowerOutage outage = new PowerOutage(endpoint);
+        powerOff(endpoint, endpoint + " is without power");
+    }
+
+    /** Like {@link #powerOff(String)}, with another description for the timeline. */
+    public void powerOff(String endpoint, String description) {
+        PowerOutage outage = new PowerOutage(endpoint, description);
         outages.add(outage);
         notifyInjected(outage, outage.links());
         refresh();

@@ -7,6 +7,7 @@ import io.clusterjar.check.History;
 import io.clusterjar.check.Kind;
 import io.clusterjar.check.Receipt;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.simulation.client.UnknownOutcomeException;
 import java.util.List;
 import java.util.Locale;
@@ -96,6 +97,12 @@ final class HistoryWriter {
     private void recordWithReceipt(History.Pending pending, @Nullable String value, Address server) {
         for (ClusterNode node : deployment.nodes()) {
             if (node.port() == server.port() && node.host().equals(server.host())) {
+                pending.ok(value, Receipt.of(node));
+                return;
+            }
+        }
+        for (ClusterNode node : deployment.nodes()) {
+            if (Internals.managedNode(node).wasAt(server)) { // it has moved while the reply was in transit
                 pending.ok(value, Receipt.of(node));
                 return;
             }

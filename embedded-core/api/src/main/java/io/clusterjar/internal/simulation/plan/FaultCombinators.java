@@ -32,7 +32,8 @@ public final class FaultCombinators {
         return tryStart(node, node::restartWithoutData);
     }
 
-    private static boolean tryStart(ServerNode node, Runnable start) {
+    /** Runs an action that starts the node. Returns false if a disk fault prevents the start. */
+    static boolean tryStart(ServerNode node, Runnable start) {
         try {
             start.run();
             return true;

@@ -3,7 +3,9 @@ package io.clusterjar.internal.simulation.plan;
 import io.clusterjar.BusMessageType;
 import io.clusterjar.CrashMode;
 import io.clusterjar.CutMode;
+import io.clusterjar.LoadCause;
 import io.clusterjar.Moment;
+import io.clusterjar.OldAddress;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisError;
 import io.clusterjar.engine.port.time.SeededRandom;
@@ -14,6 +16,7 @@ import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.FaultStep;
 import io.clusterjar.simulation.plan.Order;
 import io.clusterjar.simulation.plan.RequestTrouble;
+import io.clusterjar.simulation.plan.Restart;
 import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.simulation.plan.Topology;
 import io.clusterjar.simulation.plan.Weakness;
@@ -149,6 +152,9 @@ public final class FaultPlanGenerator {
                 add(atMs, lengthMs, new Order.Move(Selector.masterOf(randomKey()), random.nextInt(Slots.COUNT)));
             case WIPE -> addWipe(atMs, lengthMs);
             case REQUESTS -> addRequestFault(atMs, lengthMs);
+            case RELOCATE ->
+                addStop(atMs, lengthMs, node -> new Restart.Relocate(select(node), pick(OldAddress.values())));
+            case LOADING -> addLoading(atMs, lengthMs);
             case SLICE ->
                 addStreamFault(atMs, lengthMs, new Weakness.Slice(1 + random.nextInt(64), randomMillis(1, 5)));
             case CLOSE -> addStreamFault(atMs, lengthMs, new Weakness.CloseAfter(random.nextInt(4096)));
@@ -352,6 +358,12 @@ public final class FaultPlanGenerator {
 
     private RequestTrouble requestFault(int node, long nth, RequestTrouble.Happening action) {
         return new RequestTrouble(select(node), "", "", nth, action);
+    }
+
+    /** Adds a held load. A full synchronisation has no effect if the node is not a replica at that time. */
+    private void addLoading(long atMs, long lengthMs) {
+        LoadCause cause = topology.replicasPerMaster() > 0 ? pick(LoadCause.values()) : LoadCause.RESTART;
+        addStop(atMs, lengthMs, node -> new Restart.Loading(select(node), cause));
     }
 
     /** Adds a wipe, which has no effect if the node is not a replica at that time. */

@@ -8,6 +8,7 @@ import io.clusterjar.ServerNode;
 import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.Order;
 import io.clusterjar.simulation.plan.RequestTrouble;
+import io.clusterjar.simulation.plan.Restart;
 import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.simulation.plan.Topology;
 import java.util.ArrayList;
@@ -75,6 +76,9 @@ public final class FaultSelectors {
                     requests.key(),
                     requests.nth(),
                     requests.what());
+        }
+        if (fault instanceof Restart restart) {
+            return RestartSteps.map(restart, mapper);
         }
         if (fault instanceof Order.Failover failover) {
             return new Order.Failover(mapper.apply(failover.nodes()), failover.mode());

@@ -30,6 +30,8 @@ public final class SnapshotLoader {
     private static final int STEP_BYTES = 64 * 1024;
 
     private static final long MILLIS_PER_SECOND = 1000;
+    /** The interval at which a held load checks whether it has been released. */
+    public static final long HELD_CHECK_MS = 100;
 
     /** The handling of the old data during a load. */
     public enum Mode {
@@ -74,6 +76,8 @@ public final class SnapshotLoader {
     private long startMs;
     /** True if the old data was flushed and no new data has replaced it. */
     private boolean dataLost;
+    /** True while a test keeps every load unfinished. */
+    private boolean held;
 
     public SnapshotLoader(
             NodeEnvironment env,
@@ -105,6 +109,28 @@ public final class SnapshotLoader {
         LoadDelay started = new LoadDelay(env, entries);
         delay = started;
         return started;
+    }
+
+    /** Sets whether loads stay unfinished after their data has been read. */
+    public void setHeld(boolean newHeld) {
+        held = newHeld;
+    }
+
+    public boolean isHeld() {
+        return held;
+    }
+
+    /** Returns true if the data of the current load has been read, and a hold or a delay keeps it unfinished. */
+    public boolean isDelayed() {
+        return delay != null;
+    }
+
+    /** Finishes a delayed load now if neither a hold nor {@code key-load-delay} applies any longer. */
+    public void continueDelayedLoad() {
+        if (delay != null && reader != null && nextStep != null) {
+            nextStep.cancel();
+            load(STEP_BYTES);
+        }
     }
 
     /** Returns true if clients get {@code LOADING}. */
@@ -207,7 +233,7 @@ public final class SnapshotLoader {
         if (started == null) {
             started = startDelay(loader == null ? 0 : loader.loaded());
         }
-        return started.nextWaitMs();
+        return held ? HELD_CHECK_MS : started.nextWaitMs();
     }
 
     private void end(@Nullable RdbLoader ended, @Nullable String failure) {
@@ -287,6 +313,9 @@ public final class SnapshotLoader {
 
     private void writeProgress(InfoText out, long total, long read) {
         long loaded = delay == null ? read : delay.loadedBytes(read);
+        if (held) {
+            loaded = Math.min(loaded, total / 2); // a real server that reports 100% is about to finish
+        }
         long elapsedMs = Math.max(1, env.clock().nowMs() - startMs);
         out.add("loading_start_time", startMs / MILLIS_PER_SECOND)
                 .add("loading_total_bytes", total)

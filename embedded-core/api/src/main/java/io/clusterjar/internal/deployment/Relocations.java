@@ -1,0 +1,186 @@
+package io.clusterjar.internal.deployment;
+
+import io.clusterjar.Fault;
+import io.clusterjar.NodeState;
+import io.clusterjar.OldAddress;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerNode;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.EngineLimits;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.runtime.VacatedAddresses;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Restarts nodes at other addresses, and returns them to their original ones. No peer is updated: peers learn an
+ * address by Redis' own mechanisms or not at all. The state is accessed at safepoints only.
+ */
+public final class Relocations {
+    /** With one of these, a node would keep announcing its old port. */
+    private static final List<ConfigKey> ANNOUNCED_PORTS = List.of(
+            ConfigKey.CLUSTER_ANNOUNCE_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_TLS_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_BUS_PORT,
+            ConfigKey.REPLICA_ANNOUNCE_PORT);
+
+    private final RedisDeployment deployment;
+    private final Launcher launcher;
+    private final FaultRegistry faults;
+    private final NodeController controller;
+    private final VacatedAddresses vacated;
+    /** The original address of each node that is not at it. Includes removed nodes, which a reset may restore. */
+    private final Map<ServerNode, Address> originals = new LinkedHashMap<>();
+
+    Relocations(RedisDeployment deployment, Launcher launcher, FaultRegistry faults, NodeController controller) {
+        this.deployment = deployment;
+        this.launcher = launcher;
+        this.faults = faults;
+        this.controller = controller;
+        vacated = new VacatedAddresses(launcher.runtime());
+    }
+
+    /** Restarts a node on a free port. */
+    public Fault move(ServerNode node, OldAddress oldAddress) {
+        String description = "new address of " + node.name() + " (old address "
+                + oldAddress.name().toLowerCase(Locale.ROOT) + ")";
+        return relocate(List.of(node), description, () -> {
+            Address old = leave(node, oldAddress == OldAddress.SILENT);
+            Internals.managedNode(node).moveTo(old.withPort(0));
+        });
+    }
+
+    /** Restarts a node on a free port, and {@code successor} at the address that the node has left. */
+    public Fault move(ServerNode node, ServerNode successor) {
+        if (successor == node) {
+            throw new IllegalArgumentException("successor=" + successor + " must be another node");
+        }
+        String description = "new address of " + node.name() + " (old address taken by " + successor.name() + ")";
+        return relocate(List.of(node, successor), description, () -> {
+            Address old = leave(node, false);
+            Internals.managedNode(node).moveTo(old.withPort(0));
+            leave(successor, false);
+            assign(successor, old);
+            if (originals.containsKey(successor)) {
+                register(List.of(successor), successor.name() + " at the old address of " + node.name());
+            }
+        });
+    }
+
+    private Fault relocate(List<ServerNode> nodes, String description, Runnable changeAddresses) {
+        Internals.checkOpen(deployment);
+        EngineLimits.requireEmbedded(deployment, "restartAtNewAddress(..)");
+        Fault[] fault = new Fault[1];
+        InternalCalls.atSafepoint(launcher, () -> {
+            nodes.forEach(this::requireMovable);
+            changeAddresses.run();
+            fault[0] = register(nodes, description);
+            controller.note(nodes.get(0), description);
+            controller.startAll(nodes);
+        });
+        nodes.forEach(controller::awaitLoaded);
+        return fault[0];
+    }
+
+    private void requireMovable(ServerNode node) {
+        if (node instanceof ProxyNode) {
+            throw new UnsupportedOperationException(
+                    "restartAtNewAddress(..): " + node.name() + " is a proxy. Close it and start another one instead");
+        }
+        controller.requirePresent(node);
+        for (ConfigKey key : ANNOUNCED_PORTS) {
+            String port = Internals.managedNode(node).initialParameter(key.configName());
+            if (!port.equals("0")) {
+                throw new IllegalStateException(node.name() + " cannot announce a new address because it has "
+                        + key.configName() + "=" + port + ". Remove that parameter");
+            }
+        }
+    }
+
+    /** Registers a fault on the first node that returns all of them when it is closed. */
+    private Fault register(List<ServerNode> nodes, String description) {
+        List<ServerNode> restarted = new ArrayList<>();
+        Runnable heal = () -> {
+            List<ServerNode> stopped = stopAndReturn(nodes);
+            restarted.addAll(stopped);
+            controller.startAll(stopped);
+        };
+        Runnable awaitHealed =
+                () -> launcher.query(() -> List.copyOf(restarted)).forEach(controller::awaitLoaded);
+        return new NodeFault(faults, NodeFault.Kind.ADDRESS, nodes.get(0), description, heal, awaitHealed)
+                .inject(() -> {});
+    }
+
+    /** Stops a node with its data saved, and returns the address that it leaves. */
+    private Address leave(ServerNode node, boolean silent) {
+        controller.stopKeepingData(node);
+        ManagedNode managedNode = Internals.managedNode(node);
+        Address old = managedNode.lastBoundAddress();
+        originals.putIfAbsent(node, old);
+        if (managedNode.hasAddress()) { // otherwise an earlier move has failed to start it
+            vacated.vacate(node.name(), old, silent);
+        }
+        return old;
+    }
+
+    /** Gives a stopped node an address that no other node has. */
+    private void assign(ServerNode node, Address address) {
+        vacated.assign(node.name(), address);
+        launcher.lifecycle().assignAddress(Internals.managedNode(node), address);
+        if (originals.remove(node, address)) {
+            faults.unregister(NodeFault.Kind.ADDRESS, node);
+        }
+    }
+
+    /**
+     * Stops the moved ones among {@code nodes}, and any nodes that occupy their original addresses, and gives each its
+     * original address. Returns those that were up.
+     */
+    private List<ServerNode> stopAndReturn(List<ServerNode> nodes) {
+        List<ServerNode> moved =
+                new ArrayList<>(nodes.stream().filter(originals::containsKey).toList());
+        for (int i = 0; i < moved.size(); i++) {
+            Address original = originals.get(moved.get(i));
+            for (ServerNode other : originals.keySet()) {
+                if (Internals.managedNode(other).lastBoundAddress().equals(original) && !moved.contains(other)) {
+                    moved.add(other);
+                }
+            }
+        }
+        List<ServerNode> up =
+                moved.stream().filter(node -> node.state() != NodeState.DOWN).toList();
+        moved.forEach(node -> leave(node, false));
+        for (ServerNode node : moved) {
+            Address original =
+                    originals.getOrDefault(node, Internals.managedNode(node).lastBoundAddress());
+            assign(node, original);
+            controller.note(node, node.name() + " returns to " + original);
+        }
+        return up;
+    }
+
+    /** Stops all moved nodes and gives them their original addresses. The caller restarts them. */
+    void returnAll() {
+        var unused = stopAndReturn(List.copyOf(originals.keySet()));
+    }
+
+    /** Like {@link #returnAll}, but saves no data, and releases the addresses that were used meanwhile. */
+    void reset() {
+        List<ServerNode> moved = List.copyOf(originals.keySet());
+        moved.forEach(node -> launcher.lifecycle().crash(Internals.managedNode(node)));
+        returnAll();
+        vacated.releaseAll();
+        moved.forEach(node -> Internals.managedNode(node).forgetFormerAddresses());
+        launcher.nodes().forEach(ManagedNode::forgetFormerAddresses);
+    }
+}
