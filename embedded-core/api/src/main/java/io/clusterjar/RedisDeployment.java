@@ -8,6 +8,7 @@ import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.DefaultClusterClock;
 import io.clusterjar.internal.deployment.DeploymentReport;
+import io.clusterjar.internal.deployment.ManagedService;
 import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
@@ -51,7 +52,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     private volatile List<ServerNode> servers = List.of();
     private volatile List<ClusterNode> nodes = List.of();
     private final ClientViews views = new ClientViews(this);
-    private volatile ManagedService managed = new ManagedService(this, null);
+    private volatile ManagedService managed = new ManagedService(this);
 
     private final Network network;
     private final ClusterClock clock;
@@ -242,7 +243,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     void startControlPlane(ManagedOptions options) {
-        managed = new ManagedService(this, ControlPlane.start(launcher, options, this instanceof EmbeddedCluster));
+        ControlPlane control = ControlPlane.start(launcher, options, this instanceof EmbeddedCluster);
+        managed = new ManagedService(this, control, record -> new StableEndpoint(this, record));
     }
 
     /** Returns the ACL user to whom {@link #password()} belongs, or an empty string for the default user. */

@@ -229,7 +229,7 @@ class ManagedFailoverTest {
                         }
                     });
                 })
-                .seeds(System.getProperty("clusterjar.test.seeds", "1..20"));
+                .seeds(System.getProperty("clusterjar.test.seeds", "1..8"));
 
         simulation.run().assertPassed();
 

@@ -20,6 +20,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
@@ -186,6 +188,29 @@ class StableEndpointsTest {
             redis.clock().advance(DETECTION.plus(LAG));
             assertThat(redis.primaryEndpoint().nodes()).containsExactly(redis.node(0));
             assertThat(redis.readerEndpoint().nodes()).containsExactly(redis.node(1), redis.node(2));
+        }
+    }
+
+    @Test
+    void shouldWaitForASlowReplicaWhenTheClockRuns() {
+        try (EmbeddedRedis redis = managed().eventLoops(3).start()) {
+            redis.network().link(redis.node(0), redis.node(1)).latency(Duration.ofMillis(50));
+            redis.node(0).execute("SET", "k", "v");
+
+            assertThat(redis.failover(redis.node(1)).execute("GET", "k")).isEqualTo("v");
+        }
+    }
+
+    @Test
+    void shouldLeadToThePromotedMasterWhenADirectoryIsReopened(@TempDir Path directory) {
+        try (EmbeddedRedis redis = managed().directory(directory).start()) {
+            redis.node(0).crash();
+            redis.await().fastForward().masterOf("k").is(redis.node(1)).execute("SET", "k", "v");
+        }
+        try (EmbeddedRedis redis = managed().directory(directory).start();
+                Jedis jedis = connect(redis.primaryEndpoint().address())) {
+            assertThat(redis.primaryEndpoint().nodes()).containsExactly(redis.node(1));
+            assertThat(jedis.get("k")).isEqualTo("v");
         }
     }
 
