@@ -4,6 +4,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.data.InitialData;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.ConfigDraft;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options common to cluster, standalone and Sentinel deployments. Builders are not thread-safe. A method throws
@@ -46,6 +48,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     private boolean journal;
     private boolean openBus;
     private EngineOptions engine = EngineOptions.DEFAULT;
+    private @Nullable InitialData initialData;
 
     DeploymentBuilder() {}
 
@@ -253,6 +256,29 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return storage(Storage.directory(directory));
     }
 
+    /**
+     * Loads an RDB file, an AOF (its directory, manifest or single file) or a file of {@code redis-cli} commands at the
+     * start and at each {@link RedisDeployment#reset}. Each key goes to the master of its slot and to its replicas;
+     * independent masters all get every key. Expired keys are dropped. A reopened {@link #directory} keeps its stored
+     * data until a reset. A missing or damaged file causes a {@link StartFailedException}. The file is never written.
+     *
+     * @since 0.1.0
+     */
+    public B initialData(Path file) {
+        initialData = new InitialData(UserFile.of(Objects.requireNonNull(file, "file")));
+        return self();
+    }
+
+    /**
+     * Like {@link #initialData(Path)}, for a path or a {@code classpath:} location.
+     *
+     * @since 0.1.0
+     */
+    public B initialData(String location) {
+        initialData = new InitialData(UserFile.of(Objects.requireNonNull(location, "location")));
+        return self();
+    }
+
     /** Sets the name used in thread names and messages. The default is {@code clusterjar}. */
     public B name(String name) {
         Objects.requireNonNull(name, "name");
@@ -367,7 +393,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
             checkBusPorts(nodePorts);
         }
         List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
-        return new LaunchSpec(name, definitions, storage.disks(), seeded ? seed : null, eventLoops, journal, openBus);
+        return new LaunchSpec(
+                name, definitions, storage.disks(), seeded ? seed : null, eventLoops, journal, openBus, initialData);
     }
 
     /** Enables persistence by default if the storage is a directory. */

@@ -65,6 +65,10 @@ public final class DeploymentSpec {
             @Nullable SentinelGroupSpec sentinels,
             EngineOptions engine,
             @Nullable ManagedOptions managed) {
+        if (!shape.joined() && launch.initialData() != null) {
+            throw new IllegalArgumentException("initialData=" + launch.initialData()
+                    + " needs masters that own slots; use masters(..) instead of unformed(..)");
+        }
         this.cluster = cluster;
         this.shape = shape;
         this.launch = launch;
@@ -371,6 +375,9 @@ public final class DeploymentSpec {
         config().commandRenames()
                 .forEach(renaming -> out.append(" rename-command=").append(renaming));
         config().users().forEach(user -> out.append(" user=").append(user.split(" ", 2)[0]));
+        if (launch.initialData() != null) {
+            out.append(" initialData=").append(launch.initialData());
+        }
         return out.toString();
     }
 }

@@ -5,6 +5,7 @@ import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.data.DataExport;
 import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.DefaultClusterClock;
 import io.clusterjar.internal.deployment.DeploymentReport;
@@ -20,6 +21,7 @@ import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.managed.ManagedOptions;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -489,6 +491,19 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return DeploymentReport.of(this, journal);
     }
 
+    /**
+     * Writes the keys and functions of all masters as one RDB file, which a server of the same version loads. All nodes
+     * are suspended meanwhile, so each key occurs once even during a slot migration. The file is replaced atomically.
+     *
+     * @throws ClusterjarException if a part of the data has no available master, or if independent masters have
+     *     different values for a key
+     * @throws UncheckedIOException if the file cannot be written
+     * @since 0.1.0
+     */
+    public void exportData(Path file) {
+        DataExport.write(this, file);
+    }
+
     FaultRegistry faultRegistry() {
         return faultRegistry;
     }
@@ -499,7 +514,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /**
      * Restores the initial state, typically within milliseconds. All faults are healed and all nodes run with their
-     * initial roles, slots and parameters. All keys and recorded events are deleted. Added nodes are removed, and
+     * initial roles, slots and parameters. Recorded events are deleted, and the keys are replaced by the
+     * {@linkplain DeploymentBuilder#initialData(Path) initial data}, if any.
+     * Added nodes are removed, and
      * removed nodes are restored. Clocks run at normal speed without skew or drift, but time is not set back. Client
      * views are no longer placed with nodes.
      *
@@ -516,6 +533,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public void reset() {
         checkOpen();
+        launcher.data().checkAvailable();
         if (!usesRedisServer() && !faults().isEmpty()) {
             flushDelayedRequests();
         }
@@ -560,6 +578,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
             return;
         }
         await().untilAtSafepoint("the deployment is ready for clients", this::isReady);
+        if (launcher.data().onReady(launcher)) {
+            await().untilAtSafepoint("the replicas have the initial data", this::replicated);
+        }
         propagateTopology();
     }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed the random seed, or null to generate one
  * @param journal true to record requests from the start
  * @param openBus true to let external nodes join the cluster
+ * @param initialData the data that the nodes start with, or null
  */
 public record LaunchSpec(
         String name,
@@ -24,14 +25,15 @@ public record LaunchSpec(
         @Nullable Long seed,
         int eventLoops,
         boolean journal,
-        boolean openBus) {
+        boolean openBus,
+        DataLoader.@Nullable Source initialData) {
     public LaunchSpec {
         definitions = List.copyOf(definitions);
     }
 
     public LaunchSpec(
             String name, List<NodeDefinition> definitions, DiskFactory disks, @Nullable Long seed, int eventLoops) {
-        this(name, definitions, disks, seed, eventLoops, false, false);
+        this(name, definitions, disks, seed, eventLoops, false, false, null);
     }
 
     /** Defines one Redis node per port, all with the same configuration. */
@@ -51,7 +53,7 @@ public record LaunchSpec(
             change.accept(config);
             changed.add(definition.with(config));
         }
-        return new LaunchSpec(name, changed, disks, seed, eventLoops, journal, openBus);
+        return new LaunchSpec(name, changed, disks, seed, eventLoops, journal, openBus, initialData);
     }
 
     /** Returns a copy with this number of Redis nodes, configured like the first. All nodes use free ports. */
@@ -61,7 +63,7 @@ public record LaunchSpec(
                 .filter(definition -> definition.kind() != NodeDefinition.Kind.REDIS)
                 .map(NodeDefinition::onFreePort)
                 .forEach(all::add);
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus);
+        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData);
     }
 
     /** Returns the configuration for added nodes: that of the first node, without its bus port. */
@@ -74,6 +76,6 @@ public record LaunchSpec(
     public LaunchSpec withAdded(List<NodeDefinition> more) {
         List<NodeDefinition> all = new ArrayList<>(definitions);
         all.addAll(more);
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus);
+        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData);
     }
 }

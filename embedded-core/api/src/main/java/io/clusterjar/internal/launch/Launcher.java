@@ -1,6 +1,5 @@
 package io.clusterjar.internal.launch;
 
-import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.NetworkRecorder;
 import io.clusterjar.internal.timeline.TimelineRecorder;
@@ -32,6 +31,7 @@ public final class Launcher implements AutoCloseable {
     private final NodeLifecycle lifecycle;
     private final Proxies proxies;
     private final DelayedStarts delayedStarts;
+    private DataLoader data = DataLoader.NONE;
     private volatile boolean complete = true;
     private volatile boolean replayable;
     private final AtomicInteger resets = new AtomicInteger();
@@ -46,7 +46,7 @@ public final class Launcher implements AutoCloseable {
         delayedStarts = new DelayedStarts(runtime, this::continueStart);
         proxies = new Proxies(runtime, lifecycle);
         runtime.network().setObserver(new NetworkRecorder(recorder));
-        runtime.onClose(this::onRuntimeClose);
+        runtime.onClose(() -> DeploymentShutdown.run(roster, proxies, files, spec.disks()));
         if (spec.openBus()) {
             runtime.openBus();
         }
@@ -61,6 +61,7 @@ public final class Launcher implements AutoCloseable {
     public static Launcher start(LaunchSpec spec, NodeRuntime runtime, DeploymentLayout layout) {
         Launcher launcher = new Launcher(spec, runtime, layout);
         try {
+            launcher.data = DataLoader.of(spec);
             launcher.files = spec.disks()
                     .deploymentDisk()
                     .map(disk -> new DeploymentFiles(disk, launcher.roster, layout))
@@ -98,6 +99,7 @@ public final class Launcher implements AutoCloseable {
         if (!DelayedStarts.load(nodes())) {
             return false;
         }
+        data.onStart(nodes(), files != null && !files.previous().isEmpty());
         nodes().stream()
                 .filter(ManagedNode::isLoading)
                 .forEach(ManagedNode::start); // a client may have stopped one meanwhile
@@ -164,6 +166,10 @@ public final class Launcher implements AutoCloseable {
     /** Returns the starts that {@code key-load-delay} postpones. */
     public DelayedStarts delayedStarts() {
         return delayedStarts;
+    }
+
+    public DataLoader data() {
+        return data;
     }
 
     public NodeLifecycle lifecycle() {
@@ -359,6 +365,7 @@ public final class Launcher implements AutoCloseable {
             resets.incrementAndGet();
             layout.form(nodes());
             complete = layout.isComplete();
+            data.onReset(nodes());
             nodes().forEach(ManagedNode::start);
             masters.disconnectClientsOfDemoted();
             nodes().forEach(ManagedNode::recordState);
@@ -419,24 +426,5 @@ public final class Launcher implements AutoCloseable {
     @Override
     public void close() {
         runtime.close();
-    }
-
-    /** Shuts the nodes down and closes their disks when the runtime closes. */
-    private void onRuntimeClose() {
-        boolean filesRemain = spec.disks().directory().isPresent();
-        CleanupSteps steps = new CleanupSteps();
-        for (ManagedNode node : roster.includingRemoved()) {
-            if (filesRemain && !node.isDown()) {
-                steps.run(node::shutDownCleanly);
-            }
-            steps.run(node::onStopped);
-            steps.run(node.disk()::close);
-        }
-        proxies.present().forEach(proxy -> steps.run(proxy::onStopped));
-        if (files != null) {
-            steps.run(files::close);
-        }
-        steps.run(spec.disks()::cleanUp);
-        steps.rethrow();
     }
 }

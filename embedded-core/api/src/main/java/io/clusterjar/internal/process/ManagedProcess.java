@@ -277,6 +277,11 @@ final class ManagedProcess {
         return controller().call(args);
     }
 
+    /** Opens a connection that the caller must close. */
+    ControlConnection connect() {
+        return controller().connect();
+    }
+
     /** Executes an in-process call and returns the RESP reply. */
     byte[] execute(Args args) {
         return controller().execute(args);

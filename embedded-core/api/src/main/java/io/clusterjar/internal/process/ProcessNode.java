@@ -124,6 +124,12 @@ final class ProcessNode extends RemoteNode {
         return new InProcessStream(address, this::acceptClient);
     }
 
+    /** Opens a connection that bypasses all faults. The caller must close it. */
+    ControlConnection connectDirectly() {
+        processes.onTraffic(); // invalidates the cached reports
+        return server.connect();
+    }
+
     // ---- lifecycle
 
     /** Makes the node a member of a new cluster at the next {@link #start()}. */

@@ -158,25 +158,39 @@ final class ServerController {
     private ControlConnection connection(int timeoutMs) throws IOException {
         ControlConnection channel = connection;
         if (channel == null) {
-            channel = new ControlConnection(server);
-            try {
-                channel.setTimeout(timeoutMs);
-                if (!credentials.isEmpty()) {
-                    channel.call(Stream.concat(Stream.of("AUTH"), credentials.stream())
-                            .toArray(String[]::new));
-                }
-                channel.call("PING");
-                if (cluster) {
-                    channel.call("READONLY");
-                }
-            } catch (IOException e) {
-                channel.close();
-                throw e;
-            }
+            channel = connect(timeoutMs);
             connection = channel;
         }
         channel.setTimeout(timeoutMs);
         return channel;
+    }
+
+    /** Opens another authenticated connection, which the caller must close. */
+    ControlConnection connect() {
+        try {
+            return connect(TIMEOUT_MS);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    private ControlConnection connect(int timeoutMs) throws IOException {
+        ControlConnection channel = new ControlConnection(server);
+        try {
+            channel.setTimeout(timeoutMs);
+            if (!credentials.isEmpty()) {
+                channel.call(
+                        Stream.concat(Stream.of("AUTH"), credentials.stream()).toArray(String[]::new));
+            }
+            channel.call("PING");
+            if (cluster) {
+                channel.call("READONLY");
+            }
+            return channel;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
     }
 
     private void disconnect() {

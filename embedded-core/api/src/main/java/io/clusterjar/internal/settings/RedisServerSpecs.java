@@ -89,7 +89,8 @@ public final class RedisServerSpecs {
                 planned.seed(),
                 1,
                 false,
-                true);
+                true,
+                planned.initialData());
     }
 
     /** Returns a specification for the external servers, in the same order as embedded nodes. */
@@ -178,6 +179,9 @@ public final class RedisServerSpecs {
         });
         if (engine == NodeEngine.EXTERNAL && config.imported().acl() != null) {
             throw EngineLimits.managedOnly("aclFile(..)");
+        }
+        if (engine == NodeEngine.EXTERNAL && launch.initialData() != null) {
+            throw EngineLimits.managedOnly("initialData(..)");
         }
         if (engine == NodeEngine.PROCESS) {
             StartChecks.requireNoAddressParameters(config);

@@ -28,13 +28,14 @@ public final class CommandReplayer implements AutoCloseable {
             Clients clients,
             BlockedClients blockedClients,
             NestedCalls nestedCalls,
+            Caller.Kind kind,
             int database) {
         this.dataset = dataset;
         this.commands = commands;
         this.dispatcher = dispatcher;
         this.clients = clients;
         this.nestedCalls = nestedCalls;
-        client = clients.openDetached(Caller.Kind.MASTER);
+        client = clients.openDetached(kind);
         client.session.setDatabase(database);
         call = new EngineCall(
                 env,
@@ -69,6 +70,12 @@ public final class CommandReplayer implements AutoCloseable {
             }
             dispatcher.propagationErrors().fromAof(inTransaction ? "exec" : command.name(), error);
         }
+    }
+
+    /** Executes a command, and returns its error reply or null. A failure is neither counted nor logged. */
+    public @Nullable String tryRun(Args args) {
+        Command command = commands.findPropagated(args);
+        return command == null ? "ERR unknown command" : execute(command, args);
     }
 
     /** Returns the error reply, or null if the command succeeded. */

@@ -76,9 +76,14 @@ public final class InProcessCalls {
 
     /** Runs a command for the node itself, without checks. The reply is discarded. */
     public void executeInternal(int database, Args args) {
-        execution.startBatch();
-        byte[] reply = executeDetached(Caller.Kind.NODE, true, database, args);
+        byte[] reply = executeUnchecked(database, args);
         assert reply[0] != '-' : Bytes.text(reply);
+    }
+
+    /** Runs a command like {@link #executeInternal}, and returns the RESP2 reply, which may be an error. */
+    public byte[] executeUnchecked(int database, Args args) {
+        execution.startBatch();
+        return executeDetached(Caller.Kind.NODE, true, database, args);
     }
 
     /** Runs a command like {@link #executeInternal} and counts it as the client's write for {@code WAIT}. */
@@ -89,9 +94,28 @@ public final class InProcessCalls {
 
     /** Starts replaying AOF commands in the given database. */
     public CommandReplayer replay(int database) {
+        return replay(Caller.Kind.MASTER, database);
+    }
+
+    /** Starts replaying commands that a client would send. Unlike those of an AOF, they see keys expire. */
+    public CommandReplayer replayWithExpiry() {
+        return replay(Caller.Kind.NODE, 0);
+    }
+
+    private CommandReplayer replay(Caller.Kind kind, int database) {
         env.time().update();
         return new CommandReplayer(
-                env, dataset, execution, commands, expiry, dispatcher, clients, blockedClients, nestedCalls, database);
+                env,
+                dataset,
+                execution,
+                commands,
+                expiry,
+                dispatcher,
+                clients,
+                blockedClients,
+                nestedCalls,
+                kind,
+                database);
     }
 
     /** Runs one command without a connection and returns the RESP2 reply. */

@@ -73,7 +73,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RedisNode implements RedisInstance {
     /** The data type commands, which are independent of the node. */
-    private static final List<CommandGroup> DATA_COMMANDS = List.of(
+    public static final List<CommandGroup> DATA_COMMANDS = List.of(
             new StringCommands(),
             new HashCommands(),
             new ListCommands(),
@@ -640,6 +640,15 @@ public final class RedisNode implements RedisInstance {
     public @Nullable Address addressOfPeer(String id) {
         KnownNode peer = cluster == null ? null : cluster.state().lookup(id);
         return peer == null ? null : addressOf(peer);
+    }
+
+    public NodeData data() {
+        return new NodeData(engine, scripts, cluster);
+    }
+
+    /** Begins to replace the data. Call this before {@link #start()}. */
+    public DataImport beginImport() {
+        return new DataImport(engine, startupLoader(), replication, saving, aof);
     }
 
     public NodeInspector inspector() {

@@ -4,10 +4,10 @@ package io.clusterjar.engine.persistence.rdb;
  * Thrown by a visitor that cannot load well-formed content. {@link RdbReader} converts it to a
  * {@link CorruptRdbException} with the offset.
  */
-final class RdbRejectedException extends RuntimeException {
+public final class RdbRejectedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    RdbRejectedException(String reason) {
+    public RdbRejectedException(String reason) {
         super(reason, null, false, false);
     }
 }

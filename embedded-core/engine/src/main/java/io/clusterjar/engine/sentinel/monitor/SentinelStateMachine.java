@@ -77,6 +77,16 @@ public final class SentinelStateMachine {
         state.masters.values().forEach(this::emitMonitorEvent);
     }
 
+    /** Restarts the failure timeouts, because a long time has passed between the configuration and the start. */
+    public void restartTimeouts() {
+        long nowMs = state.nowMs();
+        for (MonitoredMaster master : state.masters.values()) {
+            master.link.reset(nowMs);
+            master.replicas.values().forEach(replica -> replica.link.reset(nowMs));
+            master.sentinels.values().forEach(sentinel -> sentinel.link.reset(nowMs));
+        }
+    }
+
     private void emitMonitorEvent(MonitoredMaster master) {
         events.warn("+monitor", master, events.describe(master) + " quorum " + master.quorum);
     }

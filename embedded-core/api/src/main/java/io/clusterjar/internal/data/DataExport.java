@@ -1,0 +1,159 @@
+package io.clusterjar.internal.data;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.NodeEngine;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.engine.fixture.FixtureException;
+import io.clusterjar.engine.fixture.KeyDistributor;
+import io.clusterjar.engine.fixture.MergedRdb;
+import io.clusterjar.engine.node.NodeData;
+import io.clusterjar.engine.persistence.rdb.RdbSink;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.EngineLimits;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.process.ProcessExport;
+import io.clusterjar.runtime.os.ConfigFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Writes the data of a deployment to one RDB file, which it replaces atomically. */
+public final class DataExport {
+    private DataExport() {}
+
+    /** See {@link RedisDeployment#exportData}. */
+    public static void write(RedisDeployment deployment, Path file) {
+        Objects.requireNonNull(file, "file");
+        Internals.checkOpen(deployment);
+        EngineLimits.requireManaged(deployment, "exportData(..)");
+        Path target = file.toAbsolutePath();
+        try {
+            if (Files.exists(target) && !Files.isRegularFile(target)) {
+                throw new IOException(Files.isDirectory(target) ? "Is a directory" : "Not a regular file");
+            }
+            replace(Files.exists(target) ? target.toRealPath() : target, deployment);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot export the data to " + target + ": " + ConfigFiles.reason(e), e);
+        } catch (UncheckedIOException e) {
+            throw new UncheckedIOException("Cannot export the data to " + target + ": " + e.getMessage(), e.getCause());
+        } catch (FixtureException e) {
+            throw InternalCalls.failure("Cannot export the data: " + e.getMessage(), e);
+        }
+    }
+
+    private static void replace(Path target, RedisDeployment deployment) throws IOException {
+        Path directory = Objects.requireNonNull(target.getParent());
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+        }
+        Path temporary = directory.resolve("temp-" + UUID.randomUUID() + ".rdb");
+        try {
+            try (FileChannel out =
+                    FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                InternalCalls.atSafepoint(Internals.launcher(deployment), () -> write(deployment, sinkOf(out)));
+                out.force(false);
+            }
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    private static RdbSink sinkOf(FileChannel out) {
+        return (bytes, offset, length) -> {
+            ByteBuffer buffer = ByteBuffer.wrap(bytes, offset, length);
+            try {
+                while (buffer.hasRemaining()) {
+                    out.write(buffer);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(ConfigFiles.reason(e), e);
+            }
+        };
+    }
+
+    private static void write(RedisDeployment deployment, RdbSink sink) {
+        Shards shards = shardsOf(deployment);
+        if (deployment.engine() == NodeEngine.PROCESS) {
+            ProcessExport.write(shards.masters(), shards.owners(), sink);
+            return;
+        }
+        List<NodeData> masters = new ArrayList<>();
+        for (ManagedNode master : shards.masters()) {
+            NodeData data = master.redisNode().data();
+            if (master.isLoading() || !data.finishScript()) {
+                throw new FixtureException(
+                        master.name() + (master.isLoading() ? " is loading" : " is running a script"));
+            }
+            masters.add(data);
+        }
+        new MergedRdb(masters, shards.owners()).writeTo(sink);
+    }
+
+    /** Returns the current masters, or throws if a part of the data has none. */
+    private static Shards shardsOf(RedisDeployment deployment) {
+        Launcher launcher = Internals.launcher(deployment);
+        if (deployment instanceof EmbeddedSentinel sentinel) {
+            return new Shards(
+                    sentinel.masterNames().stream()
+                            .map(name -> sentinel.findMasterOf(name)
+                                    .orElseThrow(() -> new FixtureException(name + " has no running master")))
+                            .map(Internals::managedNode)
+                            .toList(),
+                    false);
+        }
+        Shards shards = Shards.of(launcher.nodes());
+        if (shards.masters().isEmpty()) {
+            throw new FixtureException("no master is running");
+        } else if (deployment instanceof EmbeddedCluster) {
+            requireAssignedSlotsUp(shards, launcher.nodes());
+        } else {
+            requireGroupsUp(deployment, launcher);
+        }
+        return shards;
+    }
+
+    private static void requireAssignedSlotsUp(Shards shards, List<ManagedNode> nodes) {
+        int[] owners = Objects.requireNonNull(shards.owners());
+        List<ManagedNode> down = nodes.stream()
+                .filter(node ->
+                        node.state() == ManagedNode.State.DOWN && node.status().master())
+                .toList();
+        int[] lastOwners = Objects.requireNonNull(new Shards(down, true).owners());
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            if (owners[slot] == KeyDistributor.NO_SHARD && lastOwners[slot] != KeyDistributor.NO_SHARD) {
+                throw new FixtureException("slot " + slot + " has no running master; "
+                        + down.get(lastOwners[slot]).name() + " is down");
+            }
+        }
+    }
+
+    /** A master that is down has been replaced if there are as many masters as at the start. */
+    private static void requireGroupsUp(RedisDeployment deployment, Launcher launcher) {
+        long initial =
+                launcher.nodes().stream().filter(ManagedNode::startsAsMaster).count();
+        if (Shards.of(launcher.nodes()).masters().size() >= initial) {
+            return;
+        }
+        for (ClusterNode node : deployment.nodes()) {
+            ManagedNode managed = Internals.managedNode(node);
+            if (managed.state() == ManagedNode.State.DOWN && managed.status().master()) {
+                throw new FixtureException("the master " + node.name() + " is down");
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.clusterjar.internal.data;
+
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.fixture.FixtureException;
+import io.clusterjar.internal.launch.DataLoader;
+import io.clusterjar.internal.settings.UserFile;
+import java.util.List;
+
+/** The file or directory that {@code initialData(..)} names. */
+public record InitialData(UserFile location) implements DataLoader.Source {
+    private static final String DEFAULT_AOF_DIRECTORY = "appendonlydir";
+
+    @Override
+    public DataLoader open(ServerConfig config) {
+        try {
+            return new FixtureLoader(new DataFile(location.isDirectory() ? manifestIn(location) : location), config);
+        } catch (IllegalArgumentException e) {
+            throw new FixtureException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static UserFile manifestIn(UserFile directory) {
+        List<String> names = directory.list();
+        List<String> manifests = names.stream()
+                .filter(name -> name.endsWith(".manifest") && !name.startsWith("temp-") && !name.startsWith("._"))
+                .toList();
+        if (manifests.size() == 1) {
+            return directory.child(manifests.get(0));
+        } else if (manifests.isEmpty() && names.contains(DEFAULT_AOF_DIRECTORY)) {
+            return manifestIn(directory.child(DEFAULT_AOF_DIRECTORY));
+        }
+        throw new FixtureException(directory + " contains "
+                + (manifests.isEmpty() ? "no AOF manifest" : "several AOF manifests, " + manifests)
+                + "; name the file to load");
+    }
+
+    /** Omits the directory, so that a replay line is valid on other machines. */
+    @Override
+    public String toString() {
+        return location.fileName();
+    }
+}

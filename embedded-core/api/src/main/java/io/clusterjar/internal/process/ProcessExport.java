@@ -1,0 +1,193 @@
+package io.clusterjar.internal.process;
+
+import io.clusterjar.engine.fixture.FixtureException;
+import io.clusterjar.engine.persistence.rdb.FunctionsPayload;
+import io.clusterjar.engine.persistence.rdb.PayloadRdbWriter;
+import io.clusterjar.engine.persistence.rdb.RdbSink;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.store.LibraryHeader;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.QuotedText;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the keys of server processes as one RDB, with {@code SCAN} and {@code DUMP}. It runs at a safepoint, where the
+ * relays pass on no requests.
+ */
+public final class ProcessExport {
+    private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):");
+    private static final String KEYS_PER_PAGE = "1000";
+    private static final byte[] ASKING = RespWriter.request("ASKING");
+
+    private final int @Nullable [] owners;
+    private final PayloadRdbWriter writer;
+    /** The written keys with their databases. The value identifies the master and the payload. */
+    private final Map<String, Copy> written = new HashMap<>();
+
+    private record Copy(int master, int payloadHash) {}
+
+    private ProcessExport(int @Nullable [] owners, PayloadRdbWriter writer) {
+        this.owners = owners;
+        this.writer = writer;
+    }
+
+    /**
+     * Writes the RDB.
+     *
+     * @param owners the index of each slot's master, or null for independent masters
+     */
+    public static void write(List<ManagedNode> masters, int @Nullable [] owners, RdbSink sink) {
+        List<ControlConnection> connections = new ArrayList<>();
+        try {
+            for (ManagedNode master : masters) {
+                if (master.state() == ManagedNode.State.PAUSED) {
+                    throw new FixtureException(master.name() + " is paused");
+                }
+                connections.add(((ProcessNode) master.instance()).connectDirectly());
+            }
+            ProcessExport export = new ProcessExport(owners, writeFunctions(connections, sink));
+            for (int i = 0; i < masters.size(); i++) {
+                export.writeKeys(connections.get(i), i, true);
+            }
+            for (int i = 0; i < masters.size() && owners != null; i++) {
+                if (masters.get(i).hasOpenSlots()) {
+                    export.writeKeys(connections.get(i), i, false);
+                }
+            }
+            export.writer.end();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        } finally {
+            connections.forEach(ControlConnection::close);
+        }
+    }
+
+    private static PayloadRdbWriter writeFunctions(List<ControlConnection> connections, RdbSink sink)
+            throws IOException {
+        List<byte[]> payloads = new ArrayList<>();
+        for (ControlConnection connection : connections) {
+            payloads.add(new Reply(call(connection, "FUNCTION", "DUMP")).bulk());
+        }
+        PayloadRdbWriter writer = new PayloadRdbWriter(sink, payloads.get(0));
+        Set<String> names = new HashSet<>();
+        for (int i = 0; i < payloads.size(); i++) {
+            boolean isWritten = i == 0;
+            FunctionsPayload.decode(payloads.get(i), bytes -> {}, source -> {
+                if (names.add(LibraryHeader.of(source).name()) && !isWritten) {
+                    writer.function(source);
+                }
+            });
+        }
+        return writer;
+    }
+
+    /** Writes the keys of the slots that the master owns, or those of other slots. */
+    private void writeKeys(ControlConnection connection, int master, boolean owned) throws IOException {
+        Matcher databases = DATABASE.matcher(String.valueOf(connection.call("INFO", "keyspace")));
+        while (databases.find()) {
+            connection.call("SELECT", databases.group(1));
+            String cursor = "0";
+            do {
+                Reply page = new Reply(call(connection, "SCAN", cursor, "COUNT", KEYS_PER_PAGE));
+                page.number();
+                cursor = Bytes.text(page.bulk());
+                List<byte[]> keys = new ArrayList<>();
+                for (long left = page.number(); left > 0; left--) {
+                    byte[] key = page.bulk();
+                    if (owners == null || (owners[Slots.slotOf(key)] == master) == owned) {
+                        keys.add(key);
+                    }
+                }
+                writePage(connection, master, Integer.parseInt(databases.group(1)), keys);
+            } while (!cursor.equals("0"));
+        }
+    }
+
+    private void writePage(ControlConnection connection, int master, int database, List<byte[]> keys)
+            throws IOException {
+        List<byte[]> requests = new ArrayList<>();
+        for (byte[] key : keys) {
+            for (String command : List.of("DUMP", "PEXPIRETIME")) {
+                if (owners != null) {
+                    requests.add(ASKING);
+                }
+                requests.add(ProcessWriter.request(Args.of(Bytes.latin1(command), key)));
+            }
+        }
+        byte[][] replies = connection.call(requests.toArray(byte[][]::new));
+        int step = owners == null ? 1 : 2;
+        for (int i = 0; i < keys.size(); i++) {
+            byte[] dump = replies[(2 * i + 1) * step - 1];
+            byte[] expiry = replies[(2 * i + 2) * step - 1];
+            if (!isGone(dump) && !isGone(expiry)) {
+                writeKey(master, database, keys.get(i), new Reply(dump).bulk(), new Reply(expiry).number());
+            }
+        }
+    }
+
+    /** Returns true if the key has expired or belongs to another node. */
+    private static boolean isGone(byte[] reply) {
+        return List.of("$-1", ":-2", "-ASK ", "-MOVED ").stream()
+                .anyMatch(prefix -> Bytes.text(reply, 0, Math.min(reply.length, prefix.length()))
+                        .equals(prefix));
+    }
+
+    private void writeKey(int master, int database, byte[] key, byte[] payload, long expireAtMs) {
+        Copy copy = new Copy(master, Arrays.hashCode(payload));
+        Copy first = written.putIfAbsent(database + " " + Bytes.text(key), copy);
+        if (first == null) {
+            writer.entry(database, key, payload, expireAtMs);
+        } else if (owners == null && first.master() != master && first.payloadHash() != copy.payloadHash()) {
+            throw new FixtureException(
+                    "two masters have different values for the key " + QuotedText.of(key) + " in database " + database);
+        }
+    }
+
+    private static byte[] call(ControlConnection connection, String... args) throws IOException {
+        return connection.call(new byte[][] {RespWriter.request(args)})[0];
+    }
+
+    /** Reads the elements of a complete RESP2 reply in order, without decoding strings. */
+    private static final class Reply {
+        private final byte[] bytes;
+        private int at;
+
+        Reply(byte[] bytes) {
+            if (bytes[0] == '-') {
+                throw new FixtureException(
+                        "a server replied " + Bytes.readable(bytes).substring(1).strip());
+            }
+            this.bytes = bytes;
+        }
+
+        /** Reads an integer, or the length of an array or string. */
+        long number() {
+            int start = at + 1;
+            while (bytes[at] != '\r') {
+                at++;
+            }
+            at += 2;
+            return Long.parseLong(Bytes.text(bytes, start, at - 2 - start));
+        }
+
+        byte[] bulk() {
+            int length = (int) number();
+            at += length + 2;
+            return Arrays.copyOfRange(bytes, at - length - 2, at - 2);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.clusterjar.engine.node;
+
+import io.clusterjar.engine.cluster.ClusterAgent;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.scripting.ScriptingService;
+import org.jspecify.annotations.Nullable;
+
+/** Direct access to the data of a node, to load and export it. Used at a safepoint. */
+public final class NodeData {
+    private final Engine engine;
+    private final ScriptingService scripts;
+    private final @Nullable ClusterAgent cluster;
+
+    NodeData(Engine engine, ScriptingService scripts, @Nullable ClusterAgent cluster) {
+        this.engine = engine;
+        this.scripts = scripts;
+        this.cluster = cluster;
+    }
+
+    public NodeEnvironment env() {
+        return engine.env();
+    }
+
+    public Dataset dataset() {
+        return engine.dataset();
+    }
+
+    /** Returns true if the node has neither keys nor functions. */
+    public boolean isEmpty() {
+        return dataset().databases().size() == 0 && dataset().libraries().count() == 0;
+    }
+
+    /** Lets a paused script run for a while. Returns false if it is still running, so that its writes are partial. */
+    public boolean finishScript() {
+        scripts.drain();
+        return !engine.execution().isSuspended();
+    }
+
+    /** Returns true if the slot is in the importing state. */
+    public boolean isImporting(int slot) {
+        return cluster != null && cluster.state().importingFrom(slot) != null;
+    }
+
+    /** Runs and propagates a command without any check, and returns its RESP2 reply. */
+    public byte[] execute(int database, Args args) {
+        return engine.inProcessCalls().executeUnchecked(database, args);
+    }
+}
