@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EmbeddedSentinel extends RedisDeployment {
     private final List<String> names;
+    private final String sentinelUsername;
     private final String sentinelPassword;
     private final List<SentinelNode> sentinels;
     private final List<ListenerAdapter> listeners = new CopyOnWriteArrayList<>();
@@ -35,6 +36,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
     EmbeddedSentinel(Launcher launcher, @Nullable Tls tls, SentinelGroupSpec plan) {
         super(launcher, tls);
         names = plan.shape().names();
+        sentinelUsername = plan.config().imported().username();
         sentinelPassword = plan.config().password();
         sentinels = servers().stream()
                 .filter(SentinelNode.class::isInstance)
@@ -75,6 +77,11 @@ public final class EmbeddedSentinel extends RedisDeployment {
      */
     public String sentinelPassword() {
         return sentinelPassword;
+    }
+
+    /** Returns the ACL user to whom {@link #sentinelPassword()} belongs, or an empty string for the default user. */
+    public String sentinelUsername() {
+        return sentinelUsername;
     }
 
     /**

@@ -90,9 +90,12 @@ final class ClientParameters {
                         && clientType.kind() != ClientKind.STANDALONE
                         && clientType.kind() != ClientKind.MASTER,
                 addresses,
-                request.deployment().password(),
+                new ClientRequest.Login(
+                        request.deployment().username(), request.deployment().password()),
                 master,
-                request.deployment() instanceof EmbeddedSentinel redis ? redis.sentinelPassword() : "",
+                request.deployment() instanceof EmbeddedSentinel redis
+                        ? new ClientRequest.Login(redis.sentinelUsername(), redis.sentinelPassword())
+                        : new ClientRequest.Login("", ""),
                 request.deployment().usesTls() ? request.deployment().tls() : null,
                 successor(request, master),
                 unreachablePorts(request));

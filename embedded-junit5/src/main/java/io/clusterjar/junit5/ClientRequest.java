@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param type the parameter type
  * @param cluster whether it is a cluster client
  * @param addresses the seed addresses as {@code host:port}; a standalone client uses the first
- * @param password empty for none
+ * @param login the credentials for the Redis nodes
  * @param master the Sentinel master name, or empty; if set, the addresses are sentinels
- * @param sentinelPassword empty for none
+ * @param sentinelLogin the credentials for the sentinels
  * @param tls the certificates, or null for plain connections
  * @param successor redirects connections from an unreachable master; null without Sentinel
  * @param unreachablePorts returns the ports of the nodes that are down, paused or cut off from this client
@@ -24,12 +24,20 @@ record ClientRequest(
         Class<?> type,
         boolean cluster,
         List<String> addresses,
-        String password,
+        Login login,
         String master,
-        String sentinelPassword,
+        Login sentinelLogin,
         @Nullable Tls tls,
         @Nullable MasterSuccessor successor,
         Supplier<Set<Integer>> unreachablePorts) {
+    /**
+     * Credentials.
+     *
+     * @param username empty for the default user
+     * @param password empty for none
+     */
+    record Login(String username, String password) {}
+
     boolean usesSentinel() {
         return !master.isEmpty();
     }

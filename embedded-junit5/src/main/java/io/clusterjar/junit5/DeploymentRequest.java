@@ -100,6 +100,7 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
+                                .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
                                 .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls())
@@ -120,6 +121,7 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
+                                .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
                                 .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls())
@@ -153,6 +155,7 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
+                                .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
                                 .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls()),

@@ -106,19 +106,22 @@ final class JedisClients implements ClientLibrary {
     }
 
     private static JedisClientConfig config(ClientRequest request) {
-        return configBuilder(request, request.password()).build();
+        return configBuilder(request, request.login()).build();
     }
 
     private static JedisClientConfig sentinelConfig(ClientRequest request) {
-        return configBuilder(request, request.sentinelPassword()).build();
+        return configBuilder(request, request.sentinelLogin()).build();
     }
 
-    private static DefaultJedisClientConfig.Builder configBuilder(ClientRequest request, String password) {
+    private static DefaultJedisClientConfig.Builder configBuilder(ClientRequest request, ClientRequest.Login login) {
         DefaultJedisClientConfig.Builder builder = DefaultJedisClientConfig.builder()
                 .connectionTimeoutMillis(CONNECT_TIMEOUT_MS)
                 .socketTimeoutMillis(TIMEOUT_MS);
-        if (!password.isEmpty()) {
-            builder.password(password);
+        if (!login.username().isEmpty()) {
+            builder.user(login.username());
+        }
+        if (!login.password().isEmpty()) {
+            builder.password(login.password());
         }
         Tls tls = request.tls();
         if (tls != null) {
@@ -166,7 +169,7 @@ final class JedisClients implements ClientLibrary {
     private static final class SentinelProvider {
         static SentineledConnectionProvider create(ClientRequest request) {
             MasterSuccessor successor = Objects.requireNonNull(request.successor());
-            JedisClientConfig config = configBuilder(request, request.password())
+            JedisClientConfig config = configBuilder(request, request.login())
                     .hostAndPortMapper(
                             address -> new HostAndPort(address.getHost(), successor.resolve(address.getPort())))
                     .build();

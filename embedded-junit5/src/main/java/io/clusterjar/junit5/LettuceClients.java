@@ -69,7 +69,7 @@ final class LettuceClients implements ClientLibrary {
     @SuppressWarnings("deprecation") // Only the latest Lettuce enables these triggers by default.
     private static Client cluster(ClientRequest request, ClientResources resources, LettuceChannels channels) {
         List<RedisURI> nodes = request.addresses().stream()
-                .map(address -> uri(address, request.password(), request))
+                .map(address -> uri(address, request.login(), request))
                 .toList();
         int factor = request.tls() == null ? 1 : TLS_REFRESH_FACTOR;
         LettuceClusterClient client = new LettuceClusterClient(
@@ -126,18 +126,16 @@ final class LettuceClients implements ClientLibrary {
 
     private static RedisURI target(ClientRequest request) {
         if (!request.usesSentinel()) {
-            return uri(request.addresses().get(0), request.password(), request);
+            return uri(request.addresses().get(0), request.login(), request);
         }
         RedisURI.Builder builder = RedisURI.builder()
                 .withSentinelMasterId(request.master())
                 .withSsl(request.tls() != null)
                 .withVerifyPeer(verifyMode(request))
                 .withTimeout(timeout(request));
-        if (!request.password().isEmpty()) {
-            builder.withPassword(request.password().toCharArray());
-        }
+        authenticate(builder, request.login());
         for (String address : request.addresses()) {
-            builder.withSentinel(uri(address, request.sentinelPassword(), request));
+            builder.withSentinel(uri(address, request.sentinelLogin(), request));
         }
         return builder.build();
     }
@@ -173,17 +171,23 @@ final class LettuceClients implements ClientLibrary {
         return request.tls() == null ? TIMEOUT : TIMEOUT_OVER_TLS;
     }
 
-    private static RedisURI uri(String address, String password, ClientRequest request) {
+    private static RedisURI uri(String address, ClientRequest.Login login, ClientRequest request) {
         RedisURI.Builder builder = RedisURI.builder()
                 .withHost(ClientRequest.hostOf(address))
                 .withPort(ClientRequest.portOf(address))
                 .withSsl(request.tls() != null)
                 .withVerifyPeer(verifyMode(request))
                 .withTimeout(timeout(request));
-        if (!password.isEmpty()) {
-            builder.withPassword(password.toCharArray());
-        }
+        authenticate(builder, login);
         return builder.build();
+    }
+
+    private static void authenticate(RedisURI.Builder builder, ClientRequest.Login login) {
+        if (!login.username().isEmpty()) {
+            builder.withAuthentication(login.username(), login.password().toCharArray());
+        } else if (!login.password().isEmpty()) {
+            builder.withPassword(login.password().toCharArray());
+        }
     }
 
     private static void shutdown(AbstractRedisClient client, ClientResources resources) {

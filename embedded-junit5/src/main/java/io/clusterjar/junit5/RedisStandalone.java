@@ -51,6 +51,21 @@ public @interface RedisStandalone {
     String[] config() default {};
 
     /**
+     * Configuration files such as {@code "classpath:redis.conf"}, each a path or a {@code classpath:} location. The
+     * other attributes take precedence, unless they have their default values.
+     *
+     * @see io.clusterjar.DeploymentBuilder#configFile(String)
+     */
+    String[] configFile() default {};
+
+    /**
+     * The ACL file of every Redis node, as a path or a {@code classpath:} location. The default is none.
+     *
+     * @see io.clusterjar.DeploymentBuilder#aclFile(String)
+     */
+    String aclFile() default "";
+
+    /**
      * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
      * or to Redis 7.2.
      */
@@ -64,6 +79,12 @@ public @interface RedisStandalone {
      * {@link io.clusterjar.RedisDeployment#tls()} returns the certificates for other clients.
      */
     boolean tls() default false;
+
+    /**
+     * Your own PEM files, as paths or {@code classpath:} locations: the nodes' certificate, its key and the CA
+     * certificate. Implies {@link #tls}. By default, certificates are generated.
+     */
+    String[] tlsFiles() default {};
 
     /**
      * The ports of the Redis nodes: either the first of consecutive ports, or one port per node, masters first. By

@@ -47,8 +47,11 @@ final class RedissonClients implements ClientLibrary {
                     .addNodeAddress(urls);
         } else if (request.usesSentinel()) {
             SentinelServersConfig servers = config.useSentinelServers();
-            if (!request.sentinelPassword().isEmpty()) {
-                servers.setSentinelPassword(request.sentinelPassword());
+            if (!request.sentinelLogin().username().isEmpty()) {
+                servers.setSentinelUsername(request.sentinelLogin().username());
+            }
+            if (!request.sentinelLogin().password().isEmpty()) {
+                servers.setSentinelPassword(request.sentinelLogin().password());
             }
             configure(servers, request)
                     .setMasterName(request.master())
@@ -82,8 +85,11 @@ final class RedissonClients implements ClientLibrary {
     @SuppressWarnings("deprecation") // Required for older Redisson versions.
     private static <T extends BaseConfig<T>> T configure(T servers, ClientRequest request) {
         servers.setTimeout(TIMEOUT_MS).setConnectTimeout(CONNECT_TIMEOUT_MS).setRetryAttempts(ATTEMPTS);
-        if (!request.password().isEmpty()) {
-            servers.setPassword(request.password());
+        if (!request.login().username().isEmpty()) {
+            servers.setUsername(request.login().username());
+        }
+        if (!request.login().password().isEmpty()) {
+            servers.setPassword(request.login().password());
         }
         Tls tls = request.tls();
         if (tls != null) {

@@ -7,8 +7,10 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import io.clusterjar.junit5.Registrations.Registration;
 import java.lang.reflect.Field;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -166,6 +168,30 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
             return with(builder -> builder.config(name, value));
         }
 
+        /** Adds a {@code redis.conf}, {@code valkey.conf} or {@code sentinel.conf}. It is read at each start. */
+        public S configFile(Path file) {
+            Objects.requireNonNull(file, "file");
+            return customize(builder -> builder.configFile(file));
+        }
+
+        /** Same as {@link #configFile(Path)}, for a path or a {@code classpath:} location. */
+        public S configFile(String location) {
+            Objects.requireNonNull(location, "location");
+            return customize(builder -> builder.configFile(location));
+        }
+
+        /** Sets the ACL file of every Redis node. It is read at each start. */
+        public S aclFile(Path file) {
+            Objects.requireNonNull(file, "file");
+            return customize(builder -> builder.aclFile(file));
+        }
+
+        /** Same as {@link #aclFile(Path)}, for a path or a {@code classpath:} location. */
+        public S aclFile(String location) {
+            Objects.requireNonNull(location, "location");
+            return customize(builder -> builder.aclFile(location));
+        }
+
         /** Sets the password of every Redis node. Injected clients use it automatically. The default is none. */
         public S password(String password) {
             return with(builder -> builder.password(password));
@@ -174,6 +200,11 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         /** Requires TLS for client connections. Injected clients are configured automatically. */
         public S tls() {
             return with(DeploymentBuilder::tls);
+        }
+
+        /** Same as {@link #tls()}, with your own PEM files as paths or {@code classpath:} locations. */
+        public S tls(String certificate, String key, String caCertificate) {
+            return customize(builder -> builder.tls(certificate, key, caCertificate));
         }
 
         /** Sets the number of connected replicas that a master requires to accept writes. The default is 0. */

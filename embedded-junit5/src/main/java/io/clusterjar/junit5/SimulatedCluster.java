@@ -75,6 +75,21 @@ public @interface SimulatedCluster {
     String[] config() default {};
 
     /**
+     * Configuration files such as {@code "classpath:redis.conf"}, each a path or a {@code classpath:} location. The
+     * other attributes take precedence, unless they have their default values.
+     *
+     * @see io.clusterjar.DeploymentBuilder#configFile(String)
+     */
+    String[] configFile() default {};
+
+    /**
+     * The ACL file of every Redis node, as a path or a {@code classpath:} location. The default is none.
+     *
+     * @see io.clusterjar.DeploymentBuilder#aclFile(String)
+     */
+    String aclFile() default "";
+
+    /**
      * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
      * or to Redis 7.2.
      */

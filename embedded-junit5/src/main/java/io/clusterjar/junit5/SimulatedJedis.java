@@ -93,6 +93,9 @@ public final class SimulatedJedis {
     /** Returns a factory for a virtual-time cluster, with Jedis' defaults and the cluster's password. */
     public static SimulatedJedis in(EmbeddedCluster cluster) {
         DefaultJedisClientConfig.Builder defaults = DefaultJedisClientConfig.builder();
+        if (!cluster.username().isEmpty()) {
+            defaults.user(cluster.username());
+        }
         if (!cluster.password().isEmpty()) {
             defaults.password(cluster.password());
         }

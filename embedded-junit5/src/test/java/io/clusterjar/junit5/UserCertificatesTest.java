@@ -10,6 +10,12 @@ import io.clusterjar.EmbeddedSentinelBuilder;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -21,12 +27,25 @@ import redis.clients.jedis.UnifiedJedis;
 /** Injected clients with the user's own certificate, which names no host. Clients must present a certificate. */
 @Tag("slow")
 class UserCertificatesTest {
+    private static final String DIRECTORY = "classpath:production/";
+
     /** Only a source of PEM files. */
     private static EmbeddedRedis issuer;
 
     @BeforeAll
-    static void issueCertificates() {
+    static void issueCertificates() throws IOException, URISyntaxException {
         issuer = EmbeddedRedis.builder().tls().start();
+        Path resources = Path.of(
+                UserCertificatesTest.class.getResource("/production/redis.conf").toURI());
+        Map<String, Path> files = Map.of(
+                "redis.crt", issuer.tls().clientCertificate(),
+                "redis.key", issuer.tls().clientKey(),
+                "ca.crt", issuer.tls().caCertificate());
+        for (Map.Entry<String, Path> file : files.entrySet()) {
+            Path copy = resources.resolveSibling(file.getKey());
+            Files.writeString(copy, Files.readString(file.getValue()), StandardCharsets.UTF_16);
+            copy.toFile().deleteOnExit();
+        }
     }
 
     @AfterAll
@@ -63,6 +82,13 @@ class UserCertificatesTest {
         jedis.set("k", "book");
         assertThat(lettuce.sync().get("k")).isEqualTo("book");
         assertThat(redisson.<String>getBucket("k", StringCodec.INSTANCE).get()).isEqualTo("book");
+    }
+
+    @Test
+    @RedisStandalone(tlsFiles = {DIRECTORY + "redis.crt", DIRECTORY + "redis.key", DIRECTORY + "ca.crt"})
+    void shouldConnectWhenAnAttributeNamesTheCertificates(EmbeddedRedis redis, UnifiedJedis jedis) {
+        assertThat(redis.tls().isGenerated()).isFalse();
+        assertThat(jedis.ping()).isEqualTo("PONG");
     }
 
     @Test

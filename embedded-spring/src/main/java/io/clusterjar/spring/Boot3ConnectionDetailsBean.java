@@ -36,7 +36,7 @@ final class Boot3ConnectionDetailsBean {
             topology.put("getMaster", redis.masterNames().get(0));
             topology.put("getNodes", nodes(SeedAddress.of(redis.sentinels())));
             topology.put("getDatabase", database);
-            topology.put("getUsername", null); // Sentinel credentials.
+            topology.put("getUsername", ClientCredentials.ofSentinels(redis).user());
             topology.put("getPassword", redis.sentinelPassword().isEmpty() ? null : redis.sentinelPassword());
             details.put("getSentinel", proxy(TYPE + "$Sentinel", topology));
         } else {

@@ -1,5 +1,6 @@
 package io.clusterjar.spring;
 
+import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.Internals;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +15,22 @@ import org.springframework.core.env.ConfigurableEnvironment;
 record ClientCredentials(@Nullable String user, String password) {
     private static final String DEFAULT_USER = "default";
 
-    /** Returns the application's credentials if the deployment defines that user, or else those of the default user. */
+    /** Returns the application's credentials if the deployment defines that user, or else the deployment's own. */
     static ClientCredentials of(RedisDeployment deployment, ConfigurableEnvironment environment) {
         String user = ConnectionProperties.property(environment, "username");
         return user.isEmpty()
                         || user.equals(DEFAULT_USER)
                         || Internals.administer(deployment.node(0), "ACL", "GETUSER", user) == null
-                ? new ClientCredentials(null, deployment.password())
+                ? of(deployment.username(), deployment.password())
                 : new ClientCredentials(user, ConnectionProperties.property(environment, "password"));
+    }
+
+    /** Returns the credentials for the sentinels. */
+    static ClientCredentials ofSentinels(EmbeddedSentinel redis) {
+        return of(redis.sentinelUsername(), redis.sentinelPassword());
+    }
+
+    private static ClientCredentials of(String username, String password) {
+        return new ClientCredentials(username.isEmpty() ? null : username, password);
     }
 }

@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -16,6 +17,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param port the first of consecutive ports, or null for free ports
  * @param directory the data directory, or null for no persistence
  * @param password the password of every node, or null
+ * @param configFile the configuration files, as paths or {@code classpath:} locations
+ * @param aclFile the ACL file of every node, or empty
  * @param config Redis configuration parameters for every node
  */
 @ConfigurationProperties("clusterjar")
@@ -27,4 +30,6 @@ record ClusterjarProperties(
         @Nullable Integer port,
         @Nullable Path directory,
         @Nullable String password,
+        @DefaultValue List<String> configFile,
+        @DefaultValue("") String aclFile,
         @DefaultValue Map<String, String> config) {}

@@ -87,7 +87,7 @@ final class ConnectionDetailsBean {
 
         @Override
         public @Nullable String getUsername() {
-            return null;
+            return ClientCredentials.ofSentinels(redis).user();
         }
 
         @Override

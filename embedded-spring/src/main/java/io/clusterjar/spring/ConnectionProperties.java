@@ -86,7 +86,7 @@ final class ConnectionProperties {
         } else if (deployment instanceof EmbeddedSentinel redis) {
             properties.put(PREFIX + "sentinel.master", redis.masterNames().get(0));
             properties.put(PREFIX + "sentinel.nodes", String.join(",", redis.sentinelAddresses()));
-            putCredentials(properties, environment, "sentinel.", new ClientCredentials(null, redis.sentinelPassword()));
+            putCredentials(properties, environment, "sentinel.", ClientCredentials.ofSentinels(redis));
             properties.put(PREFIX + "database", database);
         } else if (deployment instanceof EmbeddedRedis) {
             properties.put(PREFIX + "host", first.host());
@@ -136,8 +136,9 @@ final class ConnectionProperties {
             properties.put(password, credentials.password());
         }
         String user = PREFIX + infix + "username";
-        if (credentials.user() == null && environment.containsProperty(user)) {
-            properties.put(user, "");
+        String name = credentials.user();
+        if (name != null || environment.containsProperty(user)) {
+            properties.put(user, name == null ? "" : name);
         }
     }
 

@@ -82,6 +82,7 @@ record DeploymentAnnotation(DeclaredDeployment declared, ClientDefaults defaults
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
+                        .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
                         .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls())
@@ -97,6 +98,7 @@ record DeploymentAnnotation(DeclaredDeployment declared, ClientDefaults defaults
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
+                        .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
                         .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls())
@@ -119,6 +121,7 @@ record DeploymentAnnotation(DeclaredDeployment declared, ClientDefaults defaults
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
+                        .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
                         .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls()),

@@ -6,7 +6,9 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.internal.integration.DeclaredFiles;
 import io.clusterjar.spring.ConfiguredDeployments.Mode;
+import java.util.List;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
@@ -71,6 +73,7 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
 
     private static <B extends DeploymentBuilder<B>> B configure(B builder, ClusterjarProperties settings) {
         settings.config().forEach((name, value) -> builder.config(name, toRedisBoolean(value)));
+        new DeclaredFiles(settings.configFile(), settings.aclFile(), List.of()).applyTo(builder);
         String version = settings.version();
         if (version != null && !version.isBlank()) {
             builder.version(ServerVersion.parse(version));

@@ -80,6 +80,22 @@ public @interface EmbeddedRedisSentinel {
     String[] config() default {};
 
     /**
+     * Configuration files such as {@code "classpath:redis.conf"}, each a path or a {@code classpath:} location. The
+     * other attributes take precedence, unless they have their default values. A {@code sentinel.conf} applies to the
+     * sentinels, and sets the master names and quorums.
+     *
+     * @see io.clusterjar.DeploymentBuilder#configFile(String)
+     */
+    String[] configFile() default {};
+
+    /**
+     * The ACL file of every Redis node, as a path or a {@code classpath:} location. The default is none.
+     *
+     * @see io.clusterjar.DeploymentBuilder#aclFile(String)
+     */
+    String aclFile() default "";
+
+    /**
      * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
      * or to Redis 7.2.
      */
@@ -93,6 +109,12 @@ public @interface EmbeddedRedisSentinel {
      * certificates replaces the application's own bundle for Redis.
      */
     boolean tls() default false;
+
+    /**
+     * Your own PEM files, as paths or {@code classpath:} locations: the nodes' certificate, its key and the CA
+     * certificate. Implies {@link #tls}. By default, certificates are generated.
+     */
+    String[] tlsFiles() default {};
 
     /**
      * The ports of the Redis nodes: either the first of consecutive ports, or one port per node, masters first. By

@@ -4,6 +4,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
@@ -24,6 +25,13 @@ final class SslBundleFactory {
                 : null;
         PemSslStoreDetails trustStore =
                 PemSslStoreDetails.forCertificate(tls.caCertificate().toUri().toString());
-        return SslBundle.of(new PemSslStoreBundle(keyStore, trustStore));
+        SslBundle bundle = SslBundle.of(new PemSslStoreBundle(keyStore, trustStore));
+        if (tls.isGenerated()) {
+            return bundle;
+        }
+        SslManagerBundle managers = SslManagerBundle.of(
+                bundle.getManagers().getKeyManagerFactory(),
+                ChainOnlyTrust.of(bundle.getManagers().getTrustManagerFactory()));
+        return SslBundle.of(bundle.getStores(), bundle.getKey(), bundle.getOptions(), bundle.getProtocol(), managers);
     }
 }

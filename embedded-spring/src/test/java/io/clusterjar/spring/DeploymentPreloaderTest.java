@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.integration.DeclaredDeployment;
+import io.clusterjar.internal.integration.DeclaredFiles;
 import io.clusterjar.internal.integration.DeclaredNodes;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,7 @@ class DeploymentPreloaderTest {
     }
 
     private static DeclaredNodes with(String name, String value) {
-        return new DeclaredNodes(0, Map.of(name, value), "", List.of(), false, false, null, null);
+        return new DeclaredNodes(0, Map.of(name, value), "", List.of(), false, false, null, null, DeclaredFiles.NONE);
     }
 
     @Test
@@ -68,13 +69,13 @@ class DeploymentPreloaderTest {
     @Test
     void shouldNotPreloadWithFixedPortsOrExternalServers() {
         DeploymentPreloader preloader = new DeploymentPreloader(LONG);
-        DeclaredDeployment atFixedPort =
-                standalone(new DeclaredNodes(0, Map.of(), "", List.of(6379), false, false, null, null));
+        DeclaredDeployment atFixedPort = standalone(
+                new DeclaredNodes(0, Map.of(), "", List.of(6379), false, false, null, null, DeclaredFiles.NONE));
         preloader.preload(atFixedPort);
         assertThat(preloader.claim(atFixedPort)).isNull();
 
-        DeclaredDeployment external =
-                standalone(new DeclaredNodes(0, Map.of(), "", List.of(), false, false, NodeEngine.EXTERNAL, null));
+        DeclaredDeployment external = standalone(new DeclaredNodes(
+                0, Map.of(), "", List.of(), false, false, NodeEngine.EXTERNAL, null, DeclaredFiles.NONE));
         assertThat(external.isIndependent()).isFalse();
     }
 }

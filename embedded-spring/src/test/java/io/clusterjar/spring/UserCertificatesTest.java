@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,9 +25,10 @@ class UserCertificatesTest {
     static class Own implements DeploymentCustomizer<EmbeddedRedisBuilder> {
         @Override
         public void customize(EmbeddedRedisBuilder builder) {
-            for (String name : List.of("tls-cert-file", "tls-key-file", "tls-ca-cert-file")) {
-                builder.config(name, (String) ((List<?>) ISSUER.node(0).execute("CONFIG", "GET", name)).get(1));
-            }
+            builder.tls( // a certificate that names no host
+                    ISSUER.tls().clientCertificate().toString(),
+                    ISSUER.tls().clientKey().toString(),
+                    ISSUER.tls().caCertificate().toString());
         }
     }
 

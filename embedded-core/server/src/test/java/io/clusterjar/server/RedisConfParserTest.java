@@ -122,6 +122,8 @@ class RedisConfParserTest {
                 "save 900                | Invalid save parameters",
                 "replicaof 127.0.0.1     | wrong number of arguments",
                 "replicaof 127.0.0.1 x   | Invalid master port",
+                "availability-zone a | Bad directive or wrong number of arguments: availability-zone is not a parameter of"
+                        + " redis-7.2. It exists in valkey-8.1, valkey-9.1; select one with --server-version",
                 "rename-command get      | Bad directive or wrong number of arguments",
                 "include a.conf b.conf   | Bad directive or wrong number of arguments",
                 "maxclients \"10         | Unbalanced quotes in configuration line",

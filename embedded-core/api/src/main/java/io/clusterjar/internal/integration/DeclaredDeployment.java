@@ -34,11 +34,11 @@ public sealed interface DeclaredDeployment {
     List<? extends Class<?>> customizers();
 
     /**
-     * Returns true if the deployment can be started at any time: it has no customizers, fixed ports or external
-     * servers.
+     * Returns true if the deployment can be started at any time: it has no customizers, fixed ports, external
+     * servers or files, which a test may still have to write.
      */
     default boolean isIndependent() {
-        return nodes().ports().isEmpty() && customizers().isEmpty() && !nodes().areExternal();
+        return nodes().ports().isEmpty() && customizers().isEmpty() && !nodes().areExternal() && !nodes().hasFiles();
     }
 
     /**
@@ -183,7 +183,8 @@ public sealed interface DeclaredDeployment {
         @Override
         public void validate() {
             EmbeddedSentinelBuilder builder = baseBuilder();
-            if (customizers.isEmpty() || nodes.config().isEmpty()) { // a customizer may select the version for config
+            // A customizer may select the version for config, and files are read only at the start.
+            if ((customizers.isEmpty() || nodes.config().isEmpty()) && !nodes.hasFiles()) {
                 builder.spec();
             }
         }

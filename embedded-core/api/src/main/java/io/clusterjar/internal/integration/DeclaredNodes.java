@@ -27,11 +27,12 @@ public record DeclaredNodes(
         boolean journal,
         boolean tls,
         @Nullable NodeEngine engine,
-        @Nullable ServerVersion version) {
+        @Nullable ServerVersion version,
+        DeclaredFiles files) {
     private static final String PASSWORD = "requirepass";
 
     public static final DeclaredNodes DEFAULTS =
-            new DeclaredNodes(0, Map.of(), "", List.of(), false, false, null, null);
+            new DeclaredNodes(0, Map.of(), "", List.of(), false, false, null, null, DeclaredFiles.NONE);
 
     /**
      * Parses annotation attributes.
@@ -51,15 +52,16 @@ public record DeclaredNodes(
                 false,
                 false,
                 null,
-                null);
+                null,
+                DeclaredFiles.NONE);
     }
 
     public DeclaredNodes journal(boolean enabled) {
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, enabled, tls, engine, version);
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, enabled, tls, engine, version, files);
     }
 
     public DeclaredNodes tls(boolean enabled) {
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, enabled, engine, version);
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, enabled, engine, version, files);
     }
 
     /**
@@ -73,7 +75,7 @@ public record DeclaredNodes(
                     "engine=" + Arrays.toString(engines) + " must contain at most one engine");
         }
         NodeEngine selected = engines.length == 0 ? null : engines[0];
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, selected, version);
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, selected, version, files);
     }
 
     /**
@@ -87,7 +89,17 @@ public record DeclaredNodes(
                     "version=" + Arrays.toString(versions) + " must contain at most one version");
         }
         ServerVersion selected = versions.length == 0 ? null : versions[0];
-        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, engine, selected);
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, engine, selected, files);
+    }
+
+    /** Returns a copy with the attributes that name files. */
+    public DeclaredNodes files(String[] configFiles, String aclFile, String... tlsFiles) {
+        DeclaredFiles named = new DeclaredFiles(List.of(configFiles), aclFile, List.of(tlsFiles));
+        return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, engine, version, named);
+    }
+
+    boolean hasFiles() {
+        return !files.equals(DeclaredFiles.NONE);
     }
 
     boolean areExternal() {
@@ -104,6 +116,7 @@ public record DeclaredNodes(
         if (!required.isEmpty()) {
             builder.password(required); // also sets masterauth, unless config has one
         }
+        files.applyTo(builder);
         if (tls) {
             builder.tls();
         }

@@ -41,7 +41,10 @@ public record DeclaredSentinels(
     }
 
     void applyTo(EmbeddedSentinelBuilder builder) {
-        builder.masters(masters.toArray(new String[0])).replicas(replicas).sentinels(sentinels);
+        if (!masters.equals(List.of("mymaster"))) { // the default must not override a configuration file
+            builder.masters(masters.toArray(new String[0]));
+        }
+        builder.replicas(replicas).sentinels(sentinels);
         if (quorum != 0) {
             builder.quorum(quorum);
         }
