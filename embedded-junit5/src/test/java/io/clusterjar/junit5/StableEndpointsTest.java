@@ -215,6 +215,23 @@ class StableEndpointsTest {
     }
 
     @Test
+    void shouldFollowTheMasterWhenItRestartsAtANewAddress() {
+        try (EmbeddedRedis redis = frozen(managed())) {
+            ClusterNode master = redis.node(0);
+            master.restartAtNewAddress(redis.node(1));
+            assertThat(redis.primaryEndpoint().nodes()).containsExactly(redis.node(1));
+
+            redis.clock().advance(LAG);
+
+            assertThat(reached(redis.primaryEndpoint(), 1)).containsExactly(master.port());
+            redis.await().fastForward().converged();
+            assertThat(redis.replicasOf(master)).hasSize(2);
+            redis.reset();
+            assertThat(reached(redis.primaryEndpoint(), 1)).containsExactly(master.port());
+        }
+    }
+
+    @Test
     void shouldFollowTheTestsOwnPromotionWhenFailoverIsNotManaged() {
         try (EmbeddedRedis redis = frozen(EmbeddedRedis.builder().replicas(1).stableEndpoints(Duration.ZERO))) {
             redis.node(0).crash();
