@@ -12,7 +12,6 @@ import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.launch.ManagedNode;
-import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.reshard.ClusterOperator;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     /** Returns the endpoint that leads to each node in turn. Needs {@link EmbeddedClusterBuilder#stableEndpoints}. */
     public StableEndpoint configurationEndpoint() {
-        return managed().endpoint(ControlPlane.CONFIGURATION);
+        return managed().configurationEndpoint();
     }
 
     /**

@@ -52,6 +52,10 @@ public final class ManagedService {
                 .orElseThrow(() -> missing(name, "stableEndpoints(..)"));
     }
 
+    public StableEndpoint configurationEndpoint() {
+        return endpoint(ControlPlane.CONFIGURATION);
+    }
+
     private ClusterjarException missing(String feature, String option) {
         return InternalCalls.failure(
                 Internals.launcher(deployment).name() + " has no " + feature + ": call " + option + " on the builder");
