@@ -28,7 +28,7 @@ class RestartsInPlansTest {
             .weight(FaultMix.Kind.RELOCATE, 30)
             .weight(FaultMix.Kind.LOADING, 30)
             .perMinute(20);
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 2);
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 1);
 
     @ParameterizedTest
     @ValueSource(

@@ -75,7 +75,7 @@ public final class NodeController {
     /** Stops a node like {@code SHUTDOWN SAVE}. Called at a safepoint. */
     void stopKeepingData(ServerNode node) {
         if (node instanceof ClusterNode && node.state() != NodeState.DOWN) {
-            Internals.managedNode(node).redisNode().loadControl().saveOnShutdown();
+            Internals.managedNode(node).saveOnShutdown();
         }
         stop(node);
     }

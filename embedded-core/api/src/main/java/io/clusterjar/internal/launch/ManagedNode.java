@@ -3,6 +3,7 @@ package io.clusterjar.internal.launch;
 import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.CommandRename;
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.node.NodeStatus;
@@ -74,6 +75,8 @@ public final class ManagedNode {
     private volatile List<Address> formerAddresses = List.of();
     /** True while a test keeps the node loading. Applies to every incarnation. */
     private volatile boolean loadHeld;
+    /** An RDB file that only carries the data across one restart, or null. */
+    private @Nullable String temporaryRdb;
 
     private volatile State state = State.DOWN;
     /** The number of incarnations so far. */
@@ -415,6 +418,22 @@ public final class ManagedNode {
     void start() {
         instance().start();
         started = true;
+        String loaded = temporaryRdb;
+        temporaryRdb = null;
+        if (loaded != null && disk.list().contains(loaded)) {
+            disk.delete(loaded);
+        }
+    }
+
+    /**
+     * Makes the next clean shutdown keep the data. A node without persistence deletes the file after it has loaded it,
+     * because a later crash would otherwise bring back stale keys.
+     */
+    public void saveOnShutdown() {
+        String file = initialParameter(ConfigKey.DBFILENAME.configName());
+        if (redisNode().loadControl().saveOnShutdown() && !disk.list().contains(file)) {
+            temporaryRdb = file;
+        }
     }
 
     /** Returns whether the server is up but still loads the data that it starts with. */

@@ -232,6 +232,20 @@ class NewAddressTest {
     }
 
     @Test
+    void shouldNotLoadStaleDataWhenANodeWithoutPersistenceCrashesAfterAMove() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
+            ClusterNode node = redis.initialMaster();
+            node.execute("SET", "key", "value");
+            node.restartAtNewAddress(OldAddress.REFUSED);
+            assertThat(node.keyCount()).isOne();
+
+            node.crash().close();
+
+            assertThat(node.keyCount()).isZero();
+        }
+    }
+
+    @Test
     void shouldRejectTheMoveWhenItCannotWork() {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().config("replica-announce-port", "7100").startStepped(1)) {

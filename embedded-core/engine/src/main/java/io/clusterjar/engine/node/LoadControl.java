@@ -41,14 +41,20 @@ public final class LoadControl {
         replication.requestFullResync();
     }
 
-    /** Makes the next clean shutdown save an RDB file, unless an AOF or a checkpoint already keeps the data. */
-    public void saveOnShutdown() {
-        if (!hasCheckpoints && !config.flag(ConfigKey.APPENDONLY)) {
-            List<String> flags = new ArrayList<>(
-                    List.of(config.text(ConfigKey.SHUTDOWN_ON_SIGTERM).split(" ")));
-            flags.removeAll(List.of("default", "nosave", "save"));
-            flags.add("save");
-            config.set(ConfigKey.SHUTDOWN_ON_SIGTERM, String.join(" ", flags));
+    /**
+     * Makes the next clean shutdown save an RDB file, unless an AOF or a checkpoint already keeps the data.
+     *
+     * @return true if the configuration alone would not have saved one
+     */
+    public boolean saveOnShutdown() {
+        List<String> flags = new ArrayList<>(
+                List.of(config.text(ConfigKey.SHUTDOWN_ON_SIGTERM).split(" ")));
+        if (hasCheckpoints || config.flag(ConfigKey.APPENDONLY) || flags.contains("save")) {
+            return false;
         }
+        flags.removeAll(List.of("default", "nosave"));
+        flags.add("save");
+        config.set(ConfigKey.SHUTDOWN_ON_SIGTERM, String.join(" ", flags));
+        return config.savePoints().length == 0;
     }
 }
