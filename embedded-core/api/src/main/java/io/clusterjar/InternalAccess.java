@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
@@ -42,6 +43,11 @@ final class InternalAccess implements Internals.Access {
     @Override
     public NodeController nodeController(RedisDeployment deployment) {
         return deployment.nodeController();
+    }
+
+    @Override
+    public ChaosController chaos(RedisDeployment deployment) {
+        return deployment.chaosController;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.data.DataExport;
 import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.DefaultClusterClock;
@@ -20,6 +21,7 @@ import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.managed.ManagedOptions;
+import io.clusterjar.simulation.plan.FaultSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,6 +56,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     private volatile List<ServerNode> servers = List.of();
     private volatile List<ClusterNode> nodes = List.of();
     private final ClientViews views = new ClientViews(this);
+    final ChaosController chaosController = new ChaosController(this, views);
     private volatile ManagedService managed = new ManagedService(this);
 
     private final Network network;
@@ -436,6 +439,30 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return views.getOrCreate(name);
     }
 
+    /** Starts a fault plan or mix in the background, with the defaults of {@link ChaosSpec}. */
+    public Chaos chaos(FaultSource faults) {
+        return chaos(ChaosSpec.of(faults));
+    }
+
+    /**
+     * Starts a fault plan or mix in the background, while real clients run. Requires engine {@code EMBEDDED}.
+     *
+     * @throws IllegalArgumentException if a step can never have an effect
+     * @throws ClusterjarException if another plan is still running
+     */
+    public Chaos chaos(ChaosSpec spec) {
+        return chaosController.start(Objects.requireNonNull(spec, "spec"));
+    }
+
+    /**
+     * Returns the latest plan, such as the one that a chaos annotation started.
+     *
+     * @throws ClusterjarException if none was started since the last {@link #reset}
+     */
+    public Chaos chaos() {
+        return chaosController.latest();
+    }
+
     /**
      * Heals all network, disk and clock faults at once, resumes paused nodes, and restarts stopped nodes from their
      * files. Afterwards {@link #faults} is empty, except for nodes in {@code DEBUG SLEEP}. Data and roles do not
@@ -668,5 +695,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
                 tls.delete();
             }
         }
+        chaosController.throwUnreported();
     }
 }

@@ -4,6 +4,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Journal;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.integration.DeclaredChaos;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.reflect.Parameter;
 import java.util.Optional;
@@ -85,10 +86,11 @@ abstract sealed class DeploymentExtension
         }
     }
 
-    /** Adds the report to failures from other sources, such as another extension. */
+    /** Adds the report to failures from other sources, such as another extension. Throws the error of a fault plan. */
     @Override
     public void afterEach(ExtensionContext context) {
         context.getExecutionException().ifPresent(failure -> FailureHandler.attachReport(failure, context));
+        DeploymentStore.running(context).forEach(holder -> DeclaredChaos.throwUnreported(holder.deployment()));
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.clusterjar.Timeline;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.DefaultRequestFault;
 import io.clusterjar.internal.fault.FaultRegistry;
@@ -52,6 +53,8 @@ public final class Internals {
         ClientView newView(RedisDeployment deployment, String name, ViewPorts ports);
 
         FaultRegistry faults(RedisDeployment deployment);
+
+        ChaosController chaos(RedisDeployment deployment);
 
         NodeController nodeController(RedisDeployment deployment);
 
@@ -98,6 +101,10 @@ public final class Internals {
 
     public static NodeController nodeController(RedisDeployment deployment) {
         return ACCESS.nodeController(deployment);
+    }
+
+    public static ChaosController chaos(RedisDeployment deployment) {
+        return ACCESS.chaos(deployment);
     }
 
     public static ManagedNode managedNode(ServerNode node) {

@@ -45,7 +45,6 @@ class SourceFileLengthTest {
             Map.entry("EngineCall.java", "One interface: the engine's implementation of Call"),
             Map.entry("ServerConfig.java", "Parameter values, accessed by name, by type and as text"),
             Map.entry("Pipe.java", "One state machine: one direction of a connection under link faults"),
-            Map.entry("SeedRun.java", "One simulation run, from its seed to its result"),
             Map.entry("RdbPersistence.java", "One state machine: the triggers and results of RDB saves"),
             Map.entry("ManagedNode.java", "One node and the state that survives its restarts"),
             Map.entry("RedisDeployment.java", "Public API shared by all topologies"),

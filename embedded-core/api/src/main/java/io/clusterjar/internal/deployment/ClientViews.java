@@ -39,6 +39,11 @@ public final class ClientViews {
         return found[0];
     }
 
+    /** Returns true if a view has this name. Called at a safepoint. */
+    public boolean exists(String name) {
+        return views.containsKey(name);
+    }
+
     private ClientView create(String name) {
         ViewPorts ports = Internals.launcher(deployment).runtime().view(name);
         for (ServerNode server : deployment.servers()) {

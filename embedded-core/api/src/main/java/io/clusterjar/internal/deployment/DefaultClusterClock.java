@@ -73,9 +73,7 @@ public final class DefaultClusterClock implements ClusterClock {
     @Override
     public Fault speed(double factor) {
         Internals.checkOpen(deployment);
-        if (!(factor > 0 && factor <= MAX_SPEED)) {
-            throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most " + MAX_SPEED);
-        }
+        checkSpeed("factor", factor);
         EngineLimits.requireEmbedded(deployment, "speed(..)");
         String description = "cluster time at " + factor + " times real time";
         FaultRegistry faults = Internals.faults(deployment);
@@ -83,6 +81,14 @@ public final class DefaultClusterClock implements ClusterClock {
                 ? faults.clear(NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(1))
                 : faults.inject(
                         NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(factor), () -> time.setSpeed(1));
+    }
+
+    /** Throws {@link IllegalArgumentException} if the clock cannot run at this speed. */
+    public static void checkSpeed(String name, double factor) {
+        if (!(factor > 0 && factor <= MAX_SPEED)) {
+            throw new IllegalArgumentException(
+                    name + "=" + factor + " must be greater than 0 and at most " + MAX_SPEED);
+        }
     }
 
     @Override

@@ -21,6 +21,7 @@ public final class NodeFault implements Fault {
         DRIFT,
         SPEED,
         FREEZE,
+        CHAOS,
         TCP_RETRIES,
         ADDRESS,
         LOADING

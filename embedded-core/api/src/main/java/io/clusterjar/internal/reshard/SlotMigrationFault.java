@@ -60,7 +60,10 @@ public final class SlotMigrationFault implements Fault {
     }
 
     private void scheduleStep() {
-        Internals.launcher(deployment).after(PERIOD, this::step);
+        Internals.chaos(deployment).scheduleRepair(PERIOD, this::step, () -> {
+            done = true;
+            links.close();
+        });
     }
 
     private void step() {

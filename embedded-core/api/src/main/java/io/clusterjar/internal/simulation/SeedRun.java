@@ -12,7 +12,7 @@ import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.simulation.plan.PlanExecutor;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.disk.FaultyDisk;
 import io.clusterjar.simulation.ReplayLine;
@@ -64,12 +64,11 @@ public final class SeedRun implements Run, DeploymentListener {
     private final Set<String> probes = new LinkedHashSet<>();
     private final Set<String> planClients = new LinkedHashSet<>();
     private final Map<String, SimulatedClient> clients = new LinkedHashMap<>();
-    private final List<Fault> activeFaults = new ArrayList<>();
+    private final PlanExecutor executor;
     private final History history = new History(this::sinceStartNs);
     private final WorkloadThreads threads;
     private boolean changed;
     private long nextSampleNs;
-    private boolean faultPhaseOver;
     private @Nullable InvariantViolation violation;
     private long violatedNs;
 
@@ -89,6 +88,7 @@ public final class SeedRun implements Run, DeploymentListener {
         this.random = new SeededRandom(seed).fork("run");
         this.startNs = runtime.time().nowNs();
         this.threads = new WorkloadThreads(runtime.threads());
+        this.executor = new PlanExecutor(deployment, (step, delay, task) -> schedule(delay, task), this::onInjected);
         shared.put(History.class, history);
         runtime.threads().onFailure(this::handleFailure);
         launcher.lifecycle().addListener(this);
@@ -123,16 +123,11 @@ public final class SeedRun implements Run, DeploymentListener {
     public SeedResult play(Workload workload) {
         runGuarded(() -> {
             settings.invariants.forEach(this::addWatch);
-            for (FaultStep step : plan.steps()) {
-                if (step.at().compareTo(settings.duration) < 0) {
-                    schedule(step.at(), () -> inject(step));
-                }
-            }
+            executor.start(plan, settings.duration);
             workload.start(this);
         });
         advanceUntil(() -> settings.endsWithThreads && threads.haveEnded(), settings.duration);
         if (violation == null) {
-            faultPhaseOver = true;
             runGuarded(this::heal);
             awaitThreads();
         }
@@ -188,23 +183,11 @@ public final class SeedRun implements Run, DeploymentListener {
 
     // ---- faults
 
-    private void inject(FaultStep step) {
-        if (faultPhaseOver) {
-            return;
-        }
-        Internals.launcher(deployment).recorder().record(EventKind.DEPLOYMENT, null, null, "plan: " + step);
-        Fault fault = step.fault().inject(deployment);
+    private void onInjected(FaultStep step, Fault fault) {
         if (fault.isActive()) { // inactive if the selector matched nothing
             reached("fault-" + step.fault().verb());
         }
-        activeFaults.add(fault);
         planClients.addAll(step.fault().clientNames());
-        schedule(step.lasting(), () -> {
-            if (!faultPhaseOver) {
-                fault.close();
-                activeFaults.removeIf(active -> !active.isActive());
-            }
-        });
     }
 
     /** Fails the run if the plan names a client that the workload never created. */
@@ -222,16 +205,13 @@ public final class SeedRun implements Run, DeploymentListener {
 
     /** Heals all faults. Repairs that take several operator steps continue in the background. */
     private void heal() {
-        activeFaults.forEach(Fault::close);
+        executor.stop();
         deployment.healAll();
     }
 
     /** Returns the faults of the plan that are still active. */
     List<String> unhealedFaults() {
-        return activeFaults.stream()
-                .filter(Fault::isActive)
-                .map(Fault::description)
-                .toList();
+        return executor.unhealedFaults();
     }
 
     // ---- virtual time
@@ -329,7 +309,7 @@ public final class SeedRun implements Run, DeploymentListener {
     public void onFailure(String node, Throwable failure) {
         if (failure
                 instanceof FaultyDisk.InjectedDiskException) { // like Redis, a node exits if it cannot write nodes.conf
-            if (faultPhaseOver) {
+            if (isOver()) {
                 schedule(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
             }
             return;
@@ -437,7 +417,7 @@ public final class SeedRun implements Run, DeploymentListener {
 
     @Override
     public boolean isOver() {
-        return faultPhaseOver;
+        return executor.isOver();
     }
 
     @Override

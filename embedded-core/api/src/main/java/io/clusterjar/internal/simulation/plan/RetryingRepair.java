@@ -54,7 +54,7 @@ public final class RetryingRepair implements Fault {
     private void attempt() {
         done = attempt.getAsBoolean();
         if (!done) {
-            Internals.launcher(deployment).after(PERIOD, this::attempt);
+            Internals.chaos(deployment).scheduleRepair(PERIOD, this::attempt, () -> done = true);
         }
     }
 

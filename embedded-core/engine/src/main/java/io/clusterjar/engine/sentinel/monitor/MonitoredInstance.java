@@ -34,6 +34,10 @@ public abstract sealed class MonitoredInstance permits MonitoredServer, KnownSen
         return name;
     }
 
+    public long downAfterMs() {
+        return downAfterMs;
+    }
+
     public InstanceAddress address() {
         return address;
     }

@@ -1,0 +1,25 @@
+package io.clusterjar.internal.integration;
+
+import io.clusterjar.ChaosSpec;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.Internals;
+
+/** The logic that the chaos annotations of JUnit and Spring share. */
+public final class DeclaredChaos {
+    private DeclaredChaos() {}
+
+    /**
+     * Converts the attributes of an annotation.
+     *
+     * @throws IllegalArgumentException if an attribute is invalid
+     */
+    public static ChaosSpec spec(String faults, long seed, String duration, double speed) {
+        ChaosSpec spec = ChaosSpec.of(faults).seed(seed).speed(speed);
+        return duration.isBlank() ? spec : spec.duration(AnnotationAttributes.duration("duration", duration));
+    }
+
+    /** Throws the error of a plan whose handle the test has neither awaited nor closed. */
+    public static void throwUnreported(RedisDeployment deployment) {
+        Internals.chaos(deployment).throwUnreported();
+    }
+}
