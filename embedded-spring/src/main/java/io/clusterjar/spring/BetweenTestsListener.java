@@ -1,5 +1,6 @@
 package io.clusterjar.spring;
 
+import io.clusterjar.internal.integration.DataCleanup;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
@@ -66,6 +67,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
             for (ClusterNode master : deployment.masters()) {
                 master.execute("FLUSHALL");
             }
+            DataCleanup.restoreInitialData(deployment);
         } catch (RedisErrorException e) {
             deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
         }

@@ -133,6 +133,40 @@ class BetweenTestsTest {
         assertThat(instance.server.node(0).keyCount()).isZero();
     }
 
+    static class WithCart implements DeploymentCustomizer<EmbeddedRedisBuilder> {
+        @Override
+        public void customize(EmbeddedRedisBuilder builder) {
+            builder.replicas(1).initialData("classpath:between-tests.redis");
+        }
+    }
+
+    @SpringBootTest(classes = SampleApplication.class)
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY, customizer = WithCart.class)
+    static class WithInitialData {
+        @Autowired
+        EmbeddedRedis server;
+
+        @Autowired
+        StringRedisTemplate redis;
+
+        void test() {}
+    }
+
+    @Test
+    void shouldRestoreTheInitialDataWhenEmptied() throws Exception {
+        TestContextManager manager = new TestContextManager(WithInitialData.class);
+        WithInitialData instance = new WithInitialData();
+        manager.prepareTestInstance(instance);
+        instance.redis.opsForValue().set(KEY, "pen");
+        instance.redis.opsForValue().set("other", "pen");
+
+        manager.beforeTestMethod(instance, WithInitialData.class.getDeclaredMethod("test"));
+
+        assertThat(instance.redis.keys("*")).containsExactly(KEY);
+        assertThat(instance.server.node(1).execute("GET", KEY)).isEqualTo("book");
+        manager.afterTestClass();
+    }
+
     static class ExternalServer implements DeploymentCustomizer<EmbeddedRedisBuilder> {
         private static String address = "";
 
