@@ -3,6 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("once")
 class ExportDataTest {
     @TempDir
     Path directory;
@@ -58,6 +60,19 @@ class ExportDataTest {
                 assertThat(digest(exported)).as("%s", step).isEqualTo(expected);
                 cluster.reset();
             }
+        }
+    }
+
+    @Test
+    void shouldGiveReplicasTheSameKeysWhenTheRdbIsLoadedInParts() {
+        Object expected;
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().initialData(data).startStepped(1)) {
+            redis.initialMaster().execute("DEBUG", "POPULATE", "40000");
+            expected = redis.initialMaster().execute("DEBUG", "DIGEST");
+            redis.exportData(exported);
+        }
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).initialData(exported).start()) {
+            assertThat(redis.nodes()).extracting(node -> node.execute("DEBUG", "DIGEST")).containsOnly(expected);
         }
     }
 
