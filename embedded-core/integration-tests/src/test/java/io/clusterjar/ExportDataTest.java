@@ -3,12 +3,12 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,12 +67,16 @@ class ExportDataTest {
     void shouldGiveReplicasTheSameKeysWhenTheRdbIsLoadedInParts() {
         Object expected;
         try (EmbeddedRedis redis = EmbeddedRedis.builder().initialData(data).startStepped(1)) {
+            redis.initialMaster().execute("PERSIST", "b"); // its virtual expiry time has passed in real time
             redis.initialMaster().execute("DEBUG", "POPULATE", "40000");
             expected = redis.initialMaster().execute("DEBUG", "DIGEST");
             redis.exportData(exported);
         }
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).initialData(exported).start()) {
-            assertThat(redis.nodes()).extracting(node -> node.execute("DEBUG", "DIGEST")).containsOnly(expected);
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().replicas(1).initialData(exported).start()) {
+            assertThat(redis.nodes())
+                    .extracting(node -> node.execute("DEBUG", "DIGEST"))
+                    .containsOnly(expected);
         }
     }
 

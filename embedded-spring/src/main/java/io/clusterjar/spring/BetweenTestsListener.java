@@ -1,10 +1,10 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.internal.integration.DataCleanup;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
+import io.clusterjar.internal.integration.DataCleanup;
 import java.util.List;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
