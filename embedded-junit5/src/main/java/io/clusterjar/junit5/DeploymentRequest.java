@@ -100,7 +100,11 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
-                                .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
+                                .files(
+                                        annotation.configFile(),
+                                        annotation.aclFile(),
+                                        annotation.initialData(),
+                                        annotation.tlsFiles())
                                 .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls())
@@ -121,7 +125,11 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
-                                .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
+                                .files(
+                                        annotation.configFile(),
+                                        annotation.aclFile(),
+                                        annotation.initialData(),
+                                        annotation.tlsFiles())
                                 .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls())
@@ -155,7 +163,11 @@ final class DeploymentRequest {
                                         annotation.config(),
                                         annotation.password(),
                                         annotation.ports())
-                                .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
+                                .files(
+                                        annotation.configFile(),
+                                        annotation.aclFile(),
+                                        annotation.initialData(),
+                                        annotation.tlsFiles())
                                 .version(annotation.version())
                                 .journal(annotation.journal())
                                 .tls(annotation.tls()),

@@ -192,6 +192,18 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
             return customize(builder -> builder.aclFile(location));
         }
 
+        /** Sets the data that the deployment starts with. It is read at each start. */
+        public S initialData(Path file) {
+            Objects.requireNonNull(file, "file");
+            return customize(builder -> builder.initialData(file));
+        }
+
+        /** Same as {@link #initialData(Path)}, for a path or a {@code classpath:} location. */
+        public S initialData(String location) {
+            Objects.requireNonNull(location, "location");
+            return customize(builder -> builder.initialData(location));
+        }
+
         /** Sets the password of every Redis node. Injected clients use it automatically. The default is none. */
         public S password(String password) {
             return with(builder -> builder.password(password));

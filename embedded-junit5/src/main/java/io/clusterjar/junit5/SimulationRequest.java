@@ -59,7 +59,7 @@ final class SimulationRequest {
                 annotation.replicas(),
                 annotation.nodeTimeout(),
                 DeclaredNodes.of(annotation.minReplicasToWrite(), annotation.config(), "", new int[0])
-                        .files(annotation.configFile(), annotation.aclFile())
+                        .files(annotation.configFile(), annotation.aclFile(), annotation.initialData())
                         .version(annotation.version()),
                 annotation.customizer());
     }

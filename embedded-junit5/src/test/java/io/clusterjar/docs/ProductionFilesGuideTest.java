@@ -39,9 +39,12 @@ class ProductionFilesGuideTest {
     }
 
     @Test
-    @RedisCluster(replicas = 1, configFile = "classpath:production/redis.conf")
+    @RedisCluster(
+            replicas = 1,
+            configFile = "classpath:production/redis.conf",
+            initialData = "classpath:production/carts.redis")
     void shouldKeepTheFilesValuesWhenAttributesHaveDefaults(EmbeddedCluster cluster, UnifiedJedis jedis) {
-        assertThat(jedis.get("cart:1")).isNull();
+        assertThat(jedis.get("cart:1")).isEqualTo("book");
         assertThat(cluster.node(0).execute("CONFIG", "GET", "cluster-node-timeout"))
                 .isEqualTo(List.of("cluster-node-timeout", "4000"));
     }
@@ -69,10 +72,13 @@ class ProductionFilesGuideTest {
         assertThatThrownBy(() -> jedis.get("order:1")).hasMessageStartingWith("NOPERM");
     }
 
-    @SimulatedCluster(seeds = "1", aclFile = "classpath:production/users.acl")
+    @SimulatedCluster(
+            seeds = "1",
+            aclFile = "classpath:production/users.acl",
+            initialData = "classpath:production/carts.redis")
     void shouldAuthenticateWhenTheClusterIsSimulated(UnifiedJedis jedis, SimulatedClient client) {
-        assertThat(jedis.get("cart:1")).isNull();
-        assertThat(client.get("cart:1")).isNull();
+        assertThat(jedis.get("cart:1")).isEqualTo("book");
+        assertThat(client.get("cart:1")).isEqualTo("book");
     }
 
     @Nested
@@ -81,12 +87,13 @@ class ProductionFilesGuideTest {
         final RedisStandaloneExtension extension = RedisStandaloneExtension.builder()
                 .configFile("classpath:production/redis.conf")
                 .aclFile("classpath:production/users.acl")
+                .initialData("classpath:production/carts.redis")
                 .build();
 
         @Test
         void shouldApplyTheFilesWhenAnExtensionNamesThem(EmbeddedRedis redis, UnifiedJedis jedis) {
             assertThat(redis.username()).isEqualTo("clusterjar");
-            assertThat(jedis.get("cart:1")).isNull();
+            assertThat(jedis.get("cart:1")).isEqualTo("book");
         }
     }
 }

@@ -19,6 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param password the password of every node, or null
  * @param configFile the configuration files, as paths or {@code classpath:} locations
  * @param aclFile the ACL file of every node, or empty
+ * @param initialData the data to start with, or empty
  * @param config Redis configuration parameters for every node
  */
 @ConfigurationProperties("clusterjar")
@@ -32,4 +33,5 @@ record ClusterjarProperties(
         @Nullable String password,
         @DefaultValue List<String> configFile,
         @DefaultValue("") String aclFile,
+        @DefaultValue("") String initialData,
         @DefaultValue Map<String, String> config) {}

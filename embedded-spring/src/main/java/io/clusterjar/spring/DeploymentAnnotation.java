@@ -82,7 +82,11 @@ record DeploymentAnnotation(DeclaredDeployment declared, ClientDefaults defaults
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
-                        .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
+                        .files(
+                                annotation.configFile(),
+                                annotation.aclFile(),
+                                annotation.initialData(),
+                                annotation.tlsFiles())
                         .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls())
@@ -98,7 +102,11 @@ record DeploymentAnnotation(DeclaredDeployment declared, ClientDefaults defaults
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
-                        .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
+                        .files(
+                                annotation.configFile(),
+                                annotation.aclFile(),
+                                annotation.initialData(),
+                                annotation.tlsFiles())
                         .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls())
@@ -121,7 +129,11 @@ record DeploymentAnnotation(DeclaredDeployment declared, ClientDefaults defaults
                                 annotation.config(),
                                 annotation.password(),
                                 annotation.ports())
-                        .files(annotation.configFile(), annotation.aclFile(), annotation.tlsFiles())
+                        .files(
+                                annotation.configFile(),
+                                annotation.aclFile(),
+                                annotation.initialData(),
+                                annotation.tlsFiles())
                         .version(annotation.version())
                         .journal(annotation.journal())
                         .tls(annotation.tls()),

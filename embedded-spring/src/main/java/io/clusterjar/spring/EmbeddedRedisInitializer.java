@@ -73,7 +73,8 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
 
     private static <B extends DeploymentBuilder<B>> B configure(B builder, ClusterjarProperties settings) {
         settings.config().forEach((name, value) -> builder.config(name, toRedisBoolean(value)));
-        new DeclaredFiles(settings.configFile(), settings.aclFile(), List.of()).applyTo(builder);
+        new DeclaredFiles(settings.configFile(), settings.aclFile(), settings.initialData(), List.of())
+                .applyTo(builder);
         String version = settings.version();
         if (version != null && !version.isBlank()) {
             builder.version(ServerVersion.parse(version));

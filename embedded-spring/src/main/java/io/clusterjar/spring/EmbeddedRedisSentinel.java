@@ -96,6 +96,14 @@ public @interface EmbeddedRedisSentinel {
     String aclFile() default "";
 
     /**
+     * The data that the deployment starts with and that a reset restores, as a path or a {@code classpath:} location.
+     * The default is none.
+     *
+     * @see io.clusterjar.DeploymentBuilder#initialData(String)
+     */
+    String initialData() default "";
+
+    /**
      * The server that the nodes emulate; at most one. Defaults to the system property {@value ServerVersion#PROPERTY},
      * or to Redis 7.2.
      */

@@ -16,7 +16,9 @@ import org.springframework.test.annotation.DirtiesContext;
 
 /** Applications whose Redis is configured by files that disable the default user. */
 @SpringBootTest(classes = SampleApplication.class)
-@EmbeddedRedisSentinel(configFile = {"classpath:production/redis.conf", "classpath:production/sentinel.conf"})
+@EmbeddedRedisSentinel(
+        configFile = {"classpath:production/redis.conf", "classpath:production/sentinel.conf"},
+        initialData = "classpath:production/carts.redis")
 @DirtiesContext
 @Tag("slow")
 class ProductionFilesTest {
@@ -33,7 +35,7 @@ class ProductionFilesTest {
     void shouldConnectWhenAnAnnotationNamesTheFiles(
             @Autowired StringRedisTemplate redis, @Autowired EmbeddedSentinel deployment) {
         assertThat(deployment.masterNames()).containsExactly("carts");
-        assertThat(redis.opsForValue().get("cart:1")).isNull();
+        assertThat(redis.opsForValue().get("cart:1")).isEqualTo("book");
     }
 
     @Test
@@ -42,10 +44,11 @@ class ProductionFilesTest {
                 .properties(
                         "clusterjar.enabled=true",
                         "clusterjar.config-file=classpath:production/redis.conf",
-                        "clusterjar.acl-file=classpath:production/users.acl")
+                        "clusterjar.acl-file=classpath:production/users.acl",
+                        "clusterjar.initial-data=classpath:production/carts.redis")
                 .run()) {
             assertThat(context.getBean(StringRedisTemplate.class).opsForValue().get("cart:1"))
-                    .isNull();
+                    .isEqualTo("book");
             assertThat(context.getBean(EmbeddedRedis.class).overriddenDirectives())
                     .hasSize(3);
         }

@@ -7,10 +7,11 @@ import java.util.List;
  * The annotation attributes that name the user's files, each by a path or a {@code classpath:} location.
  *
  * @param aclFile empty for none
+ * @param initialData empty for none
  * @param tlsFiles empty, or the certificate, its key and the CA certificate
  */
-public record DeclaredFiles(List<String> configFiles, String aclFile, List<String> tlsFiles) {
-    public static final DeclaredFiles NONE = new DeclaredFiles(List.of(), "", List.of());
+public record DeclaredFiles(List<String> configFiles, String aclFile, String initialData, List<String> tlsFiles) {
+    public static final DeclaredFiles NONE = new DeclaredFiles(List.of(), "", "", List.of());
 
     /** Validates the number of {@code tlsFiles}. */
     public DeclaredFiles {
@@ -25,6 +26,9 @@ public record DeclaredFiles(List<String> configFiles, String aclFile, List<Strin
         configFiles.forEach(builder::configFile);
         if (!aclFile.isEmpty()) {
             builder.aclFile(aclFile);
+        }
+        if (!initialData.isEmpty()) {
+            builder.initialData(initialData);
         }
         if (!tlsFiles.isEmpty()) {
             builder.tls(tlsFiles.get(0), tlsFiles.get(1), tlsFiles.get(2));

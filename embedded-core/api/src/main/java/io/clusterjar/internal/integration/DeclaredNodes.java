@@ -93,8 +93,8 @@ public record DeclaredNodes(
     }
 
     /** Returns a copy with the attributes that name files. */
-    public DeclaredNodes files(String[] configFiles, String aclFile, String... tlsFiles) {
-        DeclaredFiles named = new DeclaredFiles(List.of(configFiles), aclFile, List.of(tlsFiles));
+    public DeclaredNodes files(String[] configFiles, String aclFile, String initialData, String... tlsFiles) {
+        DeclaredFiles named = new DeclaredFiles(List.of(configFiles), aclFile, initialData, List.of(tlsFiles));
         return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, engine, version, named);
     }
 

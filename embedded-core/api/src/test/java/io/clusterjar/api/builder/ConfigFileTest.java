@@ -71,6 +71,7 @@ class ConfigFileTest {
                         .startStepped(1)) {
             cluster.client().set("k", "v");
             assertReplicates(redis);
+            assertThat(parameter(cluster.node(0), "repl-diskless-sync-delay")).isEqualTo("0");
             assertThat(cluster.overriddenDirectives()).anyMatch(line -> line.contains("dir /var/lib/redis"));
             assertThat(redis.overriddenDirectives()).anyMatch(line -> line.contains("port 26379"));
         }
