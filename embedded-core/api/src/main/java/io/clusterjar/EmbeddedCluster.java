@@ -397,12 +397,8 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     /** Returns true if the observer suspects a running node, or knows it under an old address. */
     private boolean suspectsRunning(ClusterNode observer, NodeStatus status) {
-        return nodes().stream().filter(ClusterNode::isRunning).anyMatch(node -> {
-            Address address = node.managedNode().address();
-            return status.suspected().contains(address)
-                    || status.failed().contains(address)
-                    || !observer.managedNode().addressOf(node.managedNode()).equals(address);
-        });
+        return nodes().stream().filter(ClusterNode::isRunning).anyMatch(node -> observer.managedNode()
+                .doubts(node.managedNode(), status));
     }
 
     private ClusterOperator operator() {

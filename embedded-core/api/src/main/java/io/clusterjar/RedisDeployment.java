@@ -467,6 +467,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * Heals all network, disk and clock faults at once, resumes paused nodes, and restarts stopped nodes from their
      * files. Afterwards {@link #faults} is empty, except for nodes in {@code DEBUG SLEEP}. Data and roles do not
      * change; use {@link #reset} to restore them.
+     * Loading nodes are released, and moved nodes restart at their original addresses.
      *
      * @throws RuntimeException if a node cannot start, for example because of a corrupt file; all other faults are
      *     still healed
@@ -541,7 +542,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /**
      * Restores the initial state, typically within milliseconds. All faults are healed and all nodes run with their
-     * initial roles, slots and parameters. Recorded events are deleted, and the keys are replaced by the
+     * initial addresses, roles, slots and parameters. Recorded events are deleted, and the keys are replaced by the
      * {@linkplain DeploymentBuilder#initialData(Path) initial data}, if any.
      * Added nodes are removed, and
      * removed nodes are restored. Clocks run at normal speed without skew or drift, but time is not set back. Client

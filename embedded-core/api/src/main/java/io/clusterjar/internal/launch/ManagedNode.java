@@ -259,6 +259,13 @@ public final class ManagedNode {
         return known == null ? peer.address : peer.address.withPort(known.port());
     }
 
+    /** Returns true if this node, with the given status, suspects {@code peer} or knows it under an old address. */
+    public boolean doubts(ManagedNode peer, NodeStatus status) {
+        return status.suspected().contains(peer.address)
+                || status.failed().contains(peer.address)
+                || !addressOf(peer).equals(peer.address);
+    }
+
     /** Sets whether this and later incarnations stay in the loading state once they load data. */
     public void setLoadHeld(boolean held) {
         loadHeld = held;

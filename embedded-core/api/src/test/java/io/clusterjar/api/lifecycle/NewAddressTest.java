@@ -246,6 +246,25 @@ class NewAddressTest {
     }
 
     @Test
+    void shouldRepointEndpointsAndReplicasWhenAManagedMasterMoves() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .replicas(1)
+                .managedFailover(Duration.ofSeconds(5))
+                .startStepped(1)) {
+            ClusterNode master = redis.initialMaster();
+
+            Fault fault = master.restartAtNewAddress(OldAddress.SILENT);
+
+            redis.await().node(redis.node(1)).isReplicaOf(master);
+            assertThat(redis.primaryEndpoint().nodes()).containsExactly(master);
+            fault.close();
+            redis.await().node(redis.node(1)).isReplicaOf(master);
+            redis.node(1).restart();
+            redis.await().node(redis.node(1)).isReplicaOf(master);
+        }
+    }
+
+    @Test
     void shouldRejectTheMoveWhenItCannotWork() {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().config("replica-announce-port", "7100").startStepped(1)) {
