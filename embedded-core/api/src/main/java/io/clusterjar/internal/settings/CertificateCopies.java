@@ -11,19 +11,19 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * Gives {@code classpath:} certificates a path, which nodes and clients need. Those inside an archive are copied to
- * temporary directories for the lifetime of one deployment. Thread-safe.
+ * temporary directories for the lifetime of one deployment. The starting thread resolves; any thread may delete.
  */
 public final class CertificateCopies {
     private final Map<String, Path> copies = new HashMap<>();
     /** The files and directories to delete, newest first. */
-    private final Deque<Path> created = new ArrayDeque<>();
+    private final Deque<Path> created = new ConcurrentLinkedDeque<>();
 
     /**
      * Returns the value of a {@code tls-*} parameter for a file: its path, or else its {@code classpath:} location.
@@ -42,7 +42,7 @@ public final class CertificateCopies {
     }
 
     /** Replaces the {@code classpath:} locations among the certificate parameters with paths. */
-    public synchronized void resolve(ServerConfig config) {
+    public void resolve(ServerConfig config) {
         for (ConfigKey key : TlsConfigurer.CERTIFICATE_KEYS) {
             String location = config.text(key);
             if (key.namesFile() && location.startsWith(UserFile.CLASSPATH)) {
@@ -86,10 +86,10 @@ public final class CertificateCopies {
     }
 
     /** Deletes the copies. */
-    public synchronized void delete() {
+    public void delete() {
         try {
-            while (!created.isEmpty()) {
-                Files.deleteIfExists(created.pop());
+            for (Path path = created.poll(); path != null; path = created.poll()) {
+                Files.deleteIfExists(path);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot delete a copied certificate: " + e.getMessage(), e);
