@@ -53,6 +53,7 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> API_LAYER = resideInAnyPackage(
             ROOT,
             INTERNAL,
+            INTERNAL + ".data..",
             INTERNAL + ".deployment..",
             INTERNAL + ".launch..",
             INTERNAL + ".process..",
