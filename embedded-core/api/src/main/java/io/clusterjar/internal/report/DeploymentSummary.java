@@ -38,10 +38,11 @@ public final class DeploymentSummary {
         Set<String> faultWords = history(deployment).entries().stream()
                 .flatMap(entry -> Arrays.stream(entry.fault().description().split("[^\\w-]+")))
                 .collect(Collectors.toSet());
+        Set<String> changed = Internals.launcher(deployment).recorder().nodesWithChangedRole();
         return Internals.launcher(deployment).query(() -> {
             Map<ServerNode, String> lines = DeploymentReport.serverLines(deployment);
             List<Item> items = new ArrayList<>();
-            lines.forEach((server, line) -> items.add(new Item(line, priority(server, faultWords))));
+            lines.forEach((server, line) -> items.add(new Item(line, priority(server, changed, faultWords))));
             long running = lines.keySet().stream().filter(ServerNode::isRunning).count();
             String total = ReportText.count(items.size(), "node");
             return Internals.launcher(deployment).isClosed()
@@ -51,13 +52,13 @@ public final class DeploymentSummary {
     }
 
     /** Prefers the nodes that are down, have changed their role or are named by a fault, then the masters. */
-    private static int priority(ServerNode server, Set<String> faultWords) {
-        int priority = (server.isRunning() ? 0 : 8) + (faultWords.contains(server.name()) ? 2 : 0);
-        if (server instanceof ClusterNode node) {
-            boolean isMaster = Internals.managedNode(node).status().master();
-            priority += (isMaster == Internals.managedNode(node).startsAsMaster() ? 0 : 4) + (isMaster ? 1 : 0);
-        }
-        return priority;
+    private static int priority(ServerNode server, Set<String> changedRoles, Set<String> faultWords) {
+        boolean isMaster =
+                server instanceof ClusterNode node && Internals.managedNode(node).status().master();
+        return (server.isRunning() ? 0 : 8)
+                + (changedRoles.contains(server.name()) ? 4 : 0)
+                + (faultWords.contains(server.name()) ? 2 : 0)
+                + (isMaster ? 1 : 0);
     }
 
     /** Returns the faults since the last reset. Prefers the active ones, then the latest. */

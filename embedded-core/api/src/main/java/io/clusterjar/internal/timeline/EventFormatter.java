@@ -97,6 +97,7 @@ final class EventFormatter {
             case OPERATION ->
                 event.text() + " (" + (event.atNs() - event.a()) / NANOS_PER_MILLI + "ms" + outcome(event.b()) + ")";
             case REQUEST -> "request to " + other + ": " + event.text();
+            case LOST_WRITE -> "LOST " + event.text() + ": acknowledged by " + other;
             case NOTE, DEPLOYMENT, SENTINEL -> event.text();
             case CLOCK_SKEWED -> "clock skewed by " + event.a() + "ms";
             case CLOCK_DRIFTS -> "clock runs at rate " + event.text();

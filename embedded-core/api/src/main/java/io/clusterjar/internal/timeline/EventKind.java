@@ -82,6 +82,8 @@ public enum EventKind {
     OPERATION(Group.CLIENT, "operation", "began", "outcome"),
     /** A client request to the node {@code other}, with its reply and duration. */
     REQUEST(Group.CLIENT, "request", "took"),
+    /** The node {@code other} acknowledged a client's write, and discarded it at {@code discarded}. */
+    LOST_WRITE(Group.LOSS, "write", "discarded"),
     NOTE(Group.CLIENT, "note"),
 
     /** The node's wall clock is now offset from cluster time by {@code byMs}. */
@@ -108,6 +110,7 @@ public enum EventKind {
         MESSAGE,
         DROP,
         CLIENT,
+        LOSS,
         CLOCK,
         VIOLATION;
 

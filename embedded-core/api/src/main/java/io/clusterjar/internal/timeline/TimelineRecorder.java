@@ -54,6 +54,8 @@ public final class TimelineRecorder {
     private final Map<Long, FaultCounter> faults = new LinkedHashMap<>();
     private final IdentityHashMap<InjectedFault, FaultCounter> activeFaults = new IdentityHashMap<>();
     private final Map<TimelineLane, long[]> packets = new LinkedHashMap<>();
+    private final Map<TimelineLane, Long> firstRoles = new HashMap<>();
+    private final Set<String> changedRoles = new LinkedHashSet<>();
     private final FaultHistory faultHistory = new FaultHistory();
     private long startNs;
     private long nextNumber;
@@ -150,6 +152,9 @@ public final class TimelineRecorder {
         long atNs = nowNs.getAsLong() - startNs;
         long eventNumber = nextNumber++;
         ring(kind, lane).add(eventNumber, atNs, kind, lane, other, a, b, c, text);
+        if (kind == EventKind.ROLE && lane != null && firstRoles.computeIfAbsent(lane, first -> a) != a) {
+            changedRoles.add(lane.name());
+        }
         if (EventFormatter.isLogged(kind)) {
             if (lines.size() == MAX_LINES) {
                 lines.remove();
@@ -188,6 +193,8 @@ public final class TimelineRecorder {
         lines.clear();
         retainedStates.clear();
         packets.clear();
+        firstRoles.clear();
+        changedRoles.clear();
         faultHistory.clear();
         nextNumber = 0;
         startNs = nowNs.getAsLong();
@@ -199,6 +206,11 @@ public final class TimelineRecorder {
             faults.put(fault.number, fault);
             record(EventKind.FAULT_BEGUN, null, null, fault.number, 0, 0, fault.description);
         }
+    }
+
+    /** Returns the names of the nodes that were promoted or demoted. */
+    public synchronized Set<String> nodesWithChangedRole() {
+        return Set.copyOf(changedRoles);
     }
 
     public FaultHistory faultHistory() {

@@ -1,6 +1,6 @@
 // The picture: one canvas that shows a window of warped time over the lanes. Nothing here changes the model.
 const AXIS = 36, FAULT = 19, STRIP = 54, BADGE = {
-  'violation': [10, '!', 'bad'], 'elected': [9, '★', 'gold'], 'crashed': [8, '✕', 'bad'], 'failed': [8, '✕', 'bad'], 'fail': [7, '⚑', 'bad'],
+  'violation': [10, '!', 'bad'], 'lost-write': [10, 'L', 'bad'], 'elected': [9, '★', 'gold'], 'crashed': [8, '✕', 'bad'], 'failed': [8, '✕', 'bad'], 'fail': [7, '⚑', 'bad'],
   'stopped': [7, '■', 'muted'], 'paused': [7, '‖', 'warn'], 'resumed': [6, '▸', 'good'], 'started': [5, '▸', 'good'], 'election-asked': [6, '?', 'violet'],
   'vote-granted': [6, '✓', 'violet'], 'manual-failover': [6, '⇄', 'violet'], 'role': [5, 'R', 'accent'], 'suspected': [4, '●', 'warn'], 'state': [4, 'S', 'bad'],
   'vote-refused': [3, '✗', 'muted'], 'election-barred': [3, '–', 'muted'], 'election-scheduled': [3, '…', 'violet'], 'clock-skewed': [5, '◷', 'warn'],
@@ -46,11 +46,11 @@ class Picture {
   draw(ui) {
     const {m, g, w, h} = this, c = palette();
     Object.assign(this, {c, ui, warp: ui.warp, v0: ui.v0, k: w / (ui.v1 - ui.v0), hits: []});
-    this.stats = {bars: 0, arrows: 0, drops: 0, badges: 0, faults: 0, operations: 0, gaps: 0, overlaps: 0};
+    this.stats = {bars: 0, arrows: 0, drops: 0, badges: 0, faults: 0, operations: 0, gaps: 0, overlaps: 0, losses: 0};
     g.fillStyle = c.plot; g.fillRect(0, 0, w, h); g.font = '11px system-ui, sans-serif'; g.textBaseline = 'middle';
     g.save(); g.beginPath(); g.rect(0, ui.top, w, h - ui.top); g.clip();
     ui.rows.forEach((r, i) => { if (r.type === 'group') { g.fillStyle = c.alt; g.fillRect(0, this.y(r), w, r.h); } });
-    this.gaps(ui.top, h); this.ticks(ui.top, h, false); this.tints();
+    this.gaps(ui.top, h); this.ticks(ui.top, h, false); this.tints(); this.losses();
     for (const r of ui.rows) if (this.seen(r)) r.type === 'group' ? (r.closed && this.summary(r)) : this.lane(r);
     this.arrows(); this.badges();
     g.restore();
@@ -185,6 +185,20 @@ class Picture {
     }
   }
 
+  // A band in the client's lane from the first acknowledgement to the discard, tied to the node at both ends.
+  losses() {
+    const {g, c, m, ui} = this;
+    for (const band of m.lossBands) {
+      const e = band[0], r = ui.rowOf.get(e.lane), x0 = this.x(e.t), x1 = Math.max(this.x(e.discarded), x0 + 2); if (!r || this.out(x0, x1) || !ui.shows(e)) continue;
+      const a = Math.max(x0, 0), z = Math.min(x1, this.w), y = this.y(r) + 2, hgt = r.h - 5, node = this.mid(e.other); this.stats.losses += band.length;
+      g.fillStyle = g.strokeStyle = c.bad; g.globalAlpha = c.dark ? .2 : .13; g.fillRect(a, y, z - a, hgt); g.globalAlpha = 1; g.fillRect(x1 - 1, y, 2, hgt);
+      if (node !== null) { g.lineWidth = 1.2; g.beginPath(); for (const x of [x0, x1]) { g.moveTo(x, y); g.lineTo(x, node); } g.stroke(); }
+      const left = Math.max(this.x(band[band.length - 1].t), 0) + 14, label = (band.length > 1 ? band.length + ' writes' : 'write') + ' discarded by ' + e.other;
+      g.font = '600 11px system-ui, sans-serif'; g.textAlign = 'right'; if (g.measureText(label).width < z - left - 8) g.fillText(label, z - 8, y + hgt / 2 + .5);
+      this.hits.push({x: a, y, w: z - a, h: hgt, ev: band, t: e.t, low: true});
+    }
+  }
+
   summary(r) {
     const {g, c, m} = this, y = this.y(r), n = r.lanes.length, hgt = (r.h - 4) / n;
     r.lanes.forEach((l, i) => { for (const b of l.bars) { const x0 = this.x(b.t0), x1 = this.x(b.t1); if (this.out(x0, x1)) continue; this.stats.bars++; g.fillStyle = b.life === 'up' ? barColor(m, c, b) : b.life === 'paused' ? c.warn : c.down; g.fillRect(x0, y + 2 + i * hgt, Math.max(x1 - x0, 1), Math.max(hgt - .5, .5)); } });
@@ -246,7 +260,7 @@ class Picture {
     const {g, c, ui} = this, [, glyph, name] = BADGE[b.top.kind], isOk = b.top.kind === 'state' && b.top.ok, col = isOk ? c.good : c[name];
     this.stats.badges++; g.globalAlpha = b.ev.every(e => ui.dims(e)) ? .18 : 1;
     g.beginPath(); g.arc(b.x, cy, rad, 0, 7); g.fillStyle = c.plot; g.fill(); g.lineWidth = 1.6; g.strokeStyle = col; g.stroke();
-    if (b.top.kind === 'elected' || b.top.kind === 'violation' || b.top.kind === 'fail' || b.top.kind === 'crashed') { g.fillStyle = col; g.fill(); g.fillStyle = c.dark ? '#0b0f14' : '#fff'; } else g.fillStyle = col;
+    if (b.top.kind === 'elected' || b.top.kind === 'violation' || b.top.kind === 'lost-write' || b.top.kind === 'fail' || b.top.kind === 'crashed') { g.fillStyle = col; g.fill(); g.fillStyle = c.dark ? '#0b0f14' : '#fff'; } else g.fillStyle = col;
     if (rad > 5) { g.font = `${Math.round(rad * 1.35)}px system-ui, "DejaVu Sans", sans-serif`; g.textAlign = 'center'; g.fillText(glyph, b.x, cy + .8); }
     if (b.ev.length > 1 && rad > 6) { g.font = 'bold 8.5px system-ui, sans-serif'; const n = b.ev.length > 99 ? '99+' : b.ev.length; g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(n, b.x + rad * .8, cy - rad * 1.05); }
     g.globalAlpha = 1; this.hits.push({x: b.x - rad - 1, y: cy - rad - 1, w: 2 * rad + 2, h: 2 * rad + 2, ev: b.ev, t: b.top.t});

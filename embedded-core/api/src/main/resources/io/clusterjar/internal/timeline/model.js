@@ -9,6 +9,7 @@ function readRecording(text) {
     if (!line.trim()) continue;
     const o = JSON.parse(line);
     if (o.kind === 'recording') m.head = o;
+    else if (o.kind === 'failure') m.failure = o;
     else if (o.kind === 'lane') { const l = {...o, name: o.lane, index: m.lanes.length, events: []}; m.lanes.push(l); m.byName.set(l.name, l); }
     else if (o.kind === 'fault') { m.faults.push(o); m.faultById.set(o.fault, o); }
     else if (o.kind === 'packets') m.packets.set(o.lane, o);
@@ -21,7 +22,7 @@ function readRecording(text) {
   }
   const last = m.events.length ? m.events[m.events.length - 1] : null;
   m.end = Math.max(m.end, last ? last.t : 0);
-  buildShards(m); m.lanes.forEach(l => buildBars(m, l)); nameFaults(m); buildOwners(m); buildEpisodes(m);
+  buildShards(m); m.lanes.forEach(l => buildBars(m, l)); nameFaults(m); buildOwners(m); buildEpisodes(m); buildLosses(m);
   m.epochs = [...new Set(m.lanes.flatMap(l => l.bars.map(b => b.epoch)))].sort((a, b) => a - b);
   return m;
 }
@@ -74,6 +75,17 @@ function buildBars(m, l) {
   if (ill >= 0) l.ill.push([ill, m.end]);
   if (un >= 0) l.unlinked.push([un, m.end]);
   l.bars = l.bars.filter(b => b.t1 > b.t0 || b.t0 === m.end);
+}
+
+// The lost writes of a client that one node discarded together form a band.
+function buildLosses(m) {
+  m.lost = m.events.filter(e => e.kind === 'lost-write'); const bands = new Map();
+  for (const e of m.lost) {
+    const key = JSON.stringify([e.lane, e.other, e.discarded]);
+    if (!bands.has(key)) bands.set(key, []);
+    bands.get(key).push(e);
+  }
+  m.lossBands = [...bands.values()];
 }
 
 function nameFaults(m) {
@@ -175,7 +187,7 @@ function pastWindow(m, v) {
   const eps = m.episodes.filter(p => p[0] <= v.t);
   let t0 = eps.length ? eps[eps.length - 1][0] : Math.max(0, v.t - 30 * S);
   for (let i = eps.length - 2; i >= 0 && t0 - eps[i][1] < 5 * S; i--) t0 = eps[i][0];
-  return [t0, v.t];
+  return [m.lost.length ? Math.min(t0, m.lost[0].t) : t0, v.t];
 }
 
 // Time that is empty takes less room: a map that is linear between knots.
@@ -246,7 +258,9 @@ function words(e) {
     case 'fault-ended': return 'fault ' + e.fault + ' ends, ' + e.stopped + ' packets blocked: ' + e.what;
     case 'message': return e.type + ' to ' + e.other + ', epoch ' + e.epoch + (e.t > e.sent ? ', ' + span(e.t - e.sent) + ' in transit' : '');
     case 'drop': return e.what + ' to ' + e.other + ' blocked by fault ' + e.fault + (e.nth > 1 ? ' (' + e.nth + ' on this link)' : '');
-    case 'operation': return e.operation + ' (' + span(e.t - e.began) + ['', ', refused', ', outcome unknown'][e.outcome] + ')';
+    case 'lost-write': return 'LOST ' + e.write + ': acknowledged by ' + e.other + ', discarded at ' + clock(e.discarded);
+    case 'operation': if (e.other) return 'to ' + e.other + ': ' + e.operation + (e.outcome === 2 ? ' (no reply)' : '');
+      return e.operation + ' (' + span(e.t - e.began) + ['', ', refused', ', outcome unknown'][e.outcome] + ')';
     case 'request': return 'request to ' + e.other + ': ' + e.request + ' (' + span(e.took) + ')';
     case 'note': return e.note;
     case 'sentinel': return e.event;

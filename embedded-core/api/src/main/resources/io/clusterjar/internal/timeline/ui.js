@@ -1,7 +1,7 @@
 // Hands and eyes: what is shown, filtered, hovered and listed.
 const $ = id => document.getElementById(id);
 const model = readRecording($('recording').textContent);
-const DOTS = {life: 'good', role: 'accent', slots: 'blue', epoch: 'muted', suspicion: 'warn', state: 'bad', election: 'violet', replication: 'good', fault: 'warn', message: 'violet', drop: 'bad', client: 'good', clock: 'warn', violation: 'bad'};
+const DOTS = {life: 'good', role: 'accent', slots: 'blue', epoch: 'muted', suspicion: 'warn', state: 'bad', election: 'violet', replication: 'good', fault: 'warn', message: 'violet', drop: 'bad', client: 'good', loss: 'bad', clock: 'warn', violation: 'bad'};
 
 const ui = {
   v0: 0, v1: 1, scroll: 0, top: 0, squeeze: true, hidden: new Set(), query: '', past: null, cursor: null, rows: [], rowOf: new Map(), closed: new Set(),
@@ -73,7 +73,7 @@ function paintNow() {
   const stats = picture.draw(ui), t = view(); overview(); listSoon();
   Object.assign(document.body.dataset, {ready: 'yes', lanes: model.lanes.length, faults: model.faults.length, violations: model.violations.length, overlaps: model.overlaps.length,
     from: Math.round(t[0] / 1e6), to: Math.round(t[1] / 1e6), squeezed: ui.squeeze ? ui.warp.gaps.length : 0, past: ui.past ? ui.past.size : 0,
-    drawnBars: stats.bars, drawnArrows: stats.arrows, drawnDrops: stats.drops, drawnBadges: stats.badges, drawnFaults: stats.faults, drawnOperations: stats.operations});
+    drawnBars: stats.bars, drawnArrows: stats.arrows, drawnDrops: stats.drops, drawnBadges: stats.badges, drawnFaults: stats.faults, drawnOperations: stats.operations, drawnLosses: stats.losses});
 }
 
 const view = () => [Math.max(0, ui.warp.from(ui.v0)), Math.min(model.end, ui.warp.from(ui.v1))];
@@ -130,12 +130,12 @@ function flash(li) { document.querySelectorAll('#side li.on').forEach(o => o.cla
 function reveal(name) { const r = ui.rowOf.get(name); if (r) { const h = picture.h - ui.top; if (r.y < ui.scroll || r.y + r.h > ui.scroll + h) ui.scroll = r.y - h / 2; paint(); } }
 
 // Things that come in crowds and say little one by one.
-const crowdOf = e => e.kind === 'operation' ? 'op' : e.kind === 'drop' ? 'drop' + e.fault : null;
+const crowdOf = e => e.kind === 'operation' || e.kind === 'lost-write' && model.lost.length > 20 ? 'op' : e.kind === 'drop' ? 'drop' + e.fault : null;
 function crowd(run) {
   const li = document.createElement('li'), a = run[0], z = run[run.length - 1], lanes = [...new Set(run.map(e => e.lane))], who = lanes.length > 3 ? lanes.length + ' lanes' : lanes.join(', ');
   li.style.setProperty('--dot', palette()[DOTS[a.group]] || ''); li.dataset.kind = a.kind; li.dataset.count = run.length; const t = document.createElement('time'), s = document.createElement('small'); t.textContent = clock(a.t);
   const part = (o, text) => { const k = run.filter(e => e.outcome === o).length; return k ? [k + text] : []; };
-  li.append(t, a.kind === 'drop' ? run.length + ' drops by fault ' + a.fault : run.length + ' operations: ' + [...part(0, ' succeeded'), ...part(1, ' refused'), ...part(2, ' with unknown outcome')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
+  li.append(t, a.kind === 'drop' ? run.length + ' drops by fault ' + a.fault : run.filter(e => e.kind === 'operation').length + ' operations: ' + [...part(0, ' succeeded'), ...part(1, ' refused'), ...part(2, ' with unknown outcome'), ...part(undefined, ' lost')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
 }
 
 function list() {
@@ -150,6 +150,18 @@ function list() {
   flush(); if (out.length > MOST) { const li = document.createElement('li'); li.textContent = '… zoom in or filter to see more'; out.push(li); }
   $('events').replaceChildren(...out); $('eventCount').textContent = n;
 }
+
+function listLosses() {
+  const MOST = 200, items = model.lost.slice(0, MOST).map(e => {
+    const li = document.createElement('li'), b = document.createElement('b'), s = document.createElement('small'); b.textContent = e.write;
+    s.textContent = 'from ' + e.lane + ', acknowledged by ' + e.other + ' at ' + clock(e.t) + ', discarded at ' + clock(e.discarded); li.append(b, s);
+    li.onclick = () => { setTimes(e.t, e.discarded, .1); reveal(e.lane); flash(li); }; return li;
+  });
+  if (model.lost.length > MOST) { const li = document.createElement('li'); li.textContent = '… and ' + (model.lost.length - MOST) + ' more; search for a key to find its write'; items.push(li); }
+  $('losses').hidden = !items.length; $('lostCount').textContent = model.lost.length; $('lost').replaceChildren(...items);
+}
+
+function showReport() { if (model.failure) { $('reportText').textContent = model.failure.report; $('report').showModal(); } }
 
 function listFaults() {
   $('faultCount').textContent = model.faults.length;
@@ -167,7 +179,7 @@ function filters() {
   const add = (key, label, n, dot) => { const b = document.createElement('button'); b.dataset.filter = key; b.append(label); if (n !== null) { const i = document.createElement('i'); i.textContent = n; b.append(i); } b.style.setProperty('--dot', `var(--${dot})`); if (dot === 'violet') b.style.setProperty('--dot', palette().violet); if (dot === 'blue') b.style.setProperty('--dot', palette().blue);
     b.setAttribute('aria-pressed', !ui.hidden.has(key)); b.onclick = ev => { if (ev.altKey || ev.shiftKey) { const all = [...nav.querySelectorAll('button')].map(o => o.dataset.filter).filter(k => !PLANES.includes(k)), only = all.every(k => k === key || ui.hidden.has(k)); all.forEach(k => only || k === key ? ui.hidden.delete(k) : ui.hidden.add(k)); } else ui.hidden.has(key) ? ui.hidden.delete(key) : ui.hidden.add(key); filters(); paint(); }; nav.append(b); };
   nav.textContent = '';
-  for (const g of Object.keys(DOTS)) if (counts.get(g)) add(g, {message: 'bus messages', drop: 'drops', life: 'starts & stops', client: 'clients', suspicion: 'PFAIL & FAIL', state: 'cluster_state'}[g] || g, counts.get(g), DOTS[g]);
+  for (const g of Object.keys(DOTS)) if (counts.get(g)) add(g, {message: 'bus messages', drop: 'drops', life: 'starts & stops', client: 'clients', loss: 'lost writes', suspicion: 'PFAIL & FAIL', state: 'cluster_state'}[g] || g, counts.get(g), DOTS[g]);
   nav.append(document.createElement('hr')); const label = document.createElement('span'); label.textContent = 'planes'; nav.append(label); const planes = new Set(model.links.map(planeOf)); for (const p of PLANES) if (planes.has(p)) add(p, p, null, 'muted');
 }
 
@@ -212,15 +224,15 @@ function hands() {
   over.addEventListener('pointerdown', e => { held = true; over.setPointerCapture(e.pointerId); jump(e); }); over.addEventListener('pointermove', e => held && jump(e)); over.addEventListener('pointerup', () => held = false);
   over.addEventListener('wheel', e => { e.preventDefault(); zoom(Math.exp(e.deltaY * .0035)); }, {passive: false});
   const keys = {ArrowLeft: () => pan(-.15), ArrowRight: () => pan(.15), ArrowUp: () => { ui.scroll -= 60; paint(); }, ArrowDown: () => { ui.scroll += 60; paint(); }, PageUp: () => { ui.scroll -= picture.h / 2; paint(); }, PageDown: () => { ui.scroll += picture.h / 2; paint(); },
-    '+': () => zoom(.7), '=': () => zoom(.7), '-': () => zoom(1 / .7), f: fit, 0: fit, v: () => model.violations.length && (ui.past ? (ui.past = null, pressed(), paint()) : toViolation()), c: () => squeeze(!ui.squeeze), e: () => $('panel').click(), q: () => $('quiet').click(), t: () => $('theme').click(), n: () => step(1), p: () => step(-1), '?': () => $('help').click()};
+    '+': () => zoom(.7), '=': () => zoom(.7), '-': () => zoom(1 / .7), f: fit, 0: fit, v: () => model.violations.length && (ui.past ? (ui.past = null, pressed(), paint()) : toViolation()), c: () => squeeze(!ui.squeeze), e: () => $('panel').click(), q: () => $('quiet').click(), t: () => $('theme').click(), n: () => step(1), p: () => step(-1), r: showReport, '?': () => $('help').click()};
   addEventListener('keydown', e => {
     if (e.target === $('search')) { if (e.key === 'Escape') { $('search').value = ''; search(); $('plot').focus(); } if (e.key === 'Enter') step(e.shiftKey ? -1 : 1); return; }
-    if (e.ctrlKey || e.metaKey || $('legend').open) return;
+    if (e.ctrlKey || e.metaKey || $('legend').open || $('report').open) return;
     if (e.key === '/') { e.preventDefault(); $('search').focus(); return; }
     const k = keys[e.key] || keys[e.key.toLowerCase()]; if (k) { e.preventDefault(); k(); }
   });
   $('search').addEventListener('input', search); $('fit').onclick = fit; $('idle').onclick = () => squeeze(!ui.squeeze); $('violation').onclick = toViolation;
-  $('panel').onclick = () => { document.body.classList.toggle('noside'); pressed(); paint(); }; $('theme').onclick = () => theme(document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark'); $('help').onclick = legend; $('quiet').onclick = () => { quiet(!ui.quiet); layout(); pressed(); paint(); };
+  $('panel').onclick = () => { document.body.classList.toggle('noside'); pressed(); paint(); }; $('theme').onclick = () => theme(document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark'); $('help').onclick = $('more').onclick = legend; $('showReport').onclick = showReport; $('quiet').onclick = () => { quiet(!ui.quiet); layout(); pressed(); paint(); };
   addEventListener('resize', () => { layout(); paint(); });
 }
 
@@ -233,21 +245,24 @@ function legend() {
   h3('Lanes'); grid([[bar({life: 'up', role: 'master', epoch: e0}), say('master; the shade indicates the epoch'), bar({life: 'up', role: 'replica', epoch: e0}), say('replica')], [bar({life: 'down'}, true), say('down'), bar({life: 'paused', role: 'master', epoch: e0}, true), say('paused')],
     [pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 9, 60, 3); }), say('below a lane: cluster_state:fail'), pic((p, g) => { g.fillStyle = c.warn; for (let x = 2; x < 60; x += 6) g.fillRect(x, 7, 3, 3); }), say('above a lane: link to master down')]]);
   h3('Marks'); grid([['elected', 'elected master', 'election-asked', 'requests votes'], ['vote-granted', 'votes', 'vote-refused', 'denies a vote'], ['suspected', 'suspects (PFAIL)', 'fail', 'marks as FAIL'], ['state', 'cluster_state changed', 'crashed', 'crashed'], ['role', 'role changed', 'violation', 'violation']].map(r => [badge(r[0]), say(r[1]), badge(r[2]), say(r[3])]));
+  const request = color => pic((p, g) => { g.fillStyle = color; g.fillRect(30, 2, 4, 14); });
+  h3('Clients'); grid([[request(c.good), say('request succeeded'), request(c.warn), say('error reply')], [request(c.muted), say('no reply, or unknown outcome'), badge('lost-write'), say('lost write; the red band ends where it was discarded')]]);
   h3('Between lanes'); grid([[pic((p, g) => { g.strokeStyle = c.violet; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('vote requests and votes'), pic((p, g) => { g.strokeStyle = c.bad; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('FAIL message; blue: UPDATE message')],
     [pic((p, g) => { g.strokeStyle = hsl(12, 80, 50); g.lineWidth = 1.3; g.beginPath(); g.moveTo(4, 9); g.lineTo(36, 9); g.stroke(); g.lineWidth = 2; g.beginPath(); g.moveTo(33, 6); g.lineTo(39, 12); g.moveTo(39, 6); g.lineTo(33, 12); g.stroke(); }), say('blocked by the fault of that colour; dashed: replication, dotted: client'), pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 3, 60, 12); }), say('slots with two owners')]]);
-  h3('Keys'); grid([['wheel, + −', 'zoom'], ['drag, ← →', 'pan (also shift + wheel)'], ['↑ ↓, wheel on names', 'scroll lanes'], ['N P', 'next, previous major event'], ['V', 'events that led to the violation'], ['C', 'compress idle periods'], ['F', 'show everything'], ['/', 'search; Enter goes to the next match'], ['E', 'event list'], ['Q', 'collapse idle shards'], ['T', 'light or dark theme'], ['?', 'this help']].reduce((a, r, i) => { const cells = [key(r[0]), say(r[1])]; i % 2 ? a[a.length - 1].push(...cells) : a.push(cells); return a; }, []));
+  h3('Keys'); grid([['wheel, + −', 'zoom'], ['drag, ← →', 'pan (also shift + wheel)'], ['↑ ↓, wheel on names', 'scroll lanes'], ['N P', 'next, previous major event'], ['V', 'events that led to the violation'], ['C', 'compress idle periods'], ['F', 'show everything'], ['/', 'search; Enter goes to the next match'], ['E', 'event list'], ['Q', 'collapse idle shards'], ['T', 'light or dark theme'], ...(model.failure ? [['R', 'full report']] : []), ['?', 'this help']].reduce((a, r, i) => { const cells = [key(r[0]), say(r[1])]; i % 2 ? a[a.length - 1].push(...cells) : a.push(cells); return a; }, []));
   ui.past = past; ui.query = query; const ok = document.createElement('button'); ok.textContent = 'close'; ok.style.marginTop = '16px'; ok.onclick = () => d.close(); d.append(ok); d.showModal();
 }
 
 function brand() {
   const h = model.head; $('name').textContent = h.name; document.title = h.name + (h.seed ? ' · seed ' + h.seed : '') + ' · timeline';
   $('facts').textContent = [model.lanes.filter(l => l.type === 'node').length + ' nodes', span(model.end), h.seed ? 'seed ' + h.seed : '', model.events.length + ' events' + (h.forgotten ? ' (' + h.forgotten + ' earlier events dropped)' : ''), 'from ' + new Date(h.startedMs || 0).toISOString().replace('T', ' ').slice(0, 19) + ' UTC'].filter(Boolean).join('  ·  ');
-  const v = model.violations[0], box = $('violations'); if (v) { box.hidden = false; box.textContent = clock(v.t) + '  ' + (v.lane ? v.lane + ': ' : '') + v.violation.slice(0, 400); box.onclick = toViolation; }
+  const failure = model.failure; if (failure) { document.title = $('name').textContent = failure.test; $('assertion').textContent = failure.assertion; $('banner').hidden = false; }
+  const v = model.violations[0], box = $('violations'); if (v && !(failure && model.violations.length === 1)) { box.hidden = false; box.textContent = clock(v.t) + '  ' + (v.lane ? v.lane + ': ' : '') + v.violation.slice(0, 400); box.onclick = toViolation; }
 }
 
 const asked = new URLSearchParams(location.search);
 document.documentElement.dataset.theme = asked.get('theme') || (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
-prepare(); const picture = new Picture(model, $('canvas')); ui.warp = buildWarp(model, true); brand(); listFaults(); filters(); layout(); hands(); pressed();
+prepare(); const picture = new Picture(model, $('canvas')); ui.warp = buildWarp(model, true); brand(); listLosses(); listFaults(); filters(); layout(); hands(); pressed();
 if (asked.get('side') === 'no') document.body.classList.add('noside');
 model.violations.length ? toViolation() : fit();
 if (asked.has('from')) setTimes(+asked.get('from') * 1e6, +asked.get('to') * 1e6, 0);

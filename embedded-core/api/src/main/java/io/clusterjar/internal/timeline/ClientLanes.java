@@ -1,0 +1,89 @@
+package io.clusterjar.internal.timeline;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Adds recorded requests and lost writes to a recording, in a lane per client. */
+public final class ClientLanes {
+    /** Further clients share one lane. */
+    static final int MAX_LANES = 32;
+
+    private static final String OTHERS = "other clients";
+
+    private final Recording recording;
+    private final Map<String, TimelineLane> lanes = new LinkedHashMap<>();
+    private final Set<TimelineLane> lanesWithRequests = new HashSet<>();
+    private final List<RecordedEvent> added = new ArrayList<>();
+
+    /** The outcomes of {@link EventKind#OPERATION}, in the order of their numbers. */
+    public enum Outcome {
+        SUCCEEDED,
+        REFUSED,
+        UNKNOWN
+    }
+
+    public ClientLanes(Recording recording) {
+        this.recording = recording;
+        recording.lanes().forEach(lane -> lanes.put(lane.name(), lane));
+        for (RecordedEvent event : recording.events()) {
+            if (event.kind() == EventKind.OPERATION || event.kind() == EventKind.REQUEST) {
+                lanesWithRequests.add(event.lane());
+            }
+        }
+    }
+
+    /** Adds a request, unless the client's lane already has operations from a journal or from the test. */
+    public void addRequest(long atNs, String client, String node, String text, Outcome outcome) {
+        TimelineLane lane = client(client);
+        if (!lanesWithRequests.contains(lane)) {
+            added.add(new RecordedEvent(0, atNs, EventKind.OPERATION, lane, node(node), atNs, outcome.ordinal(), 0, text));
+        }
+    }
+
+    public void addLostWrite(long acknowledgedNs, String client, String node, String text, long discardedNs) {
+        added.add(new RecordedEvent(
+                0, acknowledgedNs, EventKind.LOST_WRITE, client(client), node(node), discardedNs, 0, 0, text));
+    }
+
+    private TimelineLane node(String name) {
+        return lanes.computeIfAbsent(name, absent -> new TimelineLane(name, TimelineLane.Type.NODE));
+    }
+
+    private TimelineLane client(String name) {
+        TimelineLane lane = lanes.get(name);
+        if (lane != null) {
+            return lane.type() == TimelineLane.Type.NODE ? client(name + " (client)") : lane;
+        }
+        String laneName = lanes.size() - recording.lanes().size() < MAX_LANES ? name : OTHERS;
+        return lanes.computeIfAbsent(laneName, absent -> new TimelineLane(laneName, TimelineLane.Type.CLIENT));
+    }
+
+    /**
+     * Returns the extended recording.
+     *
+     * @param evictedRequests the number of earlier requests that are no longer available
+     */
+    public Recording recording(long evictedRequests) {
+        List<RecordedEvent> events = new ArrayList<>(recording.events());
+        events.addAll(added);
+        // A violation follows the requests of the same instant, which may have caused it.
+        events.sort(Comparator.comparingLong(RecordedEvent::atNs)
+                .thenComparing(event -> event.kind() == EventKind.VIOLATION));
+        return new Recording(
+                recording.name(),
+                recording.seed(),
+                recording.startedMs(),
+                recording.endedNs(),
+                recording.evicted() + evictedRequests,
+                List.copyOf(lanes.values()),
+                events,
+                recording.faults(),
+                recording.packets(),
+                recording.failure());
+    }
+}
