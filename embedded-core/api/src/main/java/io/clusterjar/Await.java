@@ -291,7 +291,7 @@ public final class Await {
         public ClusterNode isNot(ClusterNode old) {
             ClusterNode.requireIn(deployment, "old", old);
             boolean hasReplicas = deployment.nodes().stream()
-                    .anyMatch(node -> !node.managedNode().startsAsMaster());
+                    .anyMatch(node -> !node.managedNode().startsAsMaster() || !node.isMaster());
             String hint = hasReplicas ? "" : ". There is no replica to promote; configure replicas = 1";
             return awaitMaster("the " + subject + " to change from " + old.name() + hint, node -> node != old);
         }

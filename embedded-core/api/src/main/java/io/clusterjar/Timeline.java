@@ -152,6 +152,7 @@ public final class Timeline {
      * drop               fault nth what
      * operation          began outcome operation
      * request            took request
+     * lost-write         discarded write
      * note               note
      * clock-skewed       byMs
      * clock-drifts       rate
@@ -166,7 +167,9 @@ public final class Timeline {
      *   <li>{@code drop}: every notable packet is recorded; of the others, only those with {@code nth} 1, 2, 4, 8 and
      *       so on.
      *   <li>{@code operation}: {@code began} is the send time. {@code outcome} is 0 for success, 1 for rejected and 2
-     *       for unknown.
+     *       for unknown. For a recorded request, {@code other} is the node.
+     *   <li>{@code lost-write}: the node {@code other} acknowledged the write at {@code t}, and discarded it at
+     *       {@code discarded}.
      *   <li>{@code request}: recorded by {@link Journal#showInTimeline()}. {@code other} is the node, and {@code took}
      *       is the time until the reply.
      *   <li>{@code message}: {@code sent} is the send time.

@@ -53,8 +53,8 @@ public final class DeploymentSummary {
 
     /** Prefers the nodes that are down, have changed their role or are named by a fault, then the masters. */
     private static int priority(ServerNode server, Set<String> changedRoles, Set<String> faultWords) {
-        boolean isMaster =
-                server instanceof ClusterNode node && Internals.managedNode(node).status().master();
+        boolean isMaster = server instanceof ClusterNode node
+                && Internals.managedNode(node).status().master();
         return (server.isRunning() ? 0 : 8)
                 + (changedRoles.contains(server.name()) ? 4 : 0)
                 + (faultWords.contains(server.name()) ? 2 : 0)

@@ -41,7 +41,8 @@ public final class ClientLanes {
     public void addRequest(long atNs, String client, String node, String text, Outcome outcome) {
         TimelineLane lane = client(client);
         if (!lanesWithRequests.contains(lane)) {
-            added.add(new RecordedEvent(0, atNs, EventKind.OPERATION, lane, node(node), atNs, outcome.ordinal(), 0, text));
+            added.add(new RecordedEvent(
+                    0, atNs, EventKind.OPERATION, lane, node(node), atNs, outcome.ordinal(), 0, text));
         }
     }
 

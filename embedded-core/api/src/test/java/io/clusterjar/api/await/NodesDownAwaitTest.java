@@ -62,6 +62,20 @@ class NodesDownAwaitTest {
     }
 
     @Test
+    void shouldNotMentionMissingReplicasWhenTheClusterHasSome() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().replicas(1).startStepped(1)) {
+            ClusterNode master = cluster.masterOf("k");
+
+            assertThatThrownBy(() -> cluster.await()
+                            .atMost(Duration.ofMillis(1))
+                            .masterOf("k")
+                            .isNot(master))
+                    .isInstanceOf(AwaitTimeoutException.class)
+                    .hasMessageNotContaining("There is no replica to promote");
+        }
+    }
+
+    @Test
     void shouldMentionMissingReplicasWhenAFailoverTimesOut() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1)) {
             ClusterNode master = cluster.masterOf("k");

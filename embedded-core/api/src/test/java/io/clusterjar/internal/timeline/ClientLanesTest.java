@@ -30,7 +30,8 @@ class ClientLanesTest {
         lanes.addLostWrite(SECOND_NS, MARKUP, "node-1", "SET " + MARKUP, 2 * SECOND_NS);
         TestFailure failure = new TestFailure("test" + MARKUP, "assertion" + MARKUP, "report" + MARKUP);
 
-        Browser.Page page = Browser.orSkip(directory).open(HtmlTimeline.of(lanes.recording(0).withFailure(failure)), """
+        Browser.Page page = Browser.orSkip(directory)
+                .open(HtmlTimeline.of(lanes.recording(0).withFailure(failure)), """
                 const texts = q => [...document.querySelectorAll(q)].map(e => e.textContent);
                 $('more').click(); const legend = $('legend').textContent.includes('lost write'); $('legend').close(); $('showReport').click();
                 return {texts: [document.title, ...texts('#name, #assertion, .lane b, #lost b, #reportText')], legend,
