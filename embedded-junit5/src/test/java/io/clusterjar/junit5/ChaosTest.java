@@ -170,6 +170,27 @@ class ChaosTest {
                 .hasCauseInstanceOf(IllegalArgumentException.class);
     }
 
+    @RedisCluster(replicas = 1)
+    @RedisChaos(faults = "standard perMinute=30", seed = 7, speed = 2)
+    static class Failing {
+        @Test
+        void test(EmbeddedCluster cluster) {
+            cluster.clock().advance(Duration.ofSeconds(30));
+            throw new AssertionError("the cart is empty");
+        }
+    }
+
+    @Test
+    void shouldPrintTheSeedAndThePlanWhenTheTestFails() {
+        FaultPlan plan = Simulation.of(EmbeddedCluster.builder().replicas(1))
+                .faults(FaultMix.standard().perMinute(30))
+                .planOf(7);
+
+        assertThat(CaseRunner.failure(Failing.class).getMessage().lines())
+                .hasSizeLessThanOrEqualTo(25)
+                .contains("chaos: seed = 7, duration = \"60s\", speed = 2, faults = \"" + plan.inOneLine() + "\"");
+    }
+
     @RedisChaos
     static class WithoutDeployment {
         @Test

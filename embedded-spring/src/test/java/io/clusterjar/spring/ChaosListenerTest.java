@@ -46,6 +46,9 @@ class ChaosListenerTest {
         cluster.await().until("the step to start", () -> cluster.faults().size() == 2);
         manager.afterTestExecution(this, test, failure);
 
+        assertThat(failure)
+                .hasStackTraceContaining(
+                        "chaos: seed = 3, duration = \"3600s\", speed = 1, faults = \"@0+3600000 skew node-1 by=5\"");
         assertThat(cluster.faults()).isEmpty();
     }
 }

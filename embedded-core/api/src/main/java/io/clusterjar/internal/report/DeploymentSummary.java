@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 public final class DeploymentSummary {
     private DeploymentSummary() {}
 
-    /** Returns the seed and plan of a running fault plan, in at most two lines. */
+    /** Returns the seed and plan of the latest {@code chaos(..)} since the last reset, in at most one line. */
     public static List<String> chaosLines(RedisDeployment deployment) {
-        return List.of();
+        return Internals.chaos(deployment).reportLines();
     }
 
     /** Returns the version hints, if there are any, and the nodes. */
