@@ -165,7 +165,7 @@ class Picture {
         const label = b.life === 'down' ? 'down' : (b.life === 'paused' ? 'paused · ' : '') + (b.role || 'starting') + (b.epoch ? ' · epoch ' + b.epoch : '');
         g.fillStyle = b.life === 'down' ? c.muted : b.role === 'master' ? '#fff' : c.text; g.globalAlpha = b.role === 'master' ? .95 : .72;
         g.font = (bar > 16 ? 11 : 9) + 'px system-ui, sans-serif'; g.textAlign = 'left';
-        g.save(); g.beginPath(); g.rect(a, yb, z - a - 4, bar); g.clip(); g.fillText(label, Math.max(a, 0) + 7, yb + bar / 2 + .5); g.restore(); g.globalAlpha = 1;
+        g.save(); g.beginPath(); g.rect(a, yb, z - a - 4, bar); g.clip(); g.fillText(label, Math.max(a, 0) + 13, yb + bar / 2 + .5); g.restore(); g.globalAlpha = 1;
       }
       this.hits.push({x: a, y: yb, w: z - a, h: bar, bar: b, lane: l, t: b.t0, low: true});
     }
@@ -193,7 +193,8 @@ class Picture {
       const a = Math.max(x0, 0), z = Math.min(x1, this.w), y = this.y(r) + 2, hgt = r.h - 5, node = this.mid(e.other); this.stats.losses += band.length;
       g.fillStyle = g.strokeStyle = c.bad; g.globalAlpha = c.dark ? .2 : .13; g.fillRect(a, y, z - a, hgt); g.globalAlpha = 1; g.fillRect(x1 - 1, y, 2, hgt);
       if (node !== null) { g.lineWidth = 1.2; g.beginPath(); for (const x of [x0, x1]) { g.moveTo(x, y); g.lineTo(x, node); } g.stroke(); }
-      const left = Math.max(this.x(band[band.length - 1].t), 0) + 14, label = (band.length > 1 ? band.length + ' writes' : 'write') + ' discarded by ' + e.other;
+      const ops = r.lane.ops, last = ops[lower(ops, e.discarded) - 1], left = Math.max(this.x(Math.max(band[band.length - 1].t, last ? last.t : 0)), 0) + 14;
+      const label = (band.length > 1 ? band.length + ' writes' : 'write') + ' discarded by ' + e.other;
       g.font = '600 11px system-ui, sans-serif'; g.textAlign = 'right'; if (g.measureText(label).width < z - left - 8) g.fillText(label, z - 8, y + hgt / 2 + .5);
       this.hits.push({x: a, y, w: z - a, h: hgt, ev: band, t: e.t, low: true});
     }
@@ -262,7 +263,7 @@ class Picture {
     g.beginPath(); g.arc(b.x, cy, rad, 0, 7); g.fillStyle = c.plot; g.fill(); g.lineWidth = 1.6; g.strokeStyle = col; g.stroke();
     if (b.top.kind === 'elected' || b.top.kind === 'violation' || b.top.kind === 'lost-write' || b.top.kind === 'fail' || b.top.kind === 'crashed') { g.fillStyle = col; g.fill(); g.fillStyle = c.dark ? '#0b0f14' : '#fff'; } else g.fillStyle = col;
     if (rad > 5) { g.font = `${Math.round(rad * 1.35)}px system-ui, "DejaVu Sans", sans-serif`; g.textAlign = 'center'; g.fillText(glyph, b.x, cy + .8); }
-    if (b.ev.length > 1 && rad > 6) { g.font = 'bold 8.5px system-ui, sans-serif'; const n = b.ev.length > 99 ? '99+' : b.ev.length; g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(n, b.x + rad * .8, cy - rad * 1.05); }
+    if (b.ev.length > 1 && rad > 6 && b.top.kind !== 'lost-write') { g.font = 'bold 8.5px system-ui, sans-serif'; const n = b.ev.length > 99 ? '99+' : b.ev.length; g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(n, b.x + rad * .8, cy - rad * 1.05); }
     g.globalAlpha = 1; this.hits.push({x: b.x - rad - 1, y: cy - rad - 1, w: 2 * rad + 2, h: 2 * rad + 2, ev: b.ev, t: b.top.t});
   }
 
