@@ -46,6 +46,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     private boolean seeded;
     private int eventLoops = 1;
     private boolean journal;
+    private @Nullable Boolean recordRequests;
     private boolean openBus;
     private EngineOptions engine = EngineOptions.DEFAULT;
     private @Nullable InitialData initialData;
@@ -317,6 +318,12 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return self();
     }
 
+    /** Sets whether requests are recorded for {@link RedisDeployment#lostWrites}. By default, JUnit and Spring do. */
+    public B recordRequests(boolean enabled) {
+        recordRequests = enabled;
+        return self();
+    }
+
     /**
      * Sets the engine that runs the nodes. The default is the value of the system property
      * {@value NodeEngine#PROPERTY}, or else {@link NodeEngine#EMBEDDED}.
@@ -394,7 +401,15 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         }
         List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
         return new LaunchSpec(
-                name, definitions, storage.disks(), seeded ? seed : null, eventLoops, journal, openBus, initialData);
+                name,
+                definitions,
+                storage.disks(),
+                seeded ? seed : null,
+                eventLoops,
+                journal,
+                openBus,
+                initialData,
+                recordRequests);
     }
 
     /** Enables persistence by default if the storage is a directory. */

@@ -14,6 +14,7 @@ import io.clusterjar.internal.deployment.ManagedService;
 import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.findings.Findings;
 import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
@@ -512,6 +513,17 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     /** Returns the timeline of events since the start or the last {@link #reset}. It remains available after close. */
     public Timeline timeline() {
         return timeline;
+    }
+
+    /**
+     * Returns the acknowledged writes that a failover, crash, restart, resync or slot migration has discarded since the start or the last {@link #reset}, whichever client sent them.
+     *
+     * @throws IllegalStateException if requests are not {@linkplain DeploymentBuilder#recordRequests recorded}
+     * @throws EngineLimitException unless the nodes are embedded
+     * @since 0.1.0
+     */
+    public LostWrites lostWrites() {
+        return new LostWrites(Findings.ofWrites(this));
     }
 
     /** Returns a multi-line report of roles, epochs, offsets, active faults and recent events. */

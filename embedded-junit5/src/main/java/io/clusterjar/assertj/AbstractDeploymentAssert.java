@@ -1,8 +1,10 @@
 package io.clusterjar.assertj;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.LostWrites;
 import io.clusterjar.RedisDeployment;
 import java.util.List;
+import java.util.Objects;
 import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,21 @@ public abstract class AbstractDeploymentAssert<
     public SELF hasNoFaults() {
         List<String> faults = nonNullActual().faults();
         return verify(faults.isEmpty(), "no faults, but there are " + faults);
+    }
+
+    /** Verifies that {@link RedisDeployment#lostWrites} is empty and complete. */
+    public SELF hasNoLostWrites() {
+        LostWrites lost = nonNullActual().lostWrites();
+        return verify(lost.isEmpty() && lost.isComplete(), "no lost writes, but found:\n" + lost);
+    }
+
+    /** Verifies that {@link RedisDeployment#lostWrites} has a write whose first key is {@code key}. */
+    public SELF hasLostWriteTo(String key) {
+        Objects.requireNonNull(key, "key");
+        LostWrites lost = nonNullActual().lostWrites();
+        return verify(
+                lost.stream().anyMatch(write -> write.key().filter(key::equals).isPresent()),
+                "a lost write to " + key + ", but found:\n" + lost);
     }
 
     /** Verifies that exactly {@code count} running nodes have the master role. */

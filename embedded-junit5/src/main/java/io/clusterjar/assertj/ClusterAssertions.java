@@ -3,6 +3,7 @@ package io.clusterjar.assertj;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Journal;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ public final class ClusterAssertions {
     /** Assertions on a standalone deployment. */
     public static RedisAssert assertThat(@Nullable EmbeddedRedis actual) {
         return new RedisAssert(actual);
+    }
+
+    /** Returns assertions on a Sentinel deployment. */
+    public static SentinelAssert assertThat(@Nullable EmbeddedSentinel actual) {
+        return new SentinelAssert(actual);
     }
 
     /** Returns assertions on a node. */

@@ -3,6 +3,7 @@ package io.clusterjar.assertj;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Journal;
 import io.clusterjar.internal.integration.DeploymentState;
 import io.clusterjar.internal.integration.InlineState;
@@ -64,6 +65,11 @@ public class ClusterSoftAssertions extends SoftAssertions {
     /** Assertions on a standalone deployment. */
     public RedisAssert assertThat(@Nullable EmbeddedRedis actual) {
         return proxy(RedisAssert.class, EmbeddedRedis.class, actual);
+    }
+
+    /** Returns assertions on a Sentinel deployment. */
+    public SentinelAssert assertThat(@Nullable EmbeddedSentinel actual) {
+        return proxy(SentinelAssert.class, EmbeddedSentinel.class, actual);
     }
 
     /** Returns assertions on a node. */

@@ -4,6 +4,7 @@ import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.internal.integration.DefaultRecording;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import io.clusterjar.junit5.Registrations.Registration;
 import java.lang.reflect.Field;
@@ -102,7 +103,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     }
 
     private D start() {
-        D deployment = starter.get();
+        D deployment = DefaultRecording.start(starter.get());
         running.add(deployment);
         return deployment;
     }

@@ -2,6 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.internal.integration.AnnotationAttributes;
+import io.clusterjar.internal.integration.DefaultRecording;
 import io.clusterjar.internal.integration.FailedTest.Subject;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Run;
@@ -146,7 +147,9 @@ final class SeedRunner implements ParameterResolver, InvocationInterceptor {
 
     private PreparedRun start() {
         try {
-            return preparer.apply(request.simulation());
+            PreparedRun prepared = preparer.apply(request.simulation());
+            DefaultRecording.start(prepared.run().cluster());
+            return prepared;
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(request + ": " + e.getMessage(), e);
         }

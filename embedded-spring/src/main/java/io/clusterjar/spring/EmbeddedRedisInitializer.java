@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.internal.integration.DeclaredFiles;
+import io.clusterjar.internal.integration.DefaultRecording;
 import io.clusterjar.spring.ConfiguredDeployments.Mode;
 import java.util.List;
 import org.springframework.boot.context.properties.bind.BindResult;
@@ -49,7 +50,7 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
             AotPlaceholders.register(context, settings.masters() != null);
             return;
         }
-        RedisDeployment deployment = start(settings);
+        RedisDeployment deployment = DefaultRecording.start(start(settings));
         try {
             DeploymentBeans.register(deployment, () -> shutdown(deployment), ClientDefaults.NONE, context);
         } catch (RuntimeException | Error e) {

@@ -110,7 +110,7 @@ public sealed interface DeclaredDeployment {
 
         @Override
         public EmbeddedCluster start(CustomizerFactory factory) {
-            return builder(factory).start();
+            return DefaultRecording.start(builder(factory).start());
         }
     }
 
@@ -146,7 +146,8 @@ public sealed interface DeclaredDeployment {
 
         @Override
         public EmbeddedRedis start(CustomizerFactory factory) {
-            return customized(baseBuilder(), customizers, factory).start();
+            return DefaultRecording.start(
+                    customized(baseBuilder(), customizers, factory).start());
         }
     }
 
@@ -191,7 +192,8 @@ public sealed interface DeclaredDeployment {
 
         @Override
         public EmbeddedSentinel start(CustomizerFactory factory) {
-            return customized(baseBuilder(), customizers, factory).start();
+            return DefaultRecording.start(
+                    customized(baseBuilder(), customizers, factory).start());
         }
     }
 

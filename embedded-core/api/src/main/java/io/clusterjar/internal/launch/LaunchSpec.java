@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param journal true to record requests from the start
  * @param openBus true to let external nodes join the cluster
  * @param initialData the data that the nodes start with, or null
+ * @param recordRequests whether to record requests for the findings, or null to let a test framework decide
  */
 public record LaunchSpec(
         String name,
@@ -26,14 +27,15 @@ public record LaunchSpec(
         int eventLoops,
         boolean journal,
         boolean openBus,
-        DataLoader.@Nullable Source initialData) {
+        DataLoader.@Nullable Source initialData,
+        @Nullable Boolean recordRequests) {
     public LaunchSpec {
         definitions = List.copyOf(definitions);
     }
 
     public LaunchSpec(
             String name, List<NodeDefinition> definitions, DiskFactory disks, @Nullable Long seed, int eventLoops) {
-        this(name, definitions, disks, seed, eventLoops, false, false, null);
+        this(name, definitions, disks, seed, eventLoops, false, false, null, null);
     }
 
     /** Defines one Redis node per port, all with the same configuration. */
@@ -53,7 +55,7 @@ public record LaunchSpec(
             change.accept(config);
             changed.add(definition.with(config));
         }
-        return new LaunchSpec(name, changed, disks, seed, eventLoops, journal, openBus, initialData);
+        return new LaunchSpec(name, changed, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
     }
 
     /** Returns a copy with this number of Redis nodes, configured like the first. All nodes use free ports. */
@@ -63,7 +65,7 @@ public record LaunchSpec(
                 .filter(definition -> definition.kind() != NodeDefinition.Kind.REDIS)
                 .map(NodeDefinition::onFreePort)
                 .forEach(all::add);
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData);
+        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
     }
 
     /** Returns the configuration for added nodes: that of the first node, without its bus port. */
@@ -76,6 +78,6 @@ public record LaunchSpec(
     public LaunchSpec withAdded(List<NodeDefinition> more) {
         List<NodeDefinition> all = new ArrayList<>(definitions);
         all.addAll(more);
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData);
+        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
     }
 }

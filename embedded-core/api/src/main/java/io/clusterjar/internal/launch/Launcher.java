@@ -41,7 +41,7 @@ public final class Launcher implements AutoCloseable {
         this.runtime = runtime;
         this.layout = layout;
         recorder = new TimelineRecorder(spec.name(), runtime.seed(), runtime.time()::nowNs, runtime.time()::epochNs);
-        requests = new RequestRuleRegistry(this, spec.journal());
+        requests = new RequestRuleRegistry(this, spec);
         lifecycle = new NodeLifecycle(this, runtime, recorder, layout);
         delayedStarts = new DelayedStarts(runtime, this::continueStart);
         proxies = new Proxies(runtime, lifecycle);
@@ -346,6 +346,7 @@ public final class Launcher implements AutoCloseable {
             saveMembership();
             recorder.clear();
             requests.pruneJournals();
+            requests.recordingSwitch().clear();
             MastersBeforeReset masters = MastersBeforeReset.of(nodes());
             nodes().stream().filter(node -> !node.isDown()).forEach(node -> node.instance()
                     .releaseMovedPorts());

@@ -103,6 +103,7 @@ public final class NodeLifecycle {
                     failure -> onFailure(managedNode, failure));
             managedNode.onLaunched(host, instance, monitor);
             launcher.requests().installOn(managedNode);
+            launcher.requests().recordingSwitch().attach(managedNode);
             recorder.setAddress(lane, instance.address());
             recordEvent(managedNode, EventKind.STARTED, instance.address().toString());
         } catch (RuntimeException | Error e) {
@@ -219,6 +220,7 @@ public final class NodeLifecycle {
             if (!managedNode.isDown()) {
                 terminate(managedNode, NodeHost::losePower, EventKind.CRASHED);
                 managedNode.disk().losePower();
+                launcher.requests().recordingSwitch().onPowerLoss(managedNode);
             }
         });
     }

@@ -35,6 +35,7 @@ public final class RequestRuleRegistry {
 
     private final Launcher launcher;
     private final boolean journal;
+    private final RecordingSwitch recordingSwitch;
     private final List<RequestRule> rules = new ArrayList<>();
     /**
      * The active journals and their readers. The references are weak, because a test may drop a journal without closing
@@ -98,9 +99,14 @@ public final class RequestRuleRegistry {
         }
     }
 
-    RequestRuleRegistry(Launcher launcher, boolean journal) {
+    RequestRuleRegistry(Launcher launcher, LaunchSpec spec) {
         this.launcher = launcher;
-        this.journal = journal;
+        this.journal = spec.journal();
+        recordingSwitch = new RecordingSwitch(launcher, spec.recordRequests());
+    }
+
+    public RecordingSwitch recordingSwitch() {
+        return recordingSwitch;
     }
 
     /** Returns true if requests are recorded from the start. */

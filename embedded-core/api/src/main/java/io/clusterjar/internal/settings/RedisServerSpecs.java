@@ -90,7 +90,8 @@ public final class RedisServerSpecs {
                 1,
                 false,
                 true,
-                planned.initialData());
+                planned.initialData(),
+                null);
     }
 
     /** Returns a specification for the external servers, in the same order as embedded nodes. */
@@ -168,6 +169,7 @@ public final class RedisServerSpecs {
         features.put("sentinels", hasSentinels);
         features.put("tls()", config.number(ConfigKey.PORT) == 0);
         features.put("journal(true)", launch.journal());
+        features.put("recordRequests(true)", Boolean.TRUE.equals(launch.recordRequests()));
         features.put("openBus()", launch.openBus());
         features.put("storage(..)", !launch.disks().equals(DiskFactory.memory()));
         features.put("rename-command", !config.commandRenames().isEmpty());

@@ -207,6 +207,7 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void deleteAllData() {
+        dataset.history().onFlushed();
         dataset.clear();
         env.memory().onReleased();
     }

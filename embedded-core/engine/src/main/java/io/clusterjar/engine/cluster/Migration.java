@@ -117,6 +117,7 @@ final class Migration {
             out.bulkInteger(options.database);
             preambleReplies++;
         }
+        dataset.history().onKeysExported();
         Database from = dataset.database(source);
         for (byte[] key : options.keys) {
             KeyEntry entry = from.find(key);
@@ -190,6 +191,7 @@ final class Migration {
                 args[i + 1] = moved.get(i);
             }
             inProcessCalls.executeInternalFor(client, source, Args.of(args));
+            moved.forEach(dataset.history()::onKeyMigrated);
         }
         String message = error != null ? error : failure;
         blockedClients.resume(client, reply -> {

@@ -38,6 +38,8 @@ public final class Command implements AclTarget {
     private @Nullable CommandHistogram histogram;
     long rejected;
     long failed;
+    /** The index in the request recording. Stays 0 for a command that may contain credentials. */
+    int recordedIndex;
 
     Command(CommandGroup group, CommandDefinition definition, CommandSpec spec, @Nullable Command parent, int number) {
         this.group = group;

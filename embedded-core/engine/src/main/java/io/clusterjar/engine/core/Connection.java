@@ -11,6 +11,7 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RequestParser;
 import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.recording.ReplyProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -58,6 +59,14 @@ public final class Connection implements StreamHandler {
     RequestAction pendingAction;
     /** Arrival of the last request, in the deployment's base time. Set only while requests are intercepted. */
     long arrivalNs;
+
+    /** Set by {@link RequestRecorder} at the first request, unless the connection is {@link #unrecorded}. */
+    @Nullable
+    ReplyProgress replyProgress;
+
+    boolean unrecorded;
+    /** The recorder's flags for the changes that the running request has made. */
+    int changes;
 
     boolean pending;
     /** Number of bytes to send when held replies are released. */

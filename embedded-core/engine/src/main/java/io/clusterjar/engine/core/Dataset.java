@@ -4,6 +4,8 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.notification.KeyEvents;
 import io.clusterjar.engine.notification.KeyspaceNotifications;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.recording.DataHistory;
+import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.KeyEntry;
@@ -33,6 +35,7 @@ public final class Dataset {
     private final WatchedKeys watchedKeys;
     private final KeyUsageTracker keyUsage;
     private Persistence persistence = Persistence.NONE;
+    private DataHistory history = DataHistory.NONE;
 
     Dataset(
             NodeEnvironment env,
@@ -94,6 +97,15 @@ public final class Dataset {
         this.persistence = persistence;
     }
 
+    public DataHistory history() {
+        return history;
+    }
+
+    /** Sets the listener that tracks which recorded writes this data set holds. */
+    public void attachHistory(DataHistory history) {
+        this.history = history;
+    }
+
     /** Returns true if key changes have any listener. Otherwise the key need not be copied. */
     boolean hasKeyListeners() {
         return !keyEvents.isIdle() || notifications.isAnyEnabled();
@@ -139,7 +151,7 @@ public final class Dataset {
     }
 
     /**
-     * Deletes keys whose slot now belongs to another node. The deletions are propagated and reach key listeners, but
+     * Deletes keys of one slot that now belongs to another node. The deletions are propagated and reach key listeners, but
      * publish no keyspace notification.
      */
     public void deleteMovedKeys(int database, List<byte[]> keys) {
@@ -167,6 +179,9 @@ public final class Dataset {
         }
         if (inSuspendedUnit) {
             propagation.suspend();
+        }
+        if (!keys.isEmpty()) {
+            history.onSlotDeleted(Slots.slotOf(keys.get(0)));
         }
     }
 

@@ -10,6 +10,7 @@ import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.profile.AdminFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.recording.NodeRecorder;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,8 @@ public final class Dispatcher {
     private final WriteProgress progress = new WriteProgress();
     /** Null unless a test uses request faults or the journal. */
     private @Nullable RequestInterceptor interceptor;
+    /** Null unless requests are recorded. */
+    private @Nullable RequestRecorder recorder;
 
     /** True while the running transaction or script has only read. */
     private boolean unitReadOnly;
@@ -96,6 +99,12 @@ public final class Dispatcher {
         } else if (!rules.isEmpty()) {
             interceptor = new RequestInterceptor(env, dataset, role, this, blockedClients, rules, libraries);
         }
+    }
+
+    /** Starts recording client requests. */
+    public RequestRecorder record(NodeRecorder node) {
+        recorder = new RequestRecorder(node, execution, role, env.clusterEnabled());
+        return recorder;
     }
 
     /** Returns the blocked requests, or an empty list unless requests are intercepted. */
@@ -285,6 +294,9 @@ public final class Dispatcher {
         }
         client.appendPushes();
         client.markPending();
+        if (recorder != null && !blocked) {
+            recorder.onReply(client, command, args, start, end);
+        }
         if (interceptor != null && !blocked) {
             interceptor.afterReply(client, command, args, start, end);
         }
@@ -449,6 +461,9 @@ public final class Dispatcher {
         BlockingState state = request.client().blocking;
         if (outcome != Outcomes.WAITING) { // a blocked command is counted when it gets its reply
             boolean failed = recordStats(request.command(), out, start, spentNs, call.isErrorCounted());
+            if (failed && recorder != null && !outermost && !request.caller().isNested()) {
+                recorder.onErrorInTransaction(request, start);
+            }
             if (failed && isGenericError(out, start)) {
                 env.recordFailedRequest(request.args());
             }
@@ -472,6 +487,9 @@ public final class Dispatcher {
         boolean unseen = !request.isRetry() || request.client().unread;
         if (unseen && (request.command().flags & CommandFlag.SKIP_MONITOR) == 0) {
             feedMonitors(request); // a retried command was already shown when it blocked
+        }
+        if (recorder != null && writes && call.hasChangedData()) {
+            recorder.onChange(request, outermost);
         }
         propagate(call, outermost);
         return outcome;
@@ -568,6 +586,9 @@ public final class Dispatcher {
         client.session.endOfCommand(state.command);
         client.appendPushes();
         client.markPending();
+        if (recorder != null && state.args != null) {
+            recorder.onReply(client, state.command, state.args, start, end);
+        }
         if (interceptor != null && state.command != null && state.args != null) {
             interceptor.afterCommand(client.caller, state.command, state.args, start, false);
             interceptor.afterReply(client, state.command, state.args, start, end);

@@ -114,6 +114,10 @@ public final class EngineCall implements Call {
         }
     }
 
+    boolean hasChangedData() {
+        return dirty > 0;
+    }
+
     /** Updates the memory accounting of keys that were modified without a key event. */
     void updateSizes() {
         if (dirty > 0) {
@@ -400,6 +404,7 @@ public final class EngineCall implements Call {
         if (!execution.isForked() && dataset.persistence().onFlushAll()) {
             // These changes are already saved, so cancel the increment at the end of this call.
             env.stats().unsavedChanges -= dirty;
+            dataset.history().onSavedByCommand();
         }
     }
 

@@ -53,6 +53,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.recording.NodeRecorder;
 import io.clusterjar.engine.replication.MasterRedirects;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationCommands;
@@ -102,6 +103,8 @@ public final class RedisNode implements RedisInstance {
     private final SnapshotLoader loading;
     private final ClusterTrace trace;
     private @Nullable StartupLoader startupLoader;
+    /** Null unless requests are recorded. */
+    private @Nullable RecordingHost recording;
 
     private boolean started;
 
@@ -292,6 +295,9 @@ public final class RedisNode implements RedisInstance {
         saving.start();
         replication.start();
         replication.restore(loaded.replicationInfo(), loaded.expiredKeys(), !isMaster());
+        if (recording != null) {
+            recording.onStarted(loaded.origin(), loaded.replicationInfo(), isMaster());
+        }
         if (checkpoints != null) {
             checkpoints.start();
         }
@@ -308,6 +314,9 @@ public final class RedisNode implements RedisInstance {
             cluster.endIteration();
         }
         engine.endIteration();
+        if (recording != null) {
+            recording.endIteration();
+        }
     }
 
     @Override
@@ -337,6 +346,9 @@ public final class RedisNode implements RedisInstance {
 
     @Override
     public void finishShutdown() {
+        if (recording != null) {
+            recording.onShutdown();
+        }
         if (checkpoints != null) {
             checkpoints.shutdown();
         }
@@ -358,6 +370,13 @@ public final class RedisNode implements RedisInstance {
             cluster.close();
         }
         listeners.close();
+    }
+
+    @Override
+    public void onTerminated() {
+        if (recording != null) {
+            recording.onTerminated(aof.isEnabled() && aof.canShutDown());
+        }
     }
 
     private void stopLoading() {
@@ -470,6 +489,19 @@ public final class RedisNode implements RedisInstance {
     /** Enables request faults and the journal for client connections. */
     public void intercept(RequestRules rules) {
         engine.dispatcher().setRequestRules(rules, commands::libraryOf);
+    }
+
+    /** Starts recording client requests and the history of the data. */
+    public void record(NodeRecorder recorder) {
+        recording = new RecordingHost(engine, replication, cluster, recorder);
+        if (started) {
+            recording.join();
+        }
+    }
+
+    /** Returns true if any database has the key, even if it has expired. */
+    public boolean storesKey(byte[] key) {
+        return engine.dataset().databases().all().stream().anyMatch(db -> db.find(key) != null);
     }
 
     /** Returns the intercepted requests that have no reply yet. */

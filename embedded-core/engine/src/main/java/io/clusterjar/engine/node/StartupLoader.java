@@ -11,6 +11,7 @@ import io.clusterjar.engine.persistence.snapshot.RdbFileLoad;
 import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
 import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
 import io.clusterjar.engine.port.disk.BlobStore.CorruptBlobStoreException;
+import io.clusterjar.engine.recording.DataHistory.Origin;
 import io.clusterjar.engine.store.CorruptCheckpointException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,6 +61,7 @@ final class StartupLoader {
     private @Nullable RdbFileLoad saved;
     private @Nullable LoadDelay delay;
     private long delayMs;
+    private boolean foundAof;
 
     /** Creates the loader. {@code logger} receives progress messages. */
     StartupLoader(
@@ -138,6 +140,7 @@ final class StartupLoader {
 
     private void startWithoutCheckpoint() {
         DatasetLoader aofLoad = aof.start(logger);
+        foundAof = aofLoad != null && aofLoad.totalBytes() > 0;
         if (aofLoad == null) {
             saved = saving.open(asReplica, logger);
         }
@@ -193,6 +196,14 @@ final class StartupLoader {
                 ? restored.rdbInfo()
                 : saved != null ? RdbInfo.read(saved.loader().auxiliary()) : null;
         return known != null ? known : aof.replicationInfo();
+    }
+
+    /** Returns where the loaded data came from. */
+    Origin origin() {
+        if (restored != null) {
+            return restored.tail() == null ? Origin.CHECKPOINT : Origin.AOF;
+        }
+        return saved != null ? Origin.RDB : foundAof ? Origin.AOF : Origin.NOTHING;
     }
 
     /** Returns the keys that were skipped because they had expired. */

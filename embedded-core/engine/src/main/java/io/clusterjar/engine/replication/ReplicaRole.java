@@ -273,6 +273,7 @@ final class ReplicaRole implements MasterLink.Owner {
             replState.switchId(changedId);
             replication.replicas().disconnectAll();
         }
+        dataset.history().onContinued();
         if (replState.backlog() == null) {
             replState.openBacklog(replication.config().number(ConfigKey.REPL_BACKLOG_SIZE), false);
         }
@@ -292,6 +293,7 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public void onSnapshot(ByteSource received, @Nullable String id, long offset, MasterLink.LoadCallback whenLoaded) {
+        dataset.history().onResyncStarted(id);
         ByteSource rdb = SnapshotLoading.prepare(replication, received);
         SnapshotLoader.Mode mode = SnapshotLoading.loadMode(replication, rdb, id);
         if (mode == SnapshotLoader.Mode.FLUSH_FIRST) {
@@ -307,6 +309,7 @@ final class ReplicaRole implements MasterLink.Owner {
                 return;
             }
             replication.replicas().disconnectAll();
+            dataset.history().onResynced(offset);
             replication
                     .replState()
                     .setFromMaster(id, offset, replication.config().number(ConfigKey.REPL_BACKLOG_SIZE));

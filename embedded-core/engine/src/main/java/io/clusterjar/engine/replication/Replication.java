@@ -415,6 +415,15 @@ public final class Replication implements Replicator, PropagationSink {
         return replState.id();
     }
 
+    public boolean hasBacklog() {
+        return replState.backlog() != null;
+    }
+
+    /** Sets the listener that runs after this node has generated a replication ID. */
+    public void onNewId(Runnable listener) {
+        replState.onNewId(listener);
+    }
+
     /** Returns the number of stream bytes not yet passed to the online replicas. */
     public int unflushedBytes() {
         return replicas.countOnline() == 0 ? 0 : pending.length();

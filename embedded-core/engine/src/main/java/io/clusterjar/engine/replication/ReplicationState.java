@@ -26,6 +26,7 @@ final class ReplicationState {
     private int streamDb = NO_DB;
     private @Nullable Backlog backlog;
     private final RespWriter encoder = new RespWriter();
+    private Runnable newIdListener = () -> {};
 
     /**
      * Creates a new replication ID. Stream bytes are also written to {@code pending}, which is sent to the replicas.
@@ -34,6 +35,11 @@ final class ReplicationState {
         this.random = random;
         this.pending = pending;
         this.id = ReplicationId.random(random);
+    }
+
+    /** Sets the listener that runs after this node has generated an ID. */
+    void onNewId(Runnable listener) {
+        newIdListener = listener;
     }
 
     String id() {
@@ -64,6 +70,7 @@ final class ReplicationState {
         if (generateId) {
             id = ReplicationId.random(random);
             clearSecondaryId();
+            newIdListener.run();
         }
         Backlog opened = new Backlog(sizeBytes, offset + 1);
         backlog = opened;
@@ -130,6 +137,7 @@ final class ReplicationState {
         secondaryOffset = offset + 1;
         id = ReplicationId.random(random);
         streamDb = NO_DB;
+        newIdListener.run();
     }
 
     /** Makes the current ID the secondary one and switches to the master's new ID. */
@@ -166,6 +174,7 @@ final class ReplicationState {
         clearSecondaryId();
         streamDb = NO_DB;
         encoder.truncate(0); // discard a partly encoded command
+        newIdListener.run();
     }
 
     private void clearSecondaryId() {

@@ -198,6 +198,7 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
             connection.write(bytes, offset, length);
             scheduleFlush();
         } else {
+            countInFlight(this, length);
             out.send(bytes, offset, length);
         }
         liveness.onWrite();
@@ -525,6 +526,7 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
             if (lengthBytes < 0) {
                 socket.closeWhenSent();
             } else {
+                countInFlight(SocketStream.this, -lengthBytes);
                 socket.write(bytes, 0, lengthBytes);
                 socket.flush();
                 if (open && queuedBytes() == 0) {

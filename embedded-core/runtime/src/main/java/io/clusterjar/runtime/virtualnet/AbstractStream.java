@@ -3,6 +3,8 @@ package io.clusterjar.runtime.virtualnet;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamPlane;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of virtual and socket streams. Holds the addresses, and defers flushing to the end of the iteration.
@@ -10,6 +12,9 @@ import io.clusterjar.engine.port.net.StreamPlane;
 public abstract class AbstractStream implements Stream, StreamOwner.OwnedStream {
     private final StreamOwner owner;
     private final StreamPlane plane;
+    /** Null unless requested. The loops of both ends change it. */
+    private volatile @Nullable AtomicLong undelivered;
+
     private Address local;
     private final Address remote;
     private boolean flushPending;
@@ -66,5 +71,20 @@ public abstract class AbstractStream implements Stream, StreamOwner.OwnedStream 
     /** Marks the start of {@link #flush()}, so that later writes schedule another one. */
     protected final void clearFlushPending() {
         flushPending = false;
+    }
+
+    @Override
+    public final AtomicLong undeliveredBytes() {
+        AtomicLong counter = new AtomicLong();
+        undelivered = counter;
+        return counter;
+    }
+
+    /** Counts written bytes, or delivered ones if {@code lengthBytes} is negative. Does nothing for a null stream. */
+    protected static void countInFlight(@Nullable AbstractStream sender, int lengthBytes) {
+        AtomicLong counter = sender == null ? null : sender.undelivered;
+        if (counter != null) {
+            counter.addAndGet(lengthBytes);
+        }
     }
 }

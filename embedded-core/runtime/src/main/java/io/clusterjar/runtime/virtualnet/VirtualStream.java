@@ -94,6 +94,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
+        countInFlight(this, length);
         if (!isOpen() || length == 0) {
             return;
         }
@@ -298,6 +299,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
         unreadBytes -= segment.lengthBytes;
         acknowledge(segment.lengthBytes);
         if (state == TcpState.OPEN && handler != null) {
+            countInFlight(peer, -segment.lengthBytes);
             handler.onData(this, segment.bytes, 0, segment.lengthBytes);
         }
         owner.eventLoop().recycle(segment.bytes);

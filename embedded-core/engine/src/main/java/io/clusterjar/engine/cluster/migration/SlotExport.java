@@ -183,6 +183,7 @@ final class SlotExport extends MigrationTask {
                 && !ports.isOffsetFrozen()
                 && !ports.execution().pauses().isActive(Pauses.Purpose.MIGRATE)) {
             enter(Phase.GRANTED);
+            ports.dataset().history().onSlotsExported(slots.set());
             // The other half of the pause is for the target's claim to arrive.
             send(SyncSlots.GRANT, remainingPauseMs() / 2, ports.state().maxEpoch());
         }

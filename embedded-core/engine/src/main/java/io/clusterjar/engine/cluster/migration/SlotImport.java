@@ -172,6 +172,7 @@ final class SlotImport extends MigrationTask {
         long epoch = state.myself().configEpoch();
         ports.applyClaim(state.myself(), epoch, slots.set());
         partialData = false;
+        ports.dataset().history().onSlotsImported(slots.set());
         ports.sendToReplicas(Args.of(SyncSlots.ENDED.message(id, epoch)));
         owner.onImported(new CompletedImport(
                 id,

@@ -24,6 +24,7 @@ import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.recording.Position;
 import java.io.UncheckedIOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -75,6 +76,8 @@ public final class AppendOnlyFile implements PropagationSink {
     private long closedBytes;
     /** The total length after the last rewrite. */
     private long rewrittenBytes;
+    /** The data in the base that is being written. */
+    private Position basePosition = Position.EMPTY;
 
     private @Nullable RdbInfo replicationInfo;
     private Timers.@Nullable Timer check;
@@ -304,6 +307,7 @@ public final class AppendOnlyFile implements PropagationSink {
         try {
             writer.close();
             writer.open(files.createUnlistedIncrement(), 0);
+            basePosition = dataset.history().position();
             first.writeBlocking();
         } catch (UncheckedIOException e) {
             onRewriteFailed(e);
@@ -318,6 +322,7 @@ public final class AppendOnlyFile implements PropagationSink {
      */
     public void flushAndSync(RdbInfo replicationInfo) {
         writer.flushAndSync(role.isLoading() ? "" : AofReplicationMark.format(replicationInfo));
+        recordWritten(role.replicationOffset());
     }
 
     /** Returns the replication state found in the AOF at start-up, or null. */
@@ -332,10 +337,14 @@ public final class AppendOnlyFile implements PropagationSink {
     }
 
     private void stop() {
+        boolean wasOn = state == State.ON;
         state = State.OFF;
         scheduled = false;
         cancelRewrite();
         writer.flushAndSync();
+        if (wasOn && writer.bufferedBytes() == 0) {
+            dataset.history().onAofWritten(role.replicationOffset());
+        }
         writer.close();
         if (check != null) {
             check.cancel();
@@ -466,11 +475,19 @@ public final class AppendOnlyFile implements PropagationSink {
     @Override
     public void endIteration() {
         writer.flush();
+        recordWritten(writer.fsyncedOffset());
+    }
+
+    private void recordWritten(long fsyncedOffset) {
+        if (state == State.ON && writer.bufferedBytes() == 0) {
+            dataset.history().onAofWritten(fsyncedOffset);
+        }
     }
 
     /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
     public void ensureDurable() {
         writer.ensureDurable();
+        recordWritten(writer.fsyncedOffset());
     }
 
     /**
@@ -540,6 +557,7 @@ public final class AppendOnlyFile implements PropagationSink {
         }
         rewriteCount++;
         env.log().progress("Background append only file rewriting started");
+        basePosition = dataset.history().position();
         AofBaseWriter newBase = new AofBaseWriter(env, dataset, snapshotWriter, files);
         base = newBase;
         newBase.write(failure -> {
@@ -566,6 +584,7 @@ public final class AppendOnlyFile implements PropagationSink {
             onRewriteFailed(e);
             return;
         }
+        dataset.history().onAofRewritten(basePosition, state == State.ON);
         writer.onRewriteEnded(true);
         try {
             files.removeHistory();

@@ -306,6 +306,7 @@ public final class Checkpoints {
                 deleteSaveMarker();
             }
             values.commitCheckpoint();
+            dataset.history().onCheckpointCommitted();
         } else {
             nextAllowedMs = nowMs() + RETRY_MS;
             onFailure(failure);
@@ -353,6 +354,7 @@ public final class Checkpoints {
             dataset.databases().write(out);
             out.end();
             values.beginCheckpoint();
+            dataset.history().onCheckpointStarted();
             return file;
         } catch (UncheckedIOException e) {
             file.close();
@@ -396,6 +398,7 @@ public final class Checkpoints {
                 disk.rename(TEMP_FILE, CHECKPOINT_FILE);
                 disk.delete(SAVE_MARKER);
                 values.commitCheckpoint();
+                dataset.history().onCheckpointCommitted();
                 String chunkCount = Long.toString(values.chunkCount());
                 values.close();
                 disk.replace(CLEAN_SHUTDOWN_MARKER, Bytes.latin1(chunkCount));

@@ -207,6 +207,7 @@ public final class RdbPersistence implements Persistence {
     }
 
     private boolean trySave() {
+        dataset.history().onSaveStarted(false);
         TempRdbFile saved = null;
         try {
             saved = TempRdbFile.writeBlocking(env, dataset, disk, rdbInfo.get());
@@ -221,6 +222,7 @@ public final class RdbPersistence implements Persistence {
         }
         env.stats().unsavedChanges = 0;
         implicitSavePending = false;
+        dataset.history().onSaved(false);
         onSaveSucceeded(file());
         return true;
     }
@@ -237,6 +239,7 @@ public final class RdbPersistence implements Persistence {
         saves++;
         lastTrySeconds = monotonicSeconds();
         env.log().progress("Background saving started");
+        dataset.history().onSaveStarted(true);
         background = new BackgroundSave(env, dataset, snapshotWriter, disk, rdbInfo.get(), this::onBackgroundSaveDone);
     }
 
@@ -251,6 +254,7 @@ public final class RdbPersistence implements Persistence {
         lastDurationSeconds = finished.seconds();
         if (failure == null) {
             env.stats().unsavedChanges = Math.max(0, env.stats().unsavedChanges - finished.dirtyAtStart());
+            dataset.history().onSaved(true);
             onSaveSucceeded(finished.fileName());
             env.log().progress("Background saving terminated with success");
         } else {

@@ -173,6 +173,7 @@ public final class SnapshotLoader {
         mode = newMode;
         if (newMode == Mode.FLUSH_FIRST) {
             clear();
+            dataset.history().onFlushed();
             dataLost = true;
             keyspace = dataset.databases();
             libraries = dataset.libraries();

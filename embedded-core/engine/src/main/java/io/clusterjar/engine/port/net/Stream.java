@@ -1,5 +1,7 @@
 package io.clusterjar.engine.port.net;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /** One end of an ordered, reliable byte stream with TCP semantics. Confined to the node's thread. */
 public interface Stream {
     /** Queues bytes for sending. The caller may reuse the array afterwards. Does nothing if the stream is closed. */
@@ -15,6 +17,13 @@ public interface Stream {
 
     /** Returns the number of bytes written but not yet sent. */
     long queuedBytes();
+
+    /**
+     * Returns a counter of the bytes that are written from now on and do not reach the peer, or have not yet. It stays valid after the stream has closed. A stream that delivers immediately counts nothing.
+     */
+    default AtomicLong undeliveredBytes() {
+        return new AtomicLong();
+    }
 
     /** Sends the queued data, then closes. The handler receives no further callbacks. */
     void close();

@@ -1,0 +1,56 @@
+package io.clusterjar;
+
+import io.clusterjar.internal.findings.Findings;
+import io.clusterjar.internal.findings.Loss;
+import java.util.AbstractList;
+import java.util.List;
+import java.util.RandomAccess;
+
+/**
+ * The immutable list of a deployment's lost writes, in the order of their acknowledgement.
+ *
+ * @see RedisDeployment#lostWrites()
+ * @since 0.1.0
+ */
+public final class LostWrites extends AbstractList<LostWrite> implements RandomAccess {
+    private static final int MAX_PRINTED = 10;
+
+    private final List<LostWrite> writes;
+    private final boolean complete;
+
+    LostWrites(Findings findings) {
+        writes = findings.lostWrites().stream().map(LostWrite::new).toList();
+        complete = findings.complete();
+    }
+
+    /**
+     * Returns false if further writes may have been lost: the recording has overflowed, or a node has taken its data
+     * from a server outside the deployment. The listed writes are lost in either case.
+     */
+    public boolean isComplete() {
+        return complete;
+    }
+
+    @Override
+    public LostWrite get(int index) {
+        return writes.get(index);
+    }
+
+    @Override
+    public int size() {
+        return writes.size();
+    }
+
+    /** Returns a report with the number of lost writes, the first ten of them, and whether the list is incomplete. */
+    @Override
+    public String toString() {
+        StringBuilder out = new StringBuilder(Loss.heading(size()));
+        for (LostWrite write : writes.subList(0, Math.min(size(), MAX_PRINTED))) {
+            out.append("\n  ").append(write.toString().replace("\n", "\n  "));
+        }
+        if (size() > MAX_PRINTED) {
+            out.append("\n  and ").append(size() - MAX_PRINTED).append(" more");
+        }
+        return complete ? out.toString() : out + "\n" + Findings.INCOMPLETE;
+    }
+}

@@ -1,0 +1,59 @@
+package io.clusterjar.internal.findings;
+
+import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.FaultSpan;
+import io.clusterjar.internal.timeline.RecordedEvent;
+import io.clusterjar.internal.timeline.Recording;
+import io.clusterjar.runtime.virtualnet.Endpoints;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Looks up the fault that was active at a time of the timeline. */
+final class ActiveFaults {
+    private final List<FaultSpan> spans;
+    private final List<RecordedEvent> outages;
+
+    ActiveFaults(Recording timeline) {
+        spans = timeline.faults();
+        outages = timeline.events().stream()
+                .filter(event -> switch (event.kind()) {
+                    case CRASHED, PAUSED, STARTED, RESUMED -> true;
+                    default -> false;
+                })
+                .toList();
+    }
+
+    /** Returns the latest network fault on the node's links, or else any crash, pause or network fault, or "". */
+    String at(long atNs, String node) {
+        String own = "";
+        String other = "";
+        for (FaultSpan span : spans) {
+            if (span.startNs() <= atNs && (span.endNs() < 0 || atNs <= span.endNs())) {
+                boolean named = isNamed(span.links().from(), node)
+                        || isNamed(span.links().to(), node);
+                own = named ? span.description() : own;
+                other = span.description();
+            }
+        }
+        return !own.isEmpty() ? own : !other.isEmpty() ? other : outageAt(atNs, node);
+    }
+
+    private static boolean isNamed(Endpoints endpoints, String node) {
+        return !endpoints.isAllBut() && endpoints.names().contains(node);
+    }
+
+    private String outageAt(long atNs, String node) {
+        Map<String, String> active = new LinkedHashMap<>();
+        for (RecordedEvent event : outages) {
+            if (event.atNs() <= atNs && !event.laneName().equals(node)) {
+                active.remove(event.laneName());
+                if (event.kind() == EventKind.CRASHED || event.kind() == EventKind.PAUSED) {
+                    String kind = event.kind() == EventKind.CRASHED ? "crash of " : "pause of ";
+                    active.put(event.laneName(), kind + event.laneName());
+                }
+            }
+        }
+        return active.values().stream().reduce("", (earlier, later) -> later);
+    }
+}

@@ -1,0 +1,243 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.command.CommandTrait;
+import io.clusterjar.engine.command.Redaction;
+import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.recording.NodeRecorder;
+import io.clusterjar.engine.recording.ReplyProgress;
+import io.clusterjar.engine.util.Bytes;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the requests of clients to a {@link NodeRecorder}, with credentials redacted. Requests of nodes, sentinels and
+ * the deployment itself are left out. Exists only while requests are recorded, and is confined to the node's thread.
+ */
+public final class RequestRecorder {
+    /** The endpoint of the writes of in-process calls, which have no connection. */
+    private static final String IN_PROCESS = "execute()";
+
+    /** The age at which the cached time is read again within an iteration. */
+    private static final long TIME_RESOLUTION_NS = 1_000_000;
+
+    private static final int MAX_ERROR_BYTES = 256;
+
+    private final NodeRecorder node;
+    private final ExecutionState execution;
+    private final NodeRole role;
+    private final boolean clusterEnabled;
+    private long nowNs;
+    private long readAtNs;
+    private boolean timeStale = true;
+
+    RequestRecorder(NodeRecorder node, ExecutionState execution, NodeRole role, boolean clusterEnabled) {
+        this.node = node;
+        this.execution = execution;
+        this.role = role;
+        this.clusterEnabled = clusterEnabled;
+    }
+
+    public void endIteration() {
+        timeStale = true;
+        node.endIteration();
+    }
+
+    private long nowNs() {
+        if (timeStale || execution.lastCallNs - readAtNs > TIME_RESOLUTION_NS) {
+            timeStale = false;
+            readAtNs = execution.lastCallNs;
+            nowNs = node.recording().nowNs();
+        }
+        return nowNs;
+    }
+
+    /** Returns the recording state of a connection, or null if its requests are not recorded. */
+    private @Nullable ReplyProgress progressOf(Connection client) {
+        ReplyProgress progress = client.replyProgress;
+        if (progress == null && !client.unrecorded) {
+            progress = open(client);
+        }
+        if (progress != null) {
+            node.identify(progress, client.session.name());
+        }
+        return progress;
+    }
+
+    private @Nullable ReplyProgress open(Connection client) {
+        Stream stream = client.stream();
+        ReplyProgress progress;
+        if (client.closed || client.session.isAdministrative()) {
+            progress = null;
+        } else if (stream == null) {
+            progress = client.kind() == Caller.Kind.IN_PROCESS
+                    ? node.open(IN_PROCESS, () -> Long.MAX_VALUE, new AtomicLong())
+                    : null;
+        } else {
+            boolean isClient = client.kind() == Caller.Kind.CLIENT
+                    && stream.plane() == StreamPlane.CLIENT
+                    && !node.recording().isServer(stream.peerEndpoint());
+            progress = isClient ? node.open(stream.peerEndpoint(), client::sentBytes, stream.undeliveredBytes()) : null;
+        }
+        client.replyProgress = progress;
+        client.unrecorded = progress == null;
+        if (progress != null) {
+            client.onClosed(() -> node.close(progress));
+        }
+        return progress;
+    }
+
+    /** Called when a write command has changed data, before it is propagated. */
+    void onChange(Request request, boolean outermost) {
+        Connection client = request.client();
+        if (role.isReplica() || execution.isForked()) {
+            return;
+        }
+        if (outermost) {
+            client.changes = NodeRecorder.WRITE;
+            return;
+        }
+        ReplyProgress progress = progressOf(client);
+        if (progress != null) {
+            client.changes = NodeRecorder.UNIT;
+            int flags = request.caller().isNested() ? NodeRecorder.IN_SCRIPT : NodeRecorder.IN_TRANSACTION;
+            add(progress, flags, request.command(), request.args(), client.sentBytes + client.out.length());
+        }
+    }
+
+    /** Called when the reply to a request is in the client's buffer, from {@code start} to {@code end}. */
+    void onReply(Connection client, @Nullable Command command, Args args, int start, int end) {
+        int flags = client.changes;
+        client.changes = 0;
+        if (flags == 0 && client.stream() == null) {
+            return;
+        }
+        ReplyProgress progress = progressOf(client);
+        if (flags != 0 && clusterEnabled && command != null && command.has(CommandFlag.ASKING)) {
+            Stream stream = client.stream();
+            node.addImport(stream == null ? "" : stream.peerEndpoint(), args);
+            return;
+        }
+        if (progress == null) {
+            return;
+        }
+        long replyEndBytes = client.sentBytes + end;
+        if (end <= start) {
+            flags |= client.session.replies.isMuted() ? NodeRecorder.MUTED : 0;
+        }
+        if (command == null || end > start && client.out.buffer()[start] == '-') {
+            addFailed(progress, flags, command, args, errorAt(client.out, start, end), replyEndBytes);
+        } else if (flags != 0 || !client.session.inTransaction() || !isQueuedWrite(command)) {
+            add(progress, flags, command, args, replyEndBytes);
+        }
+    }
+
+    /** Such a command is recorded when it runs. */
+    private static boolean isQueuedWrite(Command command) {
+        return command.has(CommandFlag.WRITE) && Dispatcher.isQueued(command.trait);
+    }
+
+    /** Called when a command of a transaction has written an error reply at {@code start}. */
+    void onErrorInTransaction(Request request, int start) {
+        ReplyProgress progress = request.client().stream() == null ? null : progressOf(request.client());
+        if (progress != null) {
+            RespWriter out = request.caller().out();
+            Command command = request.command();
+            byte[] error = errorAt(out, start, out.length());
+            node.addError(progress, command.name(), hasSecrets(command) ? codeOf(error) : error, nowNs());
+        }
+    }
+
+    private void add(ReplyProgress progress, int flags, Command command, Args args, long replyEndBytes) {
+        if (command.recordedIndex == 0 && !hasSecrets(command)) {
+            command.recordedIndex = node.recording().commandIndex(command.spec());
+        }
+        if (command.recordedIndex != 0) {
+            node.add(progress, flags, command.recordedIndex, command.spec(), args, nowNs(), replyEndBytes);
+        } else {
+            node.add(
+                    progress,
+                    flags,
+                    command.spec(),
+                    args,
+                    command.secretArgs(args),
+                    Bytes.EMPTY,
+                    nowNs(),
+                    replyEndBytes);
+        }
+    }
+
+    /**
+     * Records a failed request. If it may contain credentials, all arguments and the error's text are dropped: a
+     * malformed request has them at unexpected places, and errors quote arguments.
+     */
+    private void addFailed(
+            ReplyProgress progress, int flags, @Nullable Command command, Args args, byte[] reply, long replyEndBytes) {
+        BitSet secrets = null;
+        byte[] error = reply;
+        if (command == null || hasSecrets(command)) {
+            secrets = new BitSet();
+            Redaction.from(command == null || command.parent() == null ? 1 : 2).mark(args, secrets);
+            error = startsWith(reply, "ERR unknown command")
+                    ? Bytes.latin1("ERR unknown command")
+                    : startsWith(reply, "ERR ") ? codeOf(reply) : reply;
+        }
+        node.add(
+                progress, flags, command == null ? null : command.spec(), args, secrets, error, nowNs(), replyEndBytes);
+        if (error.length > 0 && !isRoutine(command, args, reply)) {
+            String name = command != null
+                    ? command.name()
+                    : Bytes.text(args.buffer(), args.offset(0), Math.min(args.length(0), Byte.SIZE * 4));
+            node.addError(progress, name, error, nowNs());
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean hasSecrets(Command command) {
+        return command.definition().redaction() != Redaction.NONE;
+    }
+
+    /** Returns true for the errors that client libraries expect: redirects, script cache misses and feature probes. */
+    private static boolean isRoutine(@Nullable Command command, Args args, byte[] error) {
+        if (startsWith(error, "MOVED ") || startsWith(error, "ASK ") || startsWith(error, "REDIRECT ")) {
+            return true;
+        }
+        if (command != null && command.trait == CommandTrait.SCRIPT) {
+            return startsWith(error, "NOSCRIPT ");
+        }
+        if (args.is(0, "client") && args.count() > 1) {
+            return args.is(1, "setinfo") || args.is(1, "maint_notifications") || args.is(1, "capa");
+        }
+        return args.is(0, "hello") && !startsWith(error, "WRONGPASS ");
+    }
+
+    /** Returns the text of the error reply in that range, or an empty array if there is none. */
+    private static byte[] errorAt(RespWriter out, int start, int end) {
+        int textEnd = Math.min(end - "\r\n".length(), start + MAX_ERROR_BYTES);
+        return textEnd <= start || out.buffer()[start] != '-'
+                ? Bytes.EMPTY
+                : Arrays.copyOfRange(out.buffer(), start + 1, textEnd);
+    }
+
+    private static byte[] codeOf(byte[] error) {
+        int end = 0;
+        while (end < error.length && error[end] != ' ') {
+            end++;
+        }
+        return Arrays.copyOf(error, end);
+    }
+
+    private static boolean startsWith(byte[] error, String prefix) {
+        for (int i = 0; i < prefix.length(); i++) {
+            if (i == error.length || error[i] != prefix.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

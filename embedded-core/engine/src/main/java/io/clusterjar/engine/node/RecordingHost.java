@@ -1,0 +1,132 @@
+package io.clusterjar.engine.node;
+
+import io.clusterjar.engine.cluster.ClusterAgent;
+import io.clusterjar.engine.cluster.gossip.ClusterState;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.RequestRecorder;
+import io.clusterjar.engine.persistence.rdb.RdbInfo;
+import io.clusterjar.engine.recording.DataHistory;
+import io.clusterjar.engine.recording.NodeHistory;
+import io.clusterjar.engine.recording.NodeRecorder;
+import io.clusterjar.engine.replication.Replication;
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.store.Database;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Connects one incarnation of a node to its {@link NodeRecorder}. Confined to the node's thread. */
+final class RecordingHost implements NodeHistory.Source {
+    private final Engine engine;
+    private final Replication replication;
+    private final @Nullable ClusterAgent cluster;
+    private final NodeRecorder recorder;
+    private final RequestRecorder requests;
+    private boolean shutDown;
+    private long generation = -1;
+    private SlotSet ownSlots = new SlotSet();
+    /** The targets of the slots that were migrating at the end of the last iteration. */
+    private final Map<Integer, KnownNode> targets = new HashMap<>();
+
+    RecordingHost(Engine engine, Replication replication, @Nullable ClusterAgent cluster, NodeRecorder recorder) {
+        this.engine = engine;
+        this.replication = replication;
+        this.cluster = cluster;
+        this.recorder = recorder;
+        engine.dataset().attachHistory(recorder.history());
+        replication.onNewId(recorder.history()::onNewId);
+        requests = engine.dispatcher().record(recorder);
+    }
+
+    @Override
+    public String replicationId() {
+        return replication.replicationId();
+    }
+
+    @Override
+    public long offset() {
+        return replication.offset();
+    }
+
+    @Override
+    public boolean isReplica() {
+        return replication.isReplica();
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        return replication.hasBacklog();
+    }
+
+    /** Starts recording on a node that is already running. */
+    void join() {
+        recorder.history().join(this);
+        endIteration();
+    }
+
+    void onStarted(DataHistory.Origin origin, @Nullable RdbInfo info, boolean master) {
+        String id = info == null ? null : info.replicationId();
+        recorder.history().onStarted(this, origin, id, info == null ? 0 : info.replicationOffsetBytes(), master);
+        generation = -1;
+        ownSlots = new SlotSet();
+        targets.clear();
+    }
+
+    void onShutdown() {
+        shutDown = true;
+    }
+
+    void onTerminated(boolean usesAof) {
+        recorder.history().onTerminated(shutDown, usesAof);
+        recorder.closeAll();
+    }
+
+    void endIteration() {
+        requests.endIteration();
+        if (cluster == null) {
+            return;
+        }
+        ClusterState state = cluster.state();
+        if (state.generation() != generation) {
+            generation = state.generation();
+            if (!state.myself().slots().equals(ownSlots)) {
+                recordReleasedSlots(state);
+                ownSlots = new SlotSet(state.myself().slots());
+            }
+        }
+        targets.clear();
+        SlotSet open = state.openSlots();
+        for (int slot = open.isEmpty() ? -1 : open.next(0); slot >= 0; slot = open.next(slot + 1)) {
+            KnownNode target = state.migratingTo(slot);
+            if (target != null) {
+                targets.put(slot, target);
+            }
+        }
+    }
+
+    /** Records the empty slots that another shard has taken over. A failover does not count. */
+    @SuppressWarnings("ReferenceEquality")
+    private void recordReleasedSlots(ClusterState state) {
+        SlotSet released = new SlotSet();
+        ownSlots.forEach(slot -> {
+            KnownNode owner = state.owner(slot);
+            if (owner != state.myself()
+                    && owner != null
+                    && (state.myself().isMaster() || owner == targets.get(slot))
+                    && isEmpty(slot)) {
+                released.set(slot);
+            }
+        });
+        recorder.history().onSlotsReleased(released);
+    }
+
+    private boolean isEmpty(int slot) {
+        for (Database db : engine.dataset().databases().all()) {
+            if (db.countInSlot(slot) > 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,83 @@
+package io.clusterjar.engine.recording;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ring of byte chunks that the nodes of a deployment share. A node fills one chunk without locking, then exchanges it
+ * for the oldest full one. Chunks are allocated on demand. Thread-safe.
+ */
+final class ChunkPool {
+    static final int CHUNK_BYTES = 4096;
+
+    /** The records of one node. Only the owner writes to it. */
+    static final class Chunk {
+        final byte[] bytes = new byte[CHUNK_BYTES];
+        String node = "";
+        int usedBytes;
+        int requests;
+        /** The time of the last migration step in this chunk. */
+        long lastMoveNs = Long.MIN_VALUE;
+    }
+
+    private final int maxChunks;
+    private final ArrayDeque<Chunk> full = new ArrayDeque<>();
+    private final List<Chunk> open = new ArrayList<>();
+    /** Absorbs the records of nodes that find every chunk open on another node. Never read. */
+    private @Nullable Chunk overflow;
+
+    private long evictedRequests;
+    private long evictedMoveNs = Long.MIN_VALUE;
+
+    ChunkPool(int maxChunks) {
+        this.maxChunks = maxChunks;
+    }
+
+    /** Takes back a node's chunk, if it has one, and returns an empty one. */
+    synchronized Chunk exchange(@Nullable Chunk filled, String node) {
+        if (filled != null && open.remove(filled)) {
+            full.add(filled);
+        }
+        Chunk next = full.size() + open.size() < maxChunks ? new Chunk() : full.poll();
+        if (next == null) {
+            evictedRequests++;
+            evictedMoveNs = Long.MAX_VALUE;
+            overflow = overflow == null ? new Chunk() : overflow;
+            return overflow;
+        }
+        evictedRequests += next.requests;
+        evictedMoveNs = Math.max(evictedMoveNs, next.lastMoveNs);
+        next.node = node;
+        next.usedBytes = 0;
+        next.requests = 0;
+        next.lastMoveNs = Long.MIN_VALUE;
+        open.add(next);
+        return next;
+    }
+
+    /** Returns all chunks, those of each node in order. They may be read only at a safepoint. */
+    synchronized List<Chunk> chunks() {
+        List<Chunk> all = new ArrayList<>(full);
+        all.addAll(open);
+        return all;
+    }
+
+    synchronized long evictedRequests() {
+        return evictedRequests;
+    }
+
+    /** Returns the time of the latest evicted migration step, or {@link Long#MIN_VALUE}. */
+    synchronized long evictedMoveNs() {
+        return evictedMoveNs;
+    }
+
+    /** Releases all chunks. The nodes must drop theirs at the same safepoint. */
+    synchronized void clear() {
+        full.clear();
+        open.clear();
+        evictedRequests = 0;
+        evictedMoveNs = Long.MIN_VALUE;
+    }
+}

@@ -1,0 +1,115 @@
+package io.clusterjar.engine.recording;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replication history of a deployment, as a tree of terms. A term is the period in which one master writes under
+ * one replication ID, and its parent is the data that the master held at its start. Unlike the two IDs that Redis
+ * keeps, the tree survives restarts and any number of failovers. Thread-safe.
+ */
+public final class Lineage {
+    static final int MAX_TERMS = 1024;
+    static final int MAX_DISCARDS = 512;
+
+    /**
+     * One term.
+     *
+     * @param number higher than the number of the parent
+     * @param root the first term that this one descends from
+     */
+    public record Term(int number, int root, String id, String node, Position parent, long startOffset, long startNs) {}
+
+    /** The ways in which a node gives up its data. */
+    public enum Event {
+        CRASH,
+        POWER_LOSS,
+        SHUTDOWN,
+        RESTART,
+        RESYNC
+    }
+
+    /**
+     * A moment at which a master, or a former master, gave up its data.
+     *
+     * @param source the master of a resync, or empty
+     * @param before the node's copies before, in memory or on disk
+     * @param after its copies afterwards
+     */
+    public record Discard(
+            Event event, long atNs, String node, String source, List<Position> before, List<Position> after) {}
+
+    private final @Nullable Term[] terms = new Term[MAX_TERMS];
+    private final ArrayDeque<Discard> discards = new ArrayDeque<>();
+    private int lastNumber;
+
+    synchronized int begin(String id, String node, Position parent, long startOffset, long nowNs) {
+        Term inherited = term(parent.term());
+        int number = ++lastNumber;
+        int root = inherited == null ? number : inherited.root;
+        terms[number % MAX_TERMS] = new Term(number, root, id, node, parent, startOffset, nowNs);
+        return number;
+    }
+
+    /** Returns a term, or null if it does not exist or has been evicted. */
+    public synchronized @Nullable Term term(int number) {
+        Term found = number > 0 ? terms[number % MAX_TERMS] : null;
+        return found != null && found.number == number ? found : null;
+    }
+
+    /** Returns the latest term with a replication ID, or null. */
+    synchronized @Nullable Term termOf(@Nullable String id) {
+        for (Term term = term(lastNumber); term != null; term = term(term.number - 1)) {
+            if (term.id.equalsIgnoreCase(id)) {
+                return term;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the position of an offset. After a partial resync, a replica may be behind the start of its term. */
+    synchronized Position at(int number, long offset, long uncounted) {
+        Term term = term(number);
+        if (term == null || offset >= term.startOffset) {
+            return new Position(number, offset + uncounted);
+        }
+        return term.parent.term() <= 0
+                ? term.parent
+                : at(term.parent.term(), offset, term.parent.mark() - term.startOffset);
+    }
+
+    /** Returns true if data at {@code data} includes the change that led to {@code change}, or if that is unknown. */
+    public synchronized boolean contains(Position data, Position change) {
+        Position at = data;
+        while (at.term() > change.term()) {
+            Term term = term(at.term());
+            if (term == null) {
+                return true;
+            }
+            at = term.parent;
+        }
+        return at.term() < 0 || at.term() == change.term() && at.mark() >= change.mark();
+    }
+
+    /** Returns true if all terms that began after the given one are still known. */
+    public synchronized boolean covers(int number) {
+        return lastNumber - number <= MAX_TERMS;
+    }
+
+    synchronized void add(Discard discard) {
+        if (discards.size() == MAX_DISCARDS) {
+            discards.remove();
+        }
+        discards.add(discard);
+    }
+
+    /** Returns the latest discards, oldest first. */
+    public synchronized List<Discard> discards() {
+        return List.copyOf(discards);
+    }
+
+    synchronized void clearDiscards() {
+        discards.clear();
+    }
+}

@@ -1,0 +1,200 @@
+package io.clusterjar.engine.recording;
+
+import io.clusterjar.engine.command.CommandSpec;
+import io.clusterjar.engine.command.KeyFinder;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.util.Bytes;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's part of a {@link RequestRecording}, across restarts. Writes and other requests have separate rings, so that
+ * reads cannot evict writes. Changed on the node's thread, and read at safepoints.
+ */
+public final class NodeRecorder {
+    public static final int WRITE = RecordLog.WRITE;
+    public static final int IN_TRANSACTION = RecordLog.IN_TRANSACTION;
+    public static final int IN_SCRIPT = RecordLog.IN_SCRIPT;
+    public static final int UNIT = RecordLog.UNIT;
+    public static final int MUTED = RecordLog.MUTED;
+
+    private static final int CHANGES = WRITE | UNIT | IN_TRANSACTION | IN_SCRIPT;
+
+    private final RequestRecording recording;
+    private final String node;
+    private final NodeHistory history;
+    private final RecordLog writes;
+    private final RecordLog others;
+    private final KeyFinder keyFinder = new KeyFinder();
+    private final Map<Integer, ReplyProgress> connections = new LinkedHashMap<>();
+    private int lastConnection;
+
+    NodeRecorder(RequestRecording recording, String node, ChunkPool writePool, ChunkPool otherPool) {
+        this.recording = recording;
+        this.node = node;
+        history = new NodeHistory(recording, this, node);
+        writes = new RecordLog(writePool, node);
+        others = new RecordLog(otherPool, node);
+    }
+
+    public RequestRecording recording() {
+        return recording;
+    }
+
+    public NodeHistory history() {
+        return history;
+    }
+
+    // ---- connections
+
+    /**
+     * Registers a connection.
+     *
+     * @param sentBytes returns the number of bytes written to its stream
+     * @param undeliveredBytes counts those that have not reached the client
+     */
+    public ReplyProgress open(String endpoint, LongSupplier sentBytes, AtomicLong undeliveredBytes) {
+        ReplyProgress progress = new ReplyProgress(++lastConnection, endpoint, sentBytes, undeliveredBytes);
+        connections.put(progress.connection, progress);
+        return progress;
+    }
+
+    public void close(ReplyProgress progress) {
+        if (connections.remove(progress.connection) != null) {
+            progress.close();
+            if (progress.deliveredBytes() < progress.lastReplyEndBytes) {
+                recording.addClosed(node, progress);
+            }
+        }
+    }
+
+    /** Closes all connections, when the node's process has ended. */
+    public void closeAll() {
+        List.copyOf(connections.values()).forEach(this::close);
+    }
+
+    @Nullable
+    ReplyProgress connection(int number) {
+        return connections.get(number);
+    }
+
+    /** Labels the connection's next records with its current client name. */
+    @SuppressWarnings({"ReferenceEquality", "StringEquality"}) // an equal copy only repeats the look-up
+    public void identify(ReplyProgress from, String clientName) {
+        if (from.clientName != clientName) {
+            from.client = recording.clientIndex(from.endpoint, clientName);
+            from.clientName = clientName;
+        }
+    }
+
+    // ---- requests
+
+    /**
+     * Records a request without secrets and without an error reply.
+     *
+     * @param command the index from {@link RequestRecording#commandIndex}
+     * @param replyEndBytes the end of the reply in the connection's output
+     */
+    public void add(
+            ReplyProgress from, int flags, int command, CommandSpec spec, Args args, long atNs, long replyEndBytes) {
+        RecordLog log = (flags & CHANGES) != 0 ? writes : others;
+        long identity = RecordLog.identity(flags, command, from.client);
+        if (!log.tryAppend(identity, args)) {
+            log.append(identity, args, keyIndex(spec, args), null, Bytes.EMPTY);
+        }
+        stamp(log, from, flags, atNs, replyEndBytes);
+    }
+
+    /** Records any request. {@code spec} is null for an unknown command, and {@code error} is empty on success. */
+    public void add(
+            ReplyProgress from,
+            int flags,
+            @Nullable CommandSpec spec,
+            Args args,
+            @Nullable BitSet secrets,
+            byte[] error,
+            long atNs,
+            long replyEndBytes) {
+        RecordLog log = (flags & CHANGES) != 0 ? writes : others;
+        int command = spec == null ? 0 : recording.commandIndex(spec);
+        long identity = RecordLog.identity(error.length == 0 ? flags : flags | RecordLog.ERROR, command, from.client);
+        log.append(identity, args, spec == null ? 0 : keyIndex(spec, args), secrets, error);
+        stamp(log, from, flags, atNs, replyEndBytes);
+    }
+
+    private void stamp(RecordLog log, ReplyProgress from, int flags, long atNs, long replyEndBytes) {
+        long mark = 0;
+        if ((flags & (WRITE | UNIT)) != 0) {
+            mark = history.advance();
+            from.lastWriteEndBytes = replyEndBytes;
+            from.lastWriteNs = atNs;
+        }
+        from.lastReplyEndBytes = replyEndBytes;
+        log.stamp(atNs, from.connection, history.term(), mark, replyEndBytes);
+    }
+
+    private int keyIndex(CommandSpec spec, Args args) {
+        return spec.hasKeys() && spec.acceptsArgCount(args.count()) && keyFinder.findEffective(spec, args) > 0
+                ? keyFinder.argIndex(0)
+                : 0;
+    }
+
+    /** Counts an error reply. */
+    public void addError(ReplyProgress from, String command, byte[] error, long atNs) {
+        recording.errors().add(node, recording.client(from.client), command, error, atNs);
+    }
+
+    // ---- migration
+
+    /** Records that {@code RESTORE-ASKING} has stored a key that the given endpoint sent. */
+    public void addImport(String sourceEndpoint, Args args) {
+        NodeRecorder source = recording.find(sourceEndpoint);
+        int slot = Slots.slotOf(args.buffer(), args.offset(1), args.length(1));
+        long hash = RecordLog.hash(args.buffer(), args.offset(1), args.length(1));
+        addMove(
+                Move.Kind.KEY_IMPORTED,
+                slot,
+                slot,
+                hash,
+                source == null ? Position.UNKNOWN : source.history.exported());
+    }
+
+    void addMove(Move.Kind kind, int firstSlot, int lastSlot, long keyHash, Position from) {
+        if (kind != Move.Kind.SLOTS_RELEASED) { // a master that releases its last slot may be a replica by now
+            history.advance();
+        }
+        writes.append(new Move(
+                kind,
+                recording.nextMove(),
+                recording.nowNs(),
+                node,
+                firstSlot,
+                lastSlot,
+                keyHash,
+                history.position(),
+                from));
+    }
+
+    // ---- maintenance
+
+    public void endIteration() {
+        history.endIteration();
+    }
+
+    void publish() {
+        writes.publish();
+        others.publish();
+    }
+
+    void clear() {
+        writes.clear();
+        others.clear();
+        connections.values().forEach(progress -> progress.clientName = null);
+    }
+}

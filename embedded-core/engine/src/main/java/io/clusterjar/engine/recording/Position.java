@@ -1,0 +1,14 @@
+package io.clusterjar.engine.recording;
+
+/**
+ * A state of a data set: the writes of a {@linkplain Lineage.Term term} up to a mark, and all that the term inherited.
+ *
+ * @param mark the replication offset, plus one for each change that a master without a backlog did not count in it
+ */
+public record Position(int term, long mark) {
+    /** Data without any recorded write. */
+    public static final Position EMPTY = new Position(0, 0);
+
+    /** Data from a server outside the deployment, which may contain any write. */
+    public static final Position UNKNOWN = new Position(-1, 0);
+}

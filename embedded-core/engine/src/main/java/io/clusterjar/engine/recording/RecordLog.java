@@ -1,0 +1,214 @@
+package io.clusterjar.engine.recording;
+
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.slot.Slots;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends one node's records to a {@link ChunkPool}, without allocating. Confined to the node's thread.
+ *
+ * <pre>
+ * header     0 size:2 flags:1 arguments:1 command:2 client:2    8 time:8
+ *           16 connection:4 term:4    24 mark:8    32 end of the reply in the connection's output:8
+ * VERBATIM  40 for each argument: offset:1 length:1, then one copy of the receive buffer that spans them all
+ * otherwise 40 all arguments:4 key index:2 slot:2    48 key hash:8
+ *           56 for each argument, and then for the error: length:4 stored:1 bytes
+ * MOVE       0 size:2 flags:1 kind:1 first slot:2 last slot:2    8 time:8
+ *           16 source term:4 term:4    24 mark:8    32 source mark:8    40 order:8    48 key hash:8
+ * </pre>
+ */
+final class RecordLog {
+    /** The request changed data. Its term and mark are set, unless it is nested. */
+    static final int WRITE = 1;
+
+    static final int IN_TRANSACTION = 1 << 1;
+    static final int IN_SCRIPT = 1 << 2;
+    /** A transaction or script whose nested writes precede it. */
+    static final int UNIT = 1 << 3;
+    /** The client turned replies off. */
+    static final int MUTED = 1 << 4;
+
+    static final int ERROR = 1 << 5;
+    static final int VERBATIM = 1 << 6;
+    static final int MOVE = 1 << 7;
+
+    static final int HEADER_BYTES = 40;
+    static final int LONG_HEADER_BYTES = 56;
+    static final int MAX_ARGS = 16;
+    static final int MAX_ARG_BYTES = 64;
+    static final int MAX_ERROR_BYTES = 120;
+    /** The length of a redacted argument. */
+    static final int SECRET = -1;
+    /** The slot of a record whose key is stored completely, or that has none. */
+    static final int NOT_COMPUTED = 0xFFFF;
+
+    static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    static final VarHandle CHAR = MethodHandles.byteArrayViewVarHandle(char[].class, ByteOrder.LITTLE_ENDIAN);
+
+    private static final int MAX_SPAN_BYTES = 255;
+    private static final int PART_BYTES = 5;
+    private static final int MAX_VERBATIM_BYTES = HEADER_BYTES + 2 * MAX_ARGS + MAX_SPAN_BYTES;
+
+    private final ChunkPool pool;
+    private final String node;
+    private ChunkPool.@Nullable Chunk chunk;
+    private byte[] bytes = {};
+    /** The start of the last record. */
+    private int start;
+
+    private int end;
+    private int requests;
+
+    RecordLog(ChunkPool pool, String node) {
+        this.pool = pool;
+        this.node = node;
+    }
+
+    private void reserve(int sizeBytes) {
+        if (end + sizeBytes > bytes.length) {
+            nextChunk();
+        }
+    }
+
+    private void nextChunk() {
+        publish();
+        chunk = pool.exchange(chunk, node);
+        bytes = chunk.bytes;
+        end = 0;
+        requests = 0;
+    }
+
+    /** Makes the records so far readable through the pool. */
+    void publish() {
+        if (chunk != null) {
+            chunk.usedBytes = end;
+            chunk.requests = requests;
+        }
+    }
+
+    void clear() {
+        chunk = null;
+        bytes = new byte[0];
+        end = 0;
+    }
+
+    /**
+     * Appends a short request with one copy. Returns false, without a record, if it is too long for that.
+     *
+     * @param identity the result of {@link #identity}
+     */
+    boolean tryAppend(long identity, Args args) {
+        int count = args.count();
+        int first = args.offset(0);
+        int spanBytes = args.offset(count - 1) + args.length(count - 1) - first;
+        if (count > MAX_ARGS || spanBytes > MAX_SPAN_BYTES || spanBytes < 0) {
+            return false;
+        }
+        reserve(MAX_VERBATIM_BYTES);
+        byte[] to = bytes;
+        int at = end + HEADER_BYTES;
+        int outside = 0;
+        for (int i = 0; i < count; i++, at += 2) {
+            int offset = args.offset(i) - first;
+            outside |= offset | spanBytes - offset - args.length(i);
+            CHAR.set(to, at, (char) (offset | args.length(i) << 8));
+        }
+        if (outside < 0) {
+            return false;
+        }
+        System.arraycopy(args.buffer(), first, to, at, spanBytes);
+        commit(identity | VERBATIM << 16 | (long) count << 24, at + spanBytes);
+        return true;
+    }
+
+    /**
+     * Appends a request with truncated arguments.
+     *
+     * @param keyIndex the index of the first key, or 0
+     * @param secrets the arguments to omit, or null
+     * @param error the error reply, or an empty array
+     */
+    void append(long identity, Args args, int keyIndex, @Nullable BitSet secrets, byte[] error) {
+        int count = Math.min(args.count(), MAX_ARGS);
+        int errorBytes = Math.min(error.length, MAX_ERROR_BYTES);
+        reserve(LONG_HEADER_BYTES + count * (PART_BYTES + MAX_ARG_BYTES) + PART_BYTES + errorBytes);
+        int slot = NOT_COMPUTED;
+        if (keyIndex > 0 && (keyIndex >= count || args.length(keyIndex) > MAX_ARG_BYTES)) {
+            slot = Slots.slotOf(args.buffer(), args.offset(keyIndex), args.length(keyIndex));
+            LONG.set(bytes, end + 48, hash(args.buffer(), args.offset(keyIndex), args.length(keyIndex)));
+        }
+        INT.set(bytes, end + 40, args.count());
+        INT.set(bytes, end + 44, (keyIndex < count ? keyIndex : 0) | slot << 16);
+        int at = end + LONG_HEADER_BYTES;
+        for (int i = 0; i < count; i++) {
+            at = secrets != null && secrets.get(i)
+                    ? putPart(at, SECRET, error, 0, 0)
+                    : putPart(
+                            at, args.length(i), args.buffer(), args.offset(i), Math.min(args.length(i), MAX_ARG_BYTES));
+        }
+        at = putPart(at, error.length, error, 0, errorBytes);
+        commit(identity | (long) count << 24, at);
+    }
+
+    private int putPart(int at, int length, byte[] from, int offset, int storedBytes) {
+        INT.set(bytes, at, length);
+        bytes[at + 4] = (byte) storedBytes;
+        System.arraycopy(from, offset, bytes, at + PART_BYTES, storedBytes);
+        return at + PART_BYTES + storedBytes;
+    }
+
+    private void commit(long first, int recordEnd) {
+        start = end;
+        LONG.set(bytes, start, first | recordEnd - start);
+        end = recordEnd;
+        requests++;
+    }
+
+    /** Packs the first word of a request's header. */
+    static long identity(int flags, int command, int client) {
+        return (long) flags << 16 | (long) command << 32 | (long) client << 48;
+    }
+
+    /** Completes the header of the last record. */
+    void stamp(long atNs, int connection, int term, long mark, long replyEndBytes) {
+        byte[] to = bytes;
+        int at = start;
+        LONG.set(to, at + 8, atNs);
+        LONG.set(to, at + 16, (connection & 0xFFFFFFFFL) | (long) term << 32);
+        LONG.set(to, at + 24, mark);
+        LONG.set(to, at + 32, replyEndBytes);
+    }
+
+    void append(Move move) {
+        reserve(LONG_HEADER_BYTES);
+        commit(
+                identity(MOVE, move.firstSlot(), move.lastSlot()) | (long) RecordReader.code(move.kind()) << 24,
+                end + LONG_HEADER_BYTES);
+        requests--;
+        stamp(
+                move.atNs(),
+                move.from().term(),
+                move.position().term(),
+                move.position().mark(),
+                move.from().mark());
+        LONG.set(bytes, start + 40, move.order());
+        LONG.set(bytes, start + 48, move.keyHash());
+        if (chunk != null) {
+            chunk.lastMoveNs = move.atNs();
+        }
+    }
+
+    /** Returns the 64-bit FNV-1a hash of a key. */
+    static long hash(byte[] buffer, int offset, int length) {
+        long hash = 0xcbf29ce484222325L;
+        for (int i = offset; i < offset + length; i++) {
+            hash = (hash ^ (buffer[i] & 0xFF)) * 0x100000001b3L;
+        }
+        return hash;
+    }
+}

@@ -1,0 +1,172 @@
+package io.clusterjar.engine.recording;
+
+import static io.clusterjar.engine.recording.RecordLog.CHAR;
+import static io.clusterjar.engine.recording.RecordLog.INT;
+import static io.clusterjar.engine.recording.RecordLog.LONG;
+
+import io.clusterjar.engine.command.CommandSpec;
+import io.clusterjar.engine.command.KeyFinder;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.recording.RecordedRequest.Arg;
+import io.clusterjar.engine.recording.RecordedRequest.Delivery;
+import io.clusterjar.engine.recording.RecordedRequest.Key;
+import io.clusterjar.engine.recording.RecordedRequest.Nesting;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.util.Bytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes the records that {@link RecordLog} describes. Used at a safepoint. */
+public final class RecordReader {
+    private static final List<Move.Kind> KINDS = List.of(Move.Kind.values());
+
+    private final RequestRecording recording;
+    private final KeyFinder keyFinder = new KeyFinder();
+    private final List<RecordedRequest> requests = new ArrayList<>();
+    private final List<Move> moves = new ArrayList<>();
+    /** The nested writes of unfinished transactions and scripts, by node and connection. */
+    private final Map<String, List<RecordedRequest>> nested = new HashMap<>();
+
+    RecordReader(RequestRecording recording, List<ChunkPool.Chunk> chunks) {
+        this.recording = recording;
+        for (ChunkPool.Chunk chunk : chunks) {
+            for (int at = 0; at < chunk.usedBytes; at += (char) CHAR.get(chunk.bytes, at)) {
+                read(chunk.node, chunk.bytes, at);
+            }
+        }
+        requests.sort(Comparator.comparingLong(RecordedRequest::atNs));
+        moves.sort(Comparator.comparingLong(Move::order));
+    }
+
+    /** Returns the requests, oldest first. */
+    public List<RecordedRequest> requests() {
+        return requests;
+    }
+
+    /** Returns the migration steps, oldest first. */
+    public List<Move> moves() {
+        return moves;
+    }
+
+    static int code(Move.Kind kind) {
+        return KINDS.indexOf(kind);
+    }
+
+    private void read(String node, byte[] bytes, int at) {
+        int flags = bytes[at + 2] & 0xFF;
+        Position position = new Position((int) INT.get(bytes, at + 20), (long) LONG.get(bytes, at + 24));
+        if ((flags & RecordLog.MOVE) != 0) {
+            moves.add(readMove(node, bytes, at, position));
+            return;
+        }
+        RecordedRequest request = readRequest(node, bytes, at, (flags & RecordLog.WRITE) != 0 ? position : null);
+        if (request.nesting() != Nesting.NONE) {
+            nested.computeIfAbsent(request.connection() + node, unused -> new ArrayList<>())
+                    .add(request);
+            return;
+        }
+        if ((flags & RecordLog.UNIT) != 0) {
+            List<RecordedRequest> writes = nested.remove(request.connection() + node);
+            if (writes != null) {
+                writes.forEach(write -> requests.add(write.completedBy(request, position)));
+            }
+        }
+        requests.add(request);
+    }
+
+    private static Move readMove(String node, byte[] bytes, int at, Position position) {
+        return new Move(
+                KINDS.get(bytes[at + 3]),
+                (long) LONG.get(bytes, at + 40),
+                (long) LONG.get(bytes, at + 8),
+                node,
+                (char) CHAR.get(bytes, at + 4),
+                (char) CHAR.get(bytes, at + 6),
+                (long) LONG.get(bytes, at + 48),
+                position,
+                new Position((int) INT.get(bytes, at + 16), (long) LONG.get(bytes, at + 32)));
+    }
+
+    private RecordedRequest readRequest(String node, byte[] bytes, int at, @Nullable Position position) {
+        int flags = bytes[at + 2] & 0xFF;
+        CommandSpec spec = recording.command((char) CHAR.get(bytes, at + 4));
+        boolean verbatim = (flags & RecordLog.VERBATIM) != 0;
+        List<Arg> args = verbatim ? readVerbatim(bytes, at) : readParts(bytes, at);
+        byte[] error = verbatim ? Bytes.EMPTY : args.remove(args.size() - 1).start();
+        int connection = (int) INT.get(bytes, at + 16);
+        boolean delivered = recording.deliveredBytes(node, connection) >= (long) LONG.get(bytes, at + 32);
+        return new RecordedRequest(
+                (long) LONG.get(bytes, at + 8),
+                node,
+                connection,
+                recording.client((char) CHAR.get(bytes, at + 6)),
+                (flags & RecordLog.IN_SCRIPT) != 0
+                        ? Nesting.SCRIPT
+                        : (flags & RecordLog.IN_TRANSACTION) != 0 ? Nesting.TRANSACTION : Nesting.NONE,
+                spec == null ? "" : spec.name(),
+                args,
+                verbatim ? args.size() : (int) INT.get(bytes, at + 40),
+                verbatim ? findKey(spec, args) : readKey(bytes, at, args),
+                position,
+                (flags & RecordLog.MUTED) != 0 ? Delivery.MUTED : delivered ? Delivery.DELIVERED : Delivery.UNDELIVERED,
+                error);
+    }
+
+    private static List<Arg> readVerbatim(byte[] bytes, int at) {
+        int count = bytes[at + 3];
+        int table = at + RecordLog.HEADER_BYTES;
+        List<Arg> args = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            int from = table + 2 * count + (bytes[table + 2 * i] & 0xFF);
+            int length = bytes[table + 2 * i + 1] & 0xFF;
+            args.add(new Arg(Arrays.copyOfRange(bytes, from, from + length), length));
+        }
+        return args;
+    }
+
+    /** Returns the arguments, followed by the error. */
+    private static List<Arg> readParts(byte[] bytes, int at) {
+        List<Arg> parts = new ArrayList<>();
+        int next = at + RecordLog.LONG_HEADER_BYTES;
+        for (int i = 0; i <= bytes[at + 3]; i++) {
+            int length = (int) INT.get(bytes, next);
+            int from = next + 5;
+            next = from + (bytes[next + 4] & 0xFF);
+            parts.add(new Arg(Arrays.copyOfRange(bytes, from, next), length));
+        }
+        return parts;
+    }
+
+    private @Nullable Key findKey(@Nullable CommandSpec spec, List<Arg> args) {
+        if (spec == null || !spec.hasKeys()) {
+            return null;
+        }
+        int index = spec.singleKeyIndex();
+        if (index <= 0) {
+            Args all = Args.of(args.stream().map(Arg::start).toArray(byte[][]::new));
+            index = keyFinder.findEffective(spec, all) == 0 ? 0 : keyFinder.argIndex(0);
+        }
+        return keyAt(index, args);
+    }
+
+    private static @Nullable Key readKey(byte[] bytes, int at, List<Arg> args) {
+        int index = (char) CHAR.get(bytes, at + 44);
+        int slot = (char) CHAR.get(bytes, at + 46);
+        return slot == RecordLog.NOT_COMPUTED
+                ? keyAt(index, args)
+                : new Key(index, slot, (long) LONG.get(bytes, at + 48));
+    }
+
+    private static @Nullable Key keyAt(int index, List<Arg> args) {
+        if (index <= 0 || index >= args.size()) {
+            return null;
+        }
+        byte[] key = args.get(index).start();
+        return new Key(index, Slots.slotOf(key), RecordLog.hash(key, 0, key.length));
+    }
+}
