@@ -41,7 +41,7 @@ class LostWritesTest {
                                     .filter(node -> !node.equals(old))
                                     .toList());
             jedis.set("{cart:42}:gift", "pen");
-            jedis.setnx("cart:42", "unchanged");
+            jedis.del("{cart:42}:missing");
             assertThat(cluster).hasNoLostWrites();
             cluster.await()
                     .fastForward()
@@ -65,7 +65,7 @@ class LostWritesTest {
     @Test
     @RedisStandalone
     void shouldReportWritesAfterTheLastSaveWhenTheNodeCrashes(EmbeddedRedis redis) {
-        try (Jedis jedis = connect(redis.master())) {
+        try (Jedis jedis = connect(redis.initialMaster())) {
             jedis.set("saved", "1");
             jedis.save();
             Transaction transaction = jedis.multi();
@@ -76,8 +76,8 @@ class LostWritesTest {
             jedis.blpop(1, "b");
             jedis.set("c", "v".repeat(1000));
         }
-        redis.master().crash();
-        redis.master().restart();
+        redis.initialMaster().crash();
+        redis.initialMaster().restart();
 
         assertThat(redis.lostWrites())
                 .extracting(LostWrite::request)
@@ -87,11 +87,11 @@ class LostWritesTest {
     @Test
     @RedisStandalone(config = {"appendonly=yes"})
     void shouldReportNothingWhenTheAofHasTheWrite(EmbeddedRedis redis) {
-        try (Jedis jedis = connect(redis.master())) {
+        try (Jedis jedis = connect(redis.initialMaster())) {
             jedis.set("a", "1");
         }
-        redis.master().crash();
-        redis.master().restart();
+        redis.initialMaster().crash();
+        redis.initialMaster().restart();
         assertThat(redis).hasNoLostWrites();
     }
 
@@ -117,8 +117,8 @@ class LostWritesTest {
     @RedisStandalone
     void shouldFindDuplicatesAndErrorsWhenAReplyIsLost(EmbeddedRedis redis) {
         redis.when(RequestPattern.command("INCR").nth(1)).dropConnection(Moment.BEFORE_REPLY);
-        try (Jedis first = connect(redis.master());
-                Jedis retry = connect(redis.master())) {
+        try (Jedis first = connect(redis.initialMaster());
+                Jedis retry = connect(redis.initialMaster())) {
             assertThatThrownBy(() -> first.incr("n")).isInstanceOf(JedisException.class);
             retry.incr("n");
             retry.incr("n");
@@ -135,7 +135,7 @@ class LostWritesTest {
     @Test
     @RedisStandalone
     void shouldBeIncompleteWhenTheRecordingOverflows(EmbeddedRedis redis) {
-        try (Jedis jedis = connect(redis.master());
+        try (Jedis jedis = connect(redis.initialMaster());
                 Pipeline pipeline = jedis.pipelined()) {
             for (int i = 0; i < 12_000; i++) {
                 pipeline.set("k", "v".repeat(200));

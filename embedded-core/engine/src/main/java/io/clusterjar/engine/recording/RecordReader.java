@@ -9,7 +9,6 @@ import io.clusterjar.engine.command.KeyFinder;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.recording.RecordedRequest.Arg;
 import io.clusterjar.engine.recording.RecordedRequest.Delivery;
-import io.clusterjar.engine.recording.RecordedRequest.Key;
 import io.clusterjar.engine.recording.RecordedRequest.Nesting;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
@@ -142,7 +141,7 @@ public final class RecordReader {
         return parts;
     }
 
-    private @Nullable Key findKey(@Nullable CommandSpec spec, List<Arg> args) {
+    private RecordedRequest.@Nullable Key findKey(@Nullable CommandSpec spec, List<Arg> args) {
         if (spec == null || !spec.hasKeys()) {
             return null;
         }
@@ -154,19 +153,19 @@ public final class RecordReader {
         return keyAt(index, args);
     }
 
-    private static @Nullable Key readKey(byte[] bytes, int at, List<Arg> args) {
+    private static RecordedRequest.@Nullable Key readKey(byte[] bytes, int at, List<Arg> args) {
         int index = (char) CHAR.get(bytes, at + 44);
         int slot = (char) CHAR.get(bytes, at + 46);
         return slot == RecordLog.NOT_COMPUTED
                 ? keyAt(index, args)
-                : new Key(index, slot, (long) LONG.get(bytes, at + 48));
+                : new RecordedRequest.Key(index, slot, (long) LONG.get(bytes, at + 48));
     }
 
-    private static @Nullable Key keyAt(int index, List<Arg> args) {
+    private static RecordedRequest.@Nullable Key keyAt(int index, List<Arg> args) {
         if (index <= 0 || index >= args.size()) {
             return null;
         }
         byte[] key = args.get(index).start();
-        return new Key(index, Slots.slotOf(key), RecordLog.hash(key, 0, key.length));
+        return new RecordedRequest.Key(index, Slots.slotOf(key), RecordLog.hash(key, 0, key.length));
     }
 }
