@@ -76,7 +76,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         nodeController = new NodeController(this, launcher, faultRegistry);
         network = new Network(this, launcher.runtime().network());
         clock = new DefaultClusterClock(this, launcher.runtime().time());
-        timeline = new Timeline(launcher.recorder());
+        timeline = new Timeline(launcher.recorder(), this);
         launcher.requests().setKillListener(managedNode -> nodeController.onKilled(serverOf(managedNode)));
         journal = launcher.requests().keepsJournal() ? new Journal(this, true) : null;
     }

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.report.ClientEvents;
 import io.clusterjar.internal.settings.BuildDirectory;
 import io.clusterjar.internal.timeline.AsciiTimeline;
 import io.clusterjar.internal.timeline.EventKind;
@@ -42,8 +43,10 @@ public final class Timeline {
     public static final String NOWHERE = "none";
 
     private final TimelineRecorder recorder;
+    private final RedisDeployment deployment;
 
-    Timeline(TimelineRecorder recorder) {
+    Timeline(TimelineRecorder recorder, RedisDeployment deployment) {
+        this.deployment = deployment;
         this.recorder = recorder;
     }
 
@@ -205,7 +208,7 @@ public final class Timeline {
     }
 
     Recording recording() {
-        return recorder.recording();
+        return ClientEvents.recordingOf(deployment);
     }
 
     /**

@@ -211,7 +211,7 @@ class SimulatedClusterTest {
                 .contains("clusterjar-replay: v=3 by=")
                 .contains("fault @100+50 pause node-1")
                 .contains("node-1")
-                .contains("paused");
+                .contains("fault plan:");
         assertThat(((AssertionFailedError) failure).getExpected().getValue()).isEqualTo(1L);
     }
 

@@ -32,8 +32,8 @@ final class ActiveFaults {
             if (span.startNs() <= atNs && (span.endNs() < 0 || atNs <= span.endNs())) {
                 boolean named = isNamed(span.links().from(), node)
                         || isNamed(span.links().to(), node);
-                own = named ? span.description() : own;
-                other = span.description();
+                own = named ? FaultNames.shorten(span.description()) : own;
+                other = FaultNames.shorten(span.description());
             }
         }
         return !own.isEmpty() ? own : !other.isEmpty() ? other : outageAt(atNs, node);

@@ -5,6 +5,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.report.DeploymentSummary;
+import io.clusterjar.internal.report.FindingSections;
 import io.clusterjar.internal.report.ReportLayout;
 import io.clusterjar.internal.report.ReportLayout.Part;
 import io.clusterjar.internal.report.ReportText;
@@ -119,6 +120,10 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
         List<String> unabridged = new ArrayList<>(before);
         List<Section> sections = new ArrayList<>();
         try {
+            List<Section> findings = FindingSections.of(deployment, message);
+            findings.stream()
+                    .filter(finding -> !message.contains(finding.heading()))
+                    .forEach(sections::add);
             List<String> chaos = DeploymentSummary.chaosLines(deployment);
             List<Section> faults = new ArrayList<>(List.of(DeploymentSummary.faults(deployment)));
             if (!subject.plan.isEmpty()) {
@@ -130,6 +135,7 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
                 sections.add(faults.get(0));
             }
             unabridged.addAll(chaos);
+            unabridged.addAll(ReportLayout.unabridged(findings));
             unabridged.addAll(ReportLayout.unabridged(faults));
             unabridged.add(deployment.describe());
         } catch (RuntimeException e) { // The report must not replace the test's own failure.

@@ -5,6 +5,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.deployment.DeploymentReport;
+import io.clusterjar.internal.findings.FaultNames;
 import io.clusterjar.internal.report.Section.Item;
 import io.clusterjar.internal.timeline.FaultHistory;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class DeploymentSummary {
                     ? ", active"
                     : entry.endNs() < 0 ? ", ended" : ", healed at " + ReportText.seconds(entry.endNs());
             String line = "at " + ReportText.seconds(entry.startNs()) + end + ": "
-                    + entry.fault().description();
+                    + FaultNames.shorten(entry.fault().description());
             items.add(new Item(line, items.size() + (isActive ? entries.size() : 0)));
             active += isActive ? 1 : 0;
         }
