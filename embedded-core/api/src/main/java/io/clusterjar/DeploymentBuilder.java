@@ -11,6 +11,7 @@ import io.clusterjar.internal.settings.ConfigDraft;
 import io.clusterjar.internal.settings.EngineOptions;
 import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.internal.settings.RedisServerSpecs;
+import io.clusterjar.internal.settings.StartChecks;
 import io.clusterjar.internal.settings.UserFile;
 import io.clusterjar.internal.settings.Versions;
 import java.nio.file.Path;
@@ -397,14 +398,15 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         }
         int[] nodePorts = portsFor(nodes);
         if (clusterMode && config.number(ConfigKey.CLUSTER_PORT) == 0) {
-            checkBusPorts(nodePorts);
+            StartChecks.checkBusPorts(nodePorts);
         }
         List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
+        Long fixedSeed = seeded ? seed : null;
         return new LaunchSpec(
                 name,
                 definitions,
                 storage.disks(),
-                seeded ? seed : null,
+                fixedSeed,
                 eventLoops,
                 journal,
                 openBus,
@@ -423,15 +425,6 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
                 && !effective.flag(ConfigKey.APPENDONLY)
                 && storage.disks().directory().isPresent()) {
             effective.set(ConfigKey.SAVE, ConfigKey.SAVE.defaultValue());
-        }
-    }
-
-    private static void checkBusPorts(int[] ports) {
-        for (int port : ports) {
-            if (port + Address.BUS_PORT_OFFSET > Address.MAX_PORT) {
-                throw new IllegalArgumentException("port=" + port + " is too high: the cluster bus port is "
-                        + Address.BUS_PORT_OFFSET + " higher and must not exceed " + Address.MAX_PORT);
-            }
         }
     }
 

@@ -143,4 +143,31 @@ class LostWritesTest {
         }
         assertThat(redis.lostWrites().isComplete()).isFalse();
     }
+
+    @Test
+    @RedisCluster(masters = 2, replicas = 0)
+    void shouldFollowTheKeyWhenItsSlotHasMigrated(EmbeddedCluster cluster) {
+        ClusterNode source = cluster.masterOf("k");
+        ClusterNode target = cluster.masters().stream()
+                .filter(node -> !node.equals(source))
+                .findFirst()
+                .orElseThrow();
+        try (Jedis from = connect(source);
+                Jedis to = connect(target)) {
+            int slot = (int) from.clusterKeySlot("k");
+            from.set("k", "1");
+            from.set("{k}deleted", "1");
+            from.del("{k}deleted");
+            to.clusterSetSlotImporting(slot, from.clusterMyId());
+            from.clusterSetSlotMigrating(slot, to.clusterMyId());
+            from.migrate("127.0.0.1", target.port(), "k", 0, 60_000);
+            to.clusterSetSlotNode(slot, to.clusterMyId());
+            from.clusterSetSlotNode(slot, to.clusterMyId());
+        }
+        source.crash();
+        assertThat(cluster).hasNoLostWrites();
+        target.crash();
+        assertThat(cluster.lostWrites()).extracting(LostWrite::request).containsExactly("SET k 1");
+        assertThat(cluster.lostWrites().get(0).reason()).isEqualTo(target.name() + " crashed");
+    }
 }

@@ -4,6 +4,7 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.launch.HostFiles;
@@ -135,6 +136,16 @@ public final class StartChecks {
                     && external.definitions().stream()
                             .noneMatch(server -> server.address().port() == port)) {
                 throw EngineLimits.managedOnly("port=" + port);
+            }
+        }
+    }
+
+    /** Rejects client ports whose cluster bus ports would be out of range. */
+    public static void checkBusPorts(int[] ports) {
+        for (int port : ports) {
+            if (port + Address.BUS_PORT_OFFSET > Address.MAX_PORT) {
+                throw new IllegalArgumentException("port=" + port + " is too high: the cluster bus port is "
+                        + Address.BUS_PORT_OFFSET + " higher and must not exceed " + Address.MAX_PORT);
             }
         }
     }
