@@ -401,17 +401,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
             StartChecks.checkBusPorts(nodePorts);
         }
         List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
-        Long fixedSeed = seeded ? seed : null;
-        return new LaunchSpec(
-                name,
-                definitions,
-                storage.disks(),
-                fixedSeed,
-                eventLoops,
-                journal,
-                openBus,
-                initialData,
-                recordRequests);
+        return new LaunchSpec(name, definitions, storage.disks(), seeded ? seed : null, eventLoops)
+                .withOptions(journal, openBus, initialData, recordRequests);
     }
 
     /** Enables persistence by default if the storage is a directory. */

@@ -34,7 +34,7 @@ class LostWritesAgreementTest {
                 .duration(Duration.ofSeconds(30))
                 .workload(new WritesBesideNodes())
                 .invariants(new Agreement())
-                .seeds(1, Long.getLong("clusterjar.test.seeds", 8))
+                .seedRange(1, Long.getLong("clusterjar.test.seeds", 8))
                 .run()
                 .assertPassed();
 

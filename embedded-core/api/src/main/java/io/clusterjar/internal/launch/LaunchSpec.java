@@ -80,4 +80,14 @@ public record LaunchSpec(
         all.addAll(more);
         return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
     }
+
+    /** Returns a copy with these optional features. */
+    public LaunchSpec withOptions(
+            boolean journal,
+            boolean openBus,
+            DataLoader.@Nullable Source initialData,
+            @Nullable Boolean recordRequests) {
+        return new LaunchSpec(
+                name, definitions, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
+    }
 }
