@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.TimelineReports;
 import io.clusterjar.internal.report.ClientEvents;
 import io.clusterjar.internal.settings.BuildDirectory;
 import io.clusterjar.internal.timeline.AsciiTimeline;
@@ -204,7 +205,7 @@ public final class Timeline {
      */
     public Path writeTo(Path base) {
         Objects.requireNonNull(base, "base");
-        return HtmlTimeline.write(recording(), base);
+        return TimelineReports.write(recording(), base);
     }
 
     Recording recording() {

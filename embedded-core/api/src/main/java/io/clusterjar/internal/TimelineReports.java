@@ -1,6 +1,13 @@
 package io.clusterjar.internal;
 
 import io.clusterjar.Timeline;
+import io.clusterjar.internal.timeline.HtmlTimeline;
+import io.clusterjar.internal.timeline.JsonLines;
+import io.clusterjar.internal.timeline.Recording;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +39,28 @@ public final class TimelineReports {
                 .resolve(fileName(file));
         String page = timeline.writeTo(base).toAbsolutePath().toString();
         return List.of(page, page.replaceFirst("\\.html$", ".jsonl"));
+    }
+
+    /**
+     * Writes {@code base.html} and {@code base.jsonl}, and returns the path of the page.
+     *
+     * @throws UncheckedIOException if a file cannot be written
+     */
+    public static Path write(Recording recording, Path base) {
+        String stem = String.valueOf(base.getFileName()).replaceFirst("\\.(html|jsonl)$", "");
+        Path page = base.resolveSibling(stem + ".html");
+        try {
+            Path directory = base.toAbsolutePath().getParent();
+            if (directory != null) {
+                Files.createDirectories(directory);
+            }
+            String lines = JsonLines.of(recording);
+            Files.writeString(base.resolveSibling(stem + ".jsonl"), lines);
+            Files.write(page, HtmlTimeline.of(recording, lines).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return page;
     }
 
     /** Returns the directory selected by the system property, or empty if timeline files are disabled. */

@@ -65,7 +65,9 @@ public final class FaultRegistry {
             entries = all;
             launcher.recorder()
                     .faultHistory()
-                    .onInjected(injected.get(0), launcher.recorder().sinceStartNs());
+                    .onInjected(
+                            new RecordedFault(injected.get(0)),
+                            launcher.recorder().sinceStartNs());
         });
         return injected.get(0);
     }
@@ -80,7 +82,9 @@ public final class FaultRegistry {
     }
 
     private void recordHealed(Fault fault) {
-        launcher.recorder().faultHistory().onHealed(fault, launcher.recorder().sinceStartNs());
+        launcher.recorder()
+                .faultHistory()
+                .onHealed(new RecordedFault(fault), launcher.recorder().sinceStartNs());
     }
 
     /** Returns the active faults by category, each oldest first. Empty once the deployment is closed. */

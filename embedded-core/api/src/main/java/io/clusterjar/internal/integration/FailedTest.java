@@ -4,13 +4,13 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.TimelineReports;
 import io.clusterjar.internal.report.DeploymentSummary;
 import io.clusterjar.internal.report.FindingSections;
 import io.clusterjar.internal.report.ReportLayout;
 import io.clusterjar.internal.report.ReportLayout.Part;
 import io.clusterjar.internal.report.ReportText;
 import io.clusterjar.internal.report.Section;
-import io.clusterjar.internal.timeline.HtmlTimeline;
 import io.clusterjar.internal.timeline.TestFailure;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
@@ -165,7 +165,7 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
             Path base = (directory.isBlank() ? defaultDirectory() : Path.of(directory.strip()))
                     .resolve(type == null ? "tests" : type.getName())
                     .resolve(sanitise(file));
-            Path page = HtmlTimeline.write(Internals.recording(timeline).withFailure(details), base);
+            Path page = TimelineReports.write(Internals.recording(timeline).withFailure(details), base);
             return List.of("Full timeline: " + page.toAbsolutePath());
         } catch (UncheckedIOException | InvalidPathException e) {
             return List.of("Cannot write the timeline to " + (directory.isBlank() ? defaultDirectory() : directory)

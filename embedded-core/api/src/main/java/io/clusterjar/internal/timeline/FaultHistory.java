@@ -1,6 +1,5 @@
 package io.clusterjar.internal.timeline;
 
-import io.clusterjar.Fault;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,12 +11,19 @@ public final class FaultHistory {
     private final List<Entry> entries = new ArrayList<>();
     private long evicted;
 
+    /** The live state of a fault. Views of the same fault are equal. */
+    public interface FaultView {
+        boolean isActive();
+
+        String description();
+    }
+
     /**
      * A fault and its times since the start of the recording.
      *
      * @param endNs the time when it was healed; -1 if it is active or has ended on its own
      */
-    public record Entry(Fault fault, long startNs, long endNs) {
+    public record Entry(FaultView fault, long startNs, long endNs) {
         private boolean hasEnded() {
             return endNs >= 0 || !fault.isActive();
         }
@@ -26,7 +32,7 @@ public final class FaultHistory {
     FaultHistory() {}
 
     /** Must be called at a safepoint. */
-    public synchronized void onInjected(Fault fault, long atNs) {
+    public synchronized void onInjected(FaultView fault, long atNs) {
         for (int i = 0; entries.size() >= MAX_FAULTS && i < entries.size(); i++) {
             if (entries.get(i).hasEnded()) {
                 entries.remove(i);
@@ -38,10 +44,10 @@ public final class FaultHistory {
     }
 
     /** Records the first time that a fault is healed. */
-    public synchronized void onHealed(Fault fault, long atNs) {
+    public synchronized void onHealed(FaultView fault, long atNs) {
         for (int i = entries.size() - 1; i >= 0; i--) {
             Entry entry = entries.get(i);
-            if (entry.fault == fault && entry.endNs < 0) {
+            if (entry.fault.equals(fault) && entry.endNs < 0) {
                 entries.set(i, new Entry(fault, entry.startNs, atNs));
                 return;
             }

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** Renders a recording as a self-contained HTML page that embeds its style, scripts and data, and works offline. */
 public final class HtmlTimeline {
@@ -15,28 +13,6 @@ public final class HtmlTimeline {
 
     public static String of(Recording recording) {
         return of(recording, JsonLines.of(recording));
-    }
-
-    /**
-     * Writes {@code base.html} and {@code base.jsonl}, and returns the path of the page.
-     *
-     * @throws UncheckedIOException if a file cannot be written
-     */
-    public static Path write(Recording recording, Path base) {
-        String stem = String.valueOf(base.getFileName()).replaceFirst("\\.(html|jsonl)$", "");
-        Path page = base.resolveSibling(stem + ".html");
-        try {
-            Path directory = base.toAbsolutePath().getParent();
-            if (directory != null) {
-                Files.createDirectories(directory);
-            }
-            String lines = JsonLines.of(recording);
-            Files.writeString(base.resolveSibling(stem + ".jsonl"), lines);
-            Files.write(page, of(recording, lines).getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return page;
     }
 
     /** Renders the page from a recording that has already been converted to JSON Lines. */
