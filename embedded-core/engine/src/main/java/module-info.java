@@ -10,6 +10,8 @@ module io.clusterjar.engine {
     requires static org.jspecify;
     requires static org.snakeyaml.engine; // only to read nutcracker.yml
 
+    exports io.clusterjar.engine.acl to
+            io.clusterjar.core;
     exports io.clusterjar.engine.client to
             io.clusterjar.core;
     exports io.clusterjar.engine.cluster to
@@ -32,11 +34,15 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.core to
             io.clusterjar.core,
             io.clusterjar.server;
+    exports io.clusterjar.engine.fixture to
+            io.clusterjar.core;
     exports io.clusterjar.engine.intercept to
             io.clusterjar.core;
     exports io.clusterjar.engine.node to
             io.clusterjar.core,
             io.clusterjar.server;
+    exports io.clusterjar.engine.persistence.rdb to
+            io.clusterjar.core;
     exports io.clusterjar.engine.port.disk to
             io.clusterjar.chronicle,
             io.clusterjar.core,
@@ -56,11 +62,12 @@ module io.clusterjar.engine {
             io.clusterjar.core,
             io.clusterjar.server;
     exports io.clusterjar.engine.protocol to
-            io.clusterjar.core,
-            io.clusterjar.server;
+            io.clusterjar.core;
     exports io.clusterjar.engine.proxy.predixy to
             io.clusterjar.core;
     exports io.clusterjar.engine.proxy.twemproxy to
+            io.clusterjar.core;
+    exports io.clusterjar.engine.recording to
             io.clusterjar.core;
     exports io.clusterjar.engine.sentinel to
             io.clusterjar.core,
@@ -71,6 +78,8 @@ module io.clusterjar.engine {
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.slot to
+            io.clusterjar.core;
+    exports io.clusterjar.engine.store to
             io.clusterjar.core;
     exports io.clusterjar.engine.util to
             io.clusterjar.chronicle,
