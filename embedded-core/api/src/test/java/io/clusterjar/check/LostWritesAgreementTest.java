@@ -20,11 +20,21 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class LostWritesAgreementTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
+    private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
 
     private final AtomicInteger losses = new AtomicInteger();
 
     @Test
     void shouldAgreeWithTheLossCheckerWhenFaultsAreRandom() {
+        assertAgreement(FIRST_SEED, FIRST_SEED + Long.getLong("clusterjar.test.seeds", 8) - 1);
+    }
+
+    @Test
+    void shouldReportAKeyThatAFailoverLeftOnTheTargetOfAMigration() {
+        assertAgreement(235, 235);
+    }
+
+    private void assertAgreement(long firstSeed, long lastSeed) {
         Simulation.of(EmbeddedCluster.builder()
                         .masters(3)
                         .replicas(1)
@@ -34,7 +44,7 @@ class LostWritesAgreementTest {
                 .duration(Duration.ofSeconds(30))
                 .workload(new WritesBesideNodes())
                 .invariants(new Agreement())
-                .seedRange(1, Long.getLong("clusterjar.test.seeds", 8))
+                .seedRange(firstSeed, lastSeed)
                 .run()
                 .assertPassed();
 

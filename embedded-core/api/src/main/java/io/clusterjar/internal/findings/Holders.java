@@ -52,6 +52,11 @@ final class Holders {
             }
         }
 
+        /** Returns true if this node is migrating or importing the slot. */
+        boolean isOpen(int slot) {
+            return openSlots.get(slot);
+        }
+
         boolean isRunning() {
             return online && node.state() != ManagedNode.State.DOWN;
         }
@@ -62,7 +67,6 @@ final class Holders {
     /** The claimant of each slot with the highest epoch. */
     private final @Nullable Holder[] owners = new Holder[Slots.COUNT];
 
-    private final SlotSet openSlots = new SlotSet();
     /** The masters that the sentinels with the highest epochs report. */
     private final List<Holder> elected = new ArrayList<>();
 
@@ -88,7 +92,6 @@ final class Holders {
                     .orElse(null);
             if (holder.isRunning() && holder.node.hasOpenSlots()) {
                 holder.openSlots = holder.node.redisNode().cluster().state().openSlots();
-                openSlots.addAll(holder.openSlots);
             }
         }
         for (Holder holder : all) {
@@ -126,10 +129,6 @@ final class Holders {
     @Nullable
     Holder owner(int slot) {
         return slot < 0 ? null : owners[slot];
-    }
-
-    boolean isOpen(int slot) {
-        return openSlots.get(slot);
     }
 
     private boolean isOutranked(Holder holder, int slot) {

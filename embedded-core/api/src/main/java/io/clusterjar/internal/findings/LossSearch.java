@@ -104,7 +104,7 @@ final class LossSearch {
     private boolean isStranded(Holder holder, RecordedRequest write, int slot) {
         Holder owner = holders.owner(slot);
         RecordedRequest.Key key = write.key();
-        if (key == null || owner == null || !owner.online || holder.slots.get(slot) || holders.isOpen(slot)) {
+        if (key == null || owner == null || !owner.online || holder.slots.get(slot) || owner.isOpen(slot)) {
             return false;
         }
         return holder.status.master()
@@ -156,9 +156,11 @@ final class LossSearch {
         return new Verdict(
                 Cause.MIGRATION,
                 drop.atNs(),
-                drop.kind() == Move.Kind.SLOTS_DELETED
-                        ? leftBehind(drop.firstSlot(), drop.node())
-                        : "a migration overwrote the key on " + drop.node());
+                switch (drop.kind()) {
+                    case SLOTS_DELETED -> leftBehind(drop.firstSlot(), drop.node());
+                    case KEY_DROPPED -> "an aborted migration deleted the key on " + drop.node();
+                    default -> "a migration overwrote the key on " + drop.node();
+                });
     }
 
     private static Verdict explain(Lineage.Discard discard) {

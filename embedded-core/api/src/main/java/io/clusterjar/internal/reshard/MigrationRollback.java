@@ -135,6 +135,7 @@ final class MigrationRollback {
         }
         for (byte[] key : keys) {
             Internals.launcher(cluster).lifecycle().executeInternal(Internals.managedNode(importer), DEL, key);
+            SlotMigration.inspector(importer).history().onKeyDropped(key);
         }
         migration.stabilise(importer);
     }
@@ -149,5 +150,6 @@ final class MigrationRollback {
             String error = new String(reply, 1, reply.length - 1, StandardCharsets.UTF_8).strip();
             throw InternalCalls.failure(to.name() + " cannot take keys back from " + from.name() + ": " + error);
         }
+        SlotMigration.inspector(to).history().onKeyReturned(key);
     }
 }

@@ -124,6 +124,11 @@ public final class RequestRecorder {
             return;
         }
         if (progress == null) {
+            if (flags != 0 && clusterEnabled && command != null && isOperatorDelete(client, command)) {
+                node.history()
+                        .onKeyDropped(
+                                Arrays.copyOfRange(args.buffer(), args.offset(1), args.offset(1) + args.length(1)));
+            }
             return;
         }
         long replyEndBytes = client.sentBytes + end;
@@ -135,6 +140,13 @@ public final class RequestRecorder {
         } else if (flags != 0 || !client.session.inTransaction() || !isQueuedWrite(command)) {
             add(progress, flags, command, args, replyEndBytes);
         }
+    }
+
+    /** A fault plan sends this to undo a migration. The node's own deletions, as in {@code MIGRATE}, do not count. */
+    private static boolean isOperatorDelete(Connection client, Command command) {
+        return client.session.isAdministrative()
+                && client.kind() != Caller.Kind.NODE
+                && command.name().equals("del");
     }
 
     /** Such a command is recorded when it runs. */

@@ -12,6 +12,7 @@ import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.DryRun;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.DumpPayload;
+import io.clusterjar.engine.recording.DataHistory;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.store.DatasetDigest;
@@ -179,6 +180,11 @@ public final class NodeInspector {
     public boolean hasKey(byte[] key) {
         KeyEntry entry = dataset.database(0).find(key);
         return entry != null && !entry.isExpired(env.nowMs());
+    }
+
+    /** Returns the receiver of the events that decide which writes the node holds. */
+    public DataHistory history() {
+        return dataset.history();
     }
 
     /** Returns the {@code RESTORE} command that recreates a key, or an empty array if it is missing or expired. */

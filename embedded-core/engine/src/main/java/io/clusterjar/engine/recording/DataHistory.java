@@ -74,6 +74,12 @@ public interface DataHistory {
     /** Called after {@code MIGRATE} has deleted a key that the target accepted. */
     default void onKeyMigrated(byte[] key) {}
 
+    /** Called after an operator has copied a key back to this node, to undo a migration. */
+    default void onKeyReturned(byte[] key) {}
+
+    /** Called after an operator has deleted this node's copy of a key, to undo a migration. */
+    default void onKeyDropped(byte[] key) {}
+
     /** Called when an atomic migration has sent all data of the slots. */
     default void onSlotsExported(SlotSet slots) {}
 

@@ -24,6 +24,8 @@ public record Move(
         KEY_IMPORTED,
         /** The node deleted a key that it had sent with {@code MIGRATE}. */
         KEY_MIGRATED,
+        /** An operator deleted the node's stale copy of a key, to undo a migration. */
+        KEY_DROPPED,
         /** The node received slots in an atomic migration. */
         SLOTS_IMPORTED,
         /** The node deleted the keys of slots that another node owns. */
@@ -33,6 +35,6 @@ public record Move(
     }
 
     public boolean concernsOneKey() {
-        return kind == Kind.KEY_IMPORTED || kind == Kind.KEY_MIGRATED;
+        return kind == Kind.KEY_IMPORTED || kind == Kind.KEY_MIGRATED || kind == Kind.KEY_DROPPED;
     }
 }

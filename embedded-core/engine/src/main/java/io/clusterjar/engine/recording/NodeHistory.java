@@ -5,7 +5,6 @@ import io.clusterjar.engine.recording.Lineage.Event;
 import io.clusterjar.engine.recording.Lineage.Term;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.SlotSpan;
-import io.clusterjar.engine.slot.Slots;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -356,8 +355,17 @@ public final class NodeHistory implements DataHistory {
 
     @Override
     public void onKeyMigrated(byte[] key) {
-        int slot = Slots.slotOf(key);
-        recorder.addMove(Move.Kind.KEY_MIGRATED, slot, slot, RecordLog.hash(key, 0, key.length), Position.EMPTY);
+        recorder.addKeyMove(Move.Kind.KEY_MIGRATED, key, 0, key.length, Position.EMPTY);
+    }
+
+    @Override
+    public void onKeyDropped(byte[] key) {
+        recorder.addKeyMove(Move.Kind.KEY_DROPPED, key, 0, key.length, Position.EMPTY);
+    }
+
+    @Override
+    public void onKeyReturned(byte[] key) {
+        recorder.addKeyMove(Move.Kind.KEY_IMPORTED, key, 0, key.length, Position.UNKNOWN);
     }
 
     @Override

@@ -155,14 +155,13 @@ public final class NodeRecorder {
     /** Records that {@code RESTORE-ASKING} has stored a key that the given endpoint sent. */
     public void addImport(String sourceEndpoint, Args args) {
         NodeRecorder source = recording.find(sourceEndpoint);
-        int slot = Slots.slotOf(args.buffer(), args.offset(1), args.length(1));
-        long hash = RecordLog.hash(args.buffer(), args.offset(1), args.length(1));
-        addMove(
-                Move.Kind.KEY_IMPORTED,
-                slot,
-                slot,
-                hash,
-                source == null ? Position.UNKNOWN : source.history.exported());
+        Position from = source == null ? Position.UNKNOWN : source.history.exported();
+        addKeyMove(Move.Kind.KEY_IMPORTED, args.buffer(), args.offset(1), args.length(1), from);
+    }
+
+    void addKeyMove(Move.Kind kind, byte[] buffer, int offset, int length, Position from) {
+        int slot = Slots.slotOf(buffer, offset, length);
+        addMove(kind, slot, slot, RecordLog.hash(buffer, offset, length), from);
     }
 
     void addMove(Move.Kind kind, int firstSlot, int lastSlot, long keyHash, Position from) {
