@@ -390,6 +390,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         config.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
         applyPersistenceDefaults(resolved);
         resolved.checkReplication(nodes);
+        if (initialData != null) {
+            storage.disks().directory().ifPresent(initialData::requireOutsideNodeDirectories);
+        }
         if (clusterMode && nodes > 1 && config.number(ConfigKey.CLUSTER_PORT) != 0) {
             throw new IllegalArgumentException("cluster-port=" + config.number(ConfigKey.CLUSTER_PORT)
                     + " cannot be shared by " + nodes + " nodes. Remove it: each bus port is then "

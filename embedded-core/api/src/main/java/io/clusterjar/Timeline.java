@@ -114,7 +114,7 @@ public final class Timeline {
      *   <li>{@code fault}: a network fault, still active if {@code ended} is absent. {@code from} and {@code to} list
      *       the affected endpoints; {@code fromAllBut} and {@code toAllBut} list the excluded ones. {@code bothWays}
      *       includes the reverse direction. {@code stopped} counts blocked segments and packets, and {@code links}
-     *       breaks that count down for up to 256 links.
+     *       breaks that count down for up to 256 links. In the lists of endpoints, {@code *} means all clients.
      *   <li>{@code packets}: the bus packets that a lane received, by type. Pings appear only here.
      *   <li>{@code failure}: only in the file of a failed test. {@code test} is its name, {@code assertion} the message
      *       of its failure, and {@code report} the unabridged {@linkplain FailureReport failure report}.

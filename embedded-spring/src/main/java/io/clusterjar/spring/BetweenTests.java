@@ -13,8 +13,9 @@ public enum BetweenTests {
     KEEP,
 
     /**
-     * Heals all faults, advances the clock until the nodes converge, and replaces all keys with the initial data, if any.
-     * Roles and configuration are kept. Falls back to {@link #RESET} on external servers and if {@code FLUSHALL} fails, for example because of
+     * Heals all faults, advances the clock until the nodes converge, and replaces all keys with the initial data, if
+     * any. Discards the recorded requests, the fault history and the timeline. Roles and configuration are kept. Falls
+     * back to {@link #RESET} on external servers and if {@code FLUSHALL} fails, for example because of
      * {@code min-replicas-to-write} or {@code rename-command}.
      */
     EMPTY,

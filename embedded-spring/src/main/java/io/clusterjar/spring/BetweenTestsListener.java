@@ -68,6 +68,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
                 master.execute("FLUSHALL");
             }
             DataCleanup.restoreInitialData(deployment);
+            DataCleanup.clearFindings(deployment);
         } catch (RedisErrorException e) {
             deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
         }

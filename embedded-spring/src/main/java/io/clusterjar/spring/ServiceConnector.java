@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.integration.DefaultRecording;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class ServiceConnector implements BeanFactoryInitializer<ListableBeanFacto
             ConfigurableEnvironment environment,
             Consumer<RedisDeployment> onStart) {
         RootBeanDefinition connector = new RootBeanDefinition(ServiceConnector.class, () -> {
-            RedisDeployment deployment = beans.getBean(deploymentBean, RedisDeployment.class);
+            RedisDeployment deployment = DefaultRecording.start(beans.getBean(deploymentBean, RedisDeployment.class));
             Object details = DeploymentBeans.connect(deployment, environment);
             onStart.accept(deployment);
             return new ServiceConnector(details);

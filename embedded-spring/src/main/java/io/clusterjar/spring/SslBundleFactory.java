@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
+import io.clusterjar.internal.integration.HostNameCheck;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslManagerBundle;
@@ -12,7 +13,10 @@ import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 final class SslBundleFactory {
     private SslBundleFactory() {}
 
-    /** Returns null if the deployment does not use TLS. */
+    /**
+     * Returns null if the deployment does not use TLS. The bundle verifies host names, unless the certificate is from a
+     * configuration file or {@code tls(certificate, key, ca)}.
+     */
     static @Nullable SslBundle of(RedisDeployment deployment) {
         if (!deployment.usesTls()) {
             return null;
@@ -26,7 +30,7 @@ final class SslBundleFactory {
         PemSslStoreDetails trustStore =
                 PemSslStoreDetails.forCertificate(tls.caCertificate().toUri().toString());
         SslBundle bundle = SslBundle.of(new PemSslStoreBundle(keyStore, trustStore));
-        if (tls.isGenerated()) {
+        if (HostNameCheck.appliesTo(deployment)) {
             return bundle;
         }
         SslManagerBundle managers = SslManagerBundle.of(

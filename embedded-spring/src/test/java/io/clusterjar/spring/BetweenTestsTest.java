@@ -3,12 +3,14 @@ package io.clusterjar.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.ExternalData;
+import io.clusterjar.FailureReport;
 import io.clusterjar.NodeEngine;
 import java.lang.reflect.Method;
 import java.util.stream.IntStream;
@@ -95,6 +97,36 @@ class BetweenTestsTest {
         manager.afterTestMethod(instance, test, new AssertionError("of its own"));
         assertThat(instance.server.faults()).isEmpty();
         manager.afterTestClass();
+    }
+
+    @Test
+    void shouldDiscardTheFindingsOfEarlierTestsWhenEmptied() throws Exception {
+        TestContextManager manager = new TestContextManager(Emptied.class);
+        Emptied instance = new Emptied();
+        manager.prepareTestInstance(instance);
+        EmbeddedRedis server = instance.server;
+        loseAWrite(server);
+        server.chaos(ChaosSpec.of("@0+1000 skew node-1 by=5")).close();
+        assertThat(report(server)).contains("lost", "crash of node-1", "seed");
+
+        manager.beforeTestMethod(instance, Emptied.class.getDeclaredMethod("test"));
+
+        assertThat(server.lostWrites()).isEmpty();
+        assertThat(server.lostWrites().isComplete()).isTrue();
+        assertThat(report(server)).contains("faults: none").doesNotContain("lost", "crash of node-1", "seed");
+        loseAWrite(server);
+        assertThat(server.lostWrites()).hasSize(1);
+    }
+
+    private static void loseAWrite(EmbeddedRedis server) {
+        server.client().set(KEY, "book");
+        server.node(0).crash();
+        server.node(0).restart();
+    }
+
+    private static String report(EmbeddedRedis server) {
+        Throwable failure = FailureReport.attach(new AssertionError(), Emptied.class, "test", server);
+        return failure.getSuppressed()[0].getMessage().replaceFirst("Full timeline: .*", "");
     }
 
     @Test

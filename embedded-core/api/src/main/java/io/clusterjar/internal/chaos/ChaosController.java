@@ -28,6 +28,8 @@ public final class ChaosController {
     private final RedisDeployment deployment;
     private final ClientViews views;
     private volatile @Nullable ChaosRun latest;
+    /** A run of an earlier test. Only its unreported error is still of interest. */
+    private volatile @Nullable ChaosRun cleared;
 
     public ChaosController(RedisDeployment deployment, ClientViews views) {
         this.deployment = deployment;
@@ -118,7 +120,7 @@ public final class ChaosController {
     /** Returns the latest run since the last reset, or throws. */
     public Chaos latest() {
         ChaosRun run = latest;
-        if (run == null || !run.isSinceLastReset()) {
+        if (run == null || !isCurrent(run)) {
             throw InternalCalls.failure(
                     "No fault plan has been started: call chaos(faults), or add a chaos annotation to the test");
         }
@@ -128,7 +130,16 @@ public final class ChaosController {
     /** Returns the line that repeats the latest run since the last reset, if there is one. */
     public List<String> reportLines() {
         ChaosRun run = latest;
-        return run != null && run.isSinceLastReset() ? List.of(run.toString()) : List.of();
+        return run != null && isCurrent(run) ? List.of(run.toString()) : List.of();
+    }
+
+    /** Hides the latest run, which must have ended, as a reset does. */
+    public void clear() {
+        cleared = latest;
+    }
+
+    private boolean isCurrent(ChaosRun run) {
+        return run.isSinceLastReset() && !run.equals(cleared);
     }
 
     /** Throws the error that stopped the latest run, unless it has been thrown before. */

@@ -3,7 +3,9 @@ package io.clusterjar.internal.data;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.fixture.FixtureException;
 import io.clusterjar.internal.launch.DataLoader;
+import io.clusterjar.internal.settings.NodeDirectories;
 import io.clusterjar.internal.settings.UserFile;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The file or directory that {@code initialData(..)} names. */
@@ -16,6 +18,14 @@ public record InitialData(UserFile location) implements DataLoader.Source {
             return new FixtureLoader(new DataFile(location.isDirectory() ? manifestIn(location) : location), config);
         } catch (IllegalArgumentException e) {
             throw new FixtureException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} if a node with this storage directory could overwrite the data. */
+    public void requireOutsideNodeDirectories(Path storage) {
+        if (NodeDirectories.contain(storage, location)) {
+            throw new IllegalArgumentException("initialData=" + location
+                    + " is in the directory of a node, which would overwrite it; move it elsewhere");
         }
     }
 

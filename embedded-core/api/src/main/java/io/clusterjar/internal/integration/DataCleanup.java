@@ -5,7 +5,7 @@ import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.Launcher;
 
-/** Restores the initial data between tests without a reset, so that roles and parameters are kept. */
+/** Cleans up between tests without a reset, so that roles and parameters are kept. */
 public final class DataCleanup {
     private DataCleanup() {}
 
@@ -15,5 +15,15 @@ public final class DataCleanup {
         if (InternalCalls.call(() -> launcher.data().restore(launcher))) {
             deployment.await().replicated();
         }
+    }
+
+    /** Discards the recorded requests, the timeline with its fault history, and the latest fault plan. */
+    public static void clearFindings(RedisDeployment deployment) {
+        Launcher launcher = Internals.launcher(deployment);
+        InternalCalls.atSafepoint(launcher, () -> {
+            launcher.requests().recordingSwitch().clear();
+            Internals.chaos(deployment).clear();
+            launcher.clearTimeline("emptied");
+        });
     }
 }

@@ -148,7 +148,7 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
      * Marks the failure in the timeline and writes the page.
      *
      * @param report the unabridged report for the page
-     * @return a line with the path or the write error, or no line if pages are disabled
+     * @return a line with the path or the error, or no line if pages are disabled
      */
     public List<String> writePage(Timeline timeline, Throwable failure, String report) {
         boolean isSelfExplanatory = failure instanceof AssertionError && failure.getMessage() != null;
@@ -170,6 +170,8 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
         } catch (UncheckedIOException | InvalidPathException e) {
             return List.of("Cannot write the timeline to " + (directory.isBlank() ? defaultDirectory() : directory)
                     + ": " + e.getMessage());
+        } catch (RuntimeException e) { // The analysis of the requests must not replace the test's own failure.
+            return List.of("Cannot build the timeline: " + e);
         }
     }
 

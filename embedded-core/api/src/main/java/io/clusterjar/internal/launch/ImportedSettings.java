@@ -18,4 +18,9 @@ public final class ImportedSettings {
                 .distinct()
                 .toList();
     }
+
+    /** Returns true if a configuration file or {@code tls(certificate, key, ca)} names the server certificate. */
+    public static boolean hasCertificate(Launcher launcher) {
+        return launcher.nodes().get(0).definition().config().imported().hasCertificate();
+    }
 }

@@ -3,17 +3,18 @@ package io.clusterjar.internal.settings;
 import io.clusterjar.engine.acl.AclSyntax;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
-import io.clusterjar.engine.config.ImportedFiles;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.util.Bytes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,9 @@ final class AclImport {
                 file == null
                         ? config.users().stream().map(user -> "user " + user).toList()
                         : ConfigFile.text(file).lines());
+        if (file != null) {
+            checkStructure(file, lines);
+        }
         Map<String, UserRules> users = parse(lines, file == null);
         boolean selects = hasExplicitPassword && file != null && !required.isEmpty();
         Login selected = selects ? loginWith(required, users) : null;
@@ -89,11 +93,30 @@ final class AclImport {
         if (file != null) {
             config.set(ConfigKey.ACLFILE.configName(), file.fileName());
         }
-        config.imported(new ImportedFiles(
-                file == null ? null : String.join("\n", lines) + "\n",
-                ConfigSource.readable(client.user()),
-                ConfigSource.readable(client.password()),
-                List.of()));
+        config.imported(config.imported()
+                .withUsers(
+                        file == null ? null : String.join("\n", lines) + "\n",
+                        ConfigSource.readable(client.user()),
+                        ConfigSource.readable(client.password())));
+    }
+
+    /** Rejects lines that define no user or a duplicate. The nodes decide whether they accept comments. */
+    private static void checkStructure(UserFile file, List<String> lines) {
+        Set<String> names = new HashSet<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i).strip();
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            String location = file + ":" + (i + 1) + ": ";
+            List<String> words = List.of(line.split(" +"));
+            if (words.size() < 2 || !words.get(0).equals("user")) {
+                throw new IllegalArgumentException(location + "The line must start with 'user' and a user name");
+            } else if (!names.add(words.get(1))) {
+                throw new IllegalArgumentException(
+                        location + "user=" + ConfigSource.readable(words.get(1)) + " is defined twice");
+            }
+        }
     }
 
     /** Returns the default user if it has this password, or else the first user that has it, or null. */

@@ -1,6 +1,7 @@
 package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ImportedFiles.Origins;
 import io.clusterjar.engine.config.IncludeStack;
 import io.clusterjar.engine.config.RedisConfParser;
 import io.clusterjar.engine.config.ServerConfig;
@@ -41,6 +42,8 @@ final class ConfigImport implements RedisConfParser.Host {
     private final Map<Directive, ConfigFile> directives = new LinkedHashMap<>();
     private final List<Directive> order = new ArrayList<>();
     private final List<String> overridden = new ArrayList<>();
+    private final List<String> userLines = new ArrayList<>();
+    private final List<String> renameLines = new ArrayList<>();
     private final Set<ConfigKey> applied = EnumSet.noneOf(ConfigKey.class);
     private final boolean hasExplicitAcl;
     private @Nullable UserFile aclFile;
@@ -109,6 +112,8 @@ final class ConfigImport implements RedisConfParser.Host {
                 useFile(key, directive);
             } else {
                 parser.read(directive.line());
+                addLocation(userLines, config.users().size(), directive);
+                addLocation(renameLines, config.commandRenames().size(), directive);
                 if (key != null) {
                     applied.add(key);
                 }
@@ -119,8 +124,16 @@ final class ConfigImport implements RedisConfParser.Host {
         }
         draft.applyTo(config);
         AclImport.apply(config, aclFile, draft.sets(ConfigKey.REQUIREPASS));
-        config.imported(config.imported().withOverridden(overridden));
+        Origins origins = new Origins(Objects.toString(aclFile, ""), userLines, renameLines);
+        config.imported(config.imported().withOverridden(overridden).withOrigins(origins));
         return config;
+    }
+
+    /** Attributes the entries that a list has gained, up to {@code size}, to the directive. */
+    private static void addLocation(List<String> locations, int size, Directive directive) {
+        while (locations.size() < size) {
+            locations.add(directive.line().source() + ":" + directive.line().number());
+        }
     }
 
     private @Nullable String reason(ConfigKey key, boolean tls, @Nullable String certificateReason) {

@@ -22,6 +22,8 @@ public final class NodeSettings {
     private final List<UserFile> configFiles = new ArrayList<>();
     private @Nullable UserFile aclFile;
     private boolean tls;
+    /** The value of {@code tls-cert-file} from {@code tls(certificate, key, ca)}, or null. */
+    private @Nullable String tlsCertificate;
 
     public ConfigDraft parameters() {
         return parameters;
@@ -47,6 +49,7 @@ public final class NodeSettings {
         parameters.addLiteral(ConfigKey.TLS_CERT_FILE.configName(), values.get(0));
         parameters.addLiteral(ConfigKey.TLS_KEY_FILE.configName(), values.get(1));
         parameters.addLiteral(ConfigKey.TLS_CA_CERT_FILE.configName(), values.get(2));
+        tlsCertificate = values.get(0);
         tls = true;
     }
 
@@ -90,12 +93,9 @@ public final class NodeSettings {
 
     /** {@code ACL SAVE} writes a file of the same name in the node's directory. */
     private static void requireOutsideNodeDirectories(@Nullable UserFile file, Optional<Path> directory) {
-        if (file != null && directory.isPresent()) {
-            UserFile parent = file.child("..");
-            if (parent.fileName().matches("node-[0-9]+") && parent.child("..").equals(UserFile.of(directory.get()))) {
-                throw new IllegalArgumentException("aclFile=" + file
-                        + " is in the directory of a node, where ACL SAVE would overwrite it; move it elsewhere");
-            }
+        if (file != null && directory.isPresent() && NodeDirectories.contain(directory.get(), file)) {
+            throw new IllegalArgumentException("aclFile=" + file
+                    + " is in the directory of a node, where ACL SAVE would overwrite it; move it elsewhere");
         }
     }
 
@@ -113,6 +113,11 @@ public final class NodeSettings {
             this.fromFiles = fromFiles;
             this.sentinelFiles = sentinelFiles;
             applyTls(config, sets(ConfigKey.TLS_AUTH_CLIENTS));
+            String certificate = config.text(ConfigKey.TLS_CERT_FILE);
+            boolean isFromFile = !certificate.isEmpty() && !parameters.sets(ConfigKey.TLS_CERT_FILE);
+            if (isFromFile || certificate.equals(tlsCertificate)) {
+                config.imported(config.imported().withCertificate());
+            }
         }
 
         /** Returns the configuration of the Redis nodes. */

@@ -142,14 +142,54 @@ class ConfigFileTest {
     }
 
     @Test
-    void shouldNameTheFileWhenItIsMissingOrInvalid() throws IOException {
+    void shouldNameTheFileWhenItIsMissing() {
         assertThatIllegalArgumentException()
                 .isThrownBy(EmbeddedRedis.builder().configFile("classpath:none.conf")::spec)
                 .withMessage("Cannot read classpath:none.conf: No such resource on the class path");
-        Path acl = write("users.acl", "user a on", "user b +nosuch");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "redis.conf | user a on | user b >secret +nosuch | Unknown command",
+                "redis.conf | user a on | user b bogus | Syntax error",
+                "redis.conf | user a on | user a off | defined twice",
+                "redis.conf | rename-command KEYS a | rename-command NOSUCH secret | No such command",
+                "redis.conf | rename-command KEYS secret | rename-command KEYS secret | No such command",
+                "redis.conf | user a on | rename-command KEYS GET | already exists",
+                "sentinel.conf | user a on | user b +nosuch | Unknown command",
+                "sentinel.conf | user a on | rename-command NOSUCH secret | No such command",
+                "users.acl | user a on | user b >secret +nosuch | Unknown command",
+                "users.acl | user a on | user b (+get | Unmatched parenthesis",
+                "users.acl | user a on | user a off | defined twice",
+                "users.acl | user a on | usr b >secret | must start with"
+            })
+    void shouldNameFileAndLineWhenAUserOrRenameIsInvalid(String name, String valid, String invalid, String cause)
+            throws IOException {
+        Path file = write(name, valid, "", invalid);
+        EmbeddedSentinelBuilder builder = name.endsWith(".acl")
+                ? EmbeddedSentinel.builder().aclFile(file)
+                : EmbeddedSentinel.builder().configFile(file);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> EmbeddedRedis.builder().aclFile(acl).startStepped(1))
-                .withMessageContaining("users.acl:2");
+                .isThrownBy(() -> builder.startStepped(1))
+                .withMessageStartingWith(file + ":3: ")
+                .withMessageContaining(cause)
+                .withMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node-1/dump.rdb", "node-1", "node-12/appendonlydir", "x/../node-1/appendonlydir/a.aof"})
+    void shouldRefuseInitialDataWhenItIsInTheDirectoryOfANode(String name) {
+        Path file = directory.resolve(name);
+        assertThatIllegalArgumentException()
+                .isThrownBy(EmbeddedRedis.builder().initialData(file).directory(directory)::spec)
+                .withMessageStartingWith("initialData=" + file.normalize() + " is in the directory of a node");
+        assertThat(EmbeddedRedis.builder()
+                        .initialData(directory.resolve("seed").resolve(name))
+                        .directory(directory)
+                        .spec())
+                .isNotNull();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ImportedFiles;
 import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Connections;
@@ -17,6 +18,7 @@ import io.clusterjar.engine.pubsub.Subscriptions;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -74,8 +76,10 @@ public final class ConfiguredUsers {
             throw new IllegalArgumentException("aclfile=" + file + " cannot be combined with user directives; "
                     + "define users in only one of them");
         }
-        for (String line : lines) {
-            define(users, line);
+        ImportedFiles imported = env.config().imported();
+        List<String> locations = imported.origins().users();
+        for (int i = 0; i < lines.size(); i++) {
+            define(users, lines.get(i), i < locations.size() ? locations.get(i) + ": " : "");
         }
         byte[] content;
         try {
@@ -85,9 +89,13 @@ public final class ConfiguredUsers {
         }
         if (content != null) {
             StringBuilder errors = new StringBuilder();
-            users = read(file, content, errors);
+            String acl = imported.acl();
+            boolean isImported = acl != null && Arrays.equals(content, Bytes.latin1(acl)); // not a saved copy
+            users = read(isImported ? imported.origins().aclFile() : file, content, errors);
             if (errors.length() > 0) {
-                throw loadFailure(file, errors + UNCHANGED);
+                throw isImported
+                        ? new IllegalArgumentException(errors.toString().strip())
+                        : loadFailure(file, errors + UNCHANGED);
             }
         } else if (!file.isEmpty() && host.get().isProcess()) {
             throw loadFailure(file, openError(file, MISSING));
@@ -105,19 +113,23 @@ public final class ConfiguredUsers {
         return "Error loading ACLs, opening file '" + file + "': " + reason;
     }
 
-    /** Applies one user directive, which replaces all earlier rules of that user. */
-    private static void define(Users users, String line) {
+    /**
+     * Applies one user directive, which replaces all earlier rules of that user.
+     *
+     * @param location the prefix of error messages; empty if the directive is not from a file
+     */
+    private static void define(Users users, String line, String location) {
         List<String> tokens = AclSyntax.split(line);
         if (tokens == null || tokens.isEmpty() || AclSyntax.hasWhitespace(tokens.get(0))) {
-            throw new IllegalArgumentException(
-                    "user=" + line + " must start with a user name and have balanced quotes");
+            String subject = location.isEmpty() ? "user=" + line : location + "user";
+            throw new IllegalArgumentException(subject + " must start with a user name and have balanced quotes");
         }
         List<String> rules = new ArrayList<>(tokens);
         rules.set(0, "reset");
         try {
             users.setUser(tokens.get(0), rules);
         } catch (AclRuleException e) {
-            throw new IllegalArgumentException("user=" + tokens.get(0) + ": " + e.text(), e);
+            throw new IllegalArgumentException(location + "user=" + tokens.get(0) + ": " + e.text(), e);
         }
     }
 

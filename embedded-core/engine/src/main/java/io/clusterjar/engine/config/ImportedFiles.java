@@ -12,24 +12,65 @@ import org.jspecify.annotations.Nullable;
  * @param username the ACL user of the deployment's clients; empty for the default user
  * @param password the decoded password of that user, or null for {@code requirepass}
  * @param overridden a description of each directive that was not applied
+ * @param origins the locations for error messages
+ * @param hasCertificate true if a configuration file or {@code tls(certificate, key, ca)} names the server certificate
  */
 public record ImportedFiles(
-        @Nullable String acl, String username, @Nullable String password, List<String> overridden) {
+        @Nullable String acl,
+        String username,
+        @Nullable String password,
+        List<String> overridden,
+        Origins origins,
+        boolean hasCertificate) {
     static final ImportedFiles NONE = new ImportedFiles(null, "", null, List.of());
+
+    /**
+     * The locations of the lines that a node validates only when it starts. The directives of files precede those of
+     * the builder, which have no location.
+     *
+     * @param aclFile the full name of the ACL file, or empty
+     * @param users {@code file:line} for the first {@link ServerConfig#users()}
+     * @param renames {@code file:line} for the first {@link ServerConfig#commandRenames()}
+     */
+    public record Origins(String aclFile, List<String> users, List<String> renames) {
+        public Origins {
+            users = List.copyOf(users);
+            renames = List.copyOf(renames);
+        }
+    }
 
     public ImportedFiles {
         overridden = List.copyOf(overridden);
+    }
+
+    /** Creates an instance without locations and without a certificate. */
+    public ImportedFiles(@Nullable String acl, String username, @Nullable String password, List<String> overridden) {
+        this(acl, username, password, overridden, new Origins("", List.of(), List.of()), false);
     }
 
     /** Returns a copy that lists further overridden directives. */
     public ImportedFiles withOverridden(List<String> more) {
         List<String> all = new ArrayList<>(overridden);
         all.addAll(more);
-        return new ImportedFiles(acl, username, password, all);
+        return new ImportedFiles(acl, username, password, all, origins, hasCertificate);
+    }
+
+    /** Returns a copy with another ACL file and other credentials. */
+    public ImportedFiles withUsers(@Nullable String newAcl, String newUsername, @Nullable String newPassword) {
+        return new ImportedFiles(newAcl, newUsername, newPassword, overridden, origins, hasCertificate);
+    }
+
+    public ImportedFiles withOrigins(Origins newOrigins) {
+        return new ImportedFiles(acl, username, password, overridden, newOrigins, hasCertificate);
+    }
+
+    public ImportedFiles withCertificate() {
+        return new ImportedFiles(acl, username, password, overridden, origins, true);
     }
 
     boolean hasSameEffect(ImportedFiles other) {
         return Objects.equals(acl, other.acl)
+                && hasCertificate == other.hasCertificate
                 && username.equals(other.username)
                 && Objects.equals(password, other.password);
     }

@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.CommandRename;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.AdminFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
@@ -130,19 +131,30 @@ public final class CommandTable {
      * @throws InvalidRenameException if a command does not exist or the new name is taken
      */
     public void rename(List<CommandRename> renamings) {
+        rename(renamings, List.of());
+    }
+
+    /** Like {@link #rename(List)}, but an error names the file and line of an imported directive. */
+    public void rename(ServerConfig config) {
+        rename(config.commandRenames(), config.imported().origins().renames());
+    }
+
+    private void rename(List<CommandRename> renamings, List<String> locations) {
         if (renamings.isEmpty()) {
             return;
         }
         Map<String, Command> names = new LinkedHashMap<>();
         commands.forEach(command -> names.put(command.name(), command));
-        for (CommandRename renaming : renamings) {
+        for (int i = 0; i < renamings.size(); i++) {
+            CommandRename renaming = renamings.get(i);
+            String location = i < locations.size() ? locations.get(i) : "";
             Command command = names.remove(renaming.from().toLowerCase(Locale.ROOT));
             if (command == null) {
-                throw new InvalidRenameException(renaming, "No such command in rename-command");
+                throw new InvalidRenameException(renaming, location, "No such command in rename-command");
             }
             if (!renaming.to().isEmpty()
                     && names.putIfAbsent(renaming.to().toLowerCase(Locale.ROOT), command) != null) {
-                throw new InvalidRenameException(renaming, "Target command name already exists");
+                throw new InvalidRenameException(renaming, location, "Target command name already exists");
             }
         }
         NameTable<Command> table = new NameTable<>(Integer.highestOneBit(names.size()) * 4);

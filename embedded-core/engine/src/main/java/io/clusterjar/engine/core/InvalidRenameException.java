@@ -9,8 +9,10 @@ public final class InvalidRenameException extends IllegalArgumentException {
     private final transient CommandRename renaming;
     private final String reason;
 
-    InvalidRenameException(CommandRename renaming, String reason) {
-        super("rename-command " + renaming + ": " + reason);
+    /** The location is {@code file:line} or empty. The new name from a file is omitted, because it may be secret. */
+    InvalidRenameException(CommandRename renaming, String location, String reason) {
+        super((location.isEmpty() ? "rename-command " + renaming : location + ": rename-command " + renaming.from())
+                + ": " + reason);
         this.renaming = renaming;
         this.reason = reason;
     }

@@ -218,7 +218,7 @@ public final class RedisNode implements RedisInstance {
             ClusterAgent.commandsWithoutCluster(migrations, env).forEach(table::add);
         }
         installLaterClusterFeatures();
-        table.rename(config.commandRenames());
+        table.rename(config);
         commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
         commands.users().load();
         loading.setStartupLoad(

@@ -117,7 +117,7 @@ public final class SentinelServer implements ServerInstance {
         stateMachine = newStateMachine();
         engine.commands().add(new SentinelCommands(this));
         commands = new EngineCommands(engine);
-        engine.commands().rename(config.commandRenames());
+        engine.commands().rename(config);
         TlsConfigurer.install(ports.net(), config, trace.nodeLog());
         listeners = new ClientListeners(ports.net(), config, address, engine.acceptor());
         String configuredPath = config.filePath();

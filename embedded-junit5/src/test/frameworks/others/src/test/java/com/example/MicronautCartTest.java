@@ -23,7 +23,11 @@ class MicronautCartTest implements TestPropertyProvider {
 
     @Override
     public Map<String, String> getProperties() {
-        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
+        cluster = EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .recordRequests(true)
+                .start();
         return Map.of("redis.uris", "redis://" + String.join(",redis://", cluster.addresses()));
     }
 

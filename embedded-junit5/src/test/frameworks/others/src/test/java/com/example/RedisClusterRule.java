@@ -10,7 +10,11 @@ public class RedisClusterRule extends TestWatcher {
 
     @Override
     protected void starting(Description test) {
-        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
+        cluster = EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .recordRequests(true)
+                .start();
     }
 
     @Override

@@ -16,7 +16,11 @@ public abstract class RedisTestBase {
 
     @BeforeClass
     public void startRedis() {
-        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
+        cluster = EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .recordRequests(true)
+                .start();
     }
 
     @BeforeMethod

@@ -9,7 +9,11 @@ public class RedisResource implements QuarkusTestResourceLifecycleManager {
 
     @Override
     public Map<String, String> start() {
-        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
+        cluster = EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .recordRequests(true)
+                .start();
         String hosts = "redis://" + String.join(",redis://", cluster.addresses());
         return Map.of("quarkus.redis.client-type", "cluster", "quarkus.redis.hosts", hosts);
     }
