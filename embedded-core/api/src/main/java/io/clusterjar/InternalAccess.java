@@ -7,6 +7,7 @@ import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.timeline.Recording;
 import io.clusterjar.runtime.RuntimeClosedException;
@@ -48,6 +49,11 @@ final class InternalAccess implements Internals.Access {
     @Override
     public ChaosController chaos(RedisDeployment deployment) {
         return deployment.chaosController;
+    }
+
+    @Override
+    public @Nullable ControlPlane controlPlane(RedisDeployment deployment) {
+        return deployment.managed().control();
     }
 
     @Override

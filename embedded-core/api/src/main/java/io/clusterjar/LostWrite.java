@@ -1,8 +1,11 @@
 package io.clusterjar;
 
+import io.clusterjar.engine.recording.RecordedRequest;
 import io.clusterjar.internal.findings.Loss;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -46,6 +49,18 @@ public final class LostWrite {
     /** Returns the first key, truncated like an argument, or empty for a command without keys. */
     public Optional<String> key() {
         return Optional.of(loss.request().key()).filter(key -> !key.isEmpty());
+    }
+
+    /**
+     * Returns true if the first key is {@code key} in UTF-8. Unlike a comparison with {@link #key()}, this also matches a
+     * key that is truncated or escaped there.
+     *
+     * @since 0.1.0
+     */
+    public boolean hasKey(String key) {
+        byte[] bytes = Objects.requireNonNull(key, "key").getBytes(StandardCharsets.UTF_8);
+        RecordedRequest.Key first = loss.key();
+        return first != null && first.matches(bytes);
     }
 
     /**

@@ -22,6 +22,7 @@ import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.internal.timeline.Recording;
 import io.clusterjar.runtime.ViewPorts;
@@ -55,6 +56,9 @@ public final class Internals {
         FaultRegistry faults(RedisDeployment deployment);
 
         ChaosController chaos(RedisDeployment deployment);
+
+        @Nullable
+        ControlPlane controlPlane(RedisDeployment deployment);
 
         NodeController nodeController(RedisDeployment deployment);
 
@@ -105,6 +109,11 @@ public final class Internals {
 
     public static ChaosController chaos(RedisDeployment deployment) {
         return ACCESS.chaos(deployment);
+    }
+
+    /** Returns the control plane, or null if the deployment has none. */
+    public static @Nullable ControlPlane controlPlane(RedisDeployment deployment) {
+        return ACCESS.controlPlane(deployment);
     }
 
     public static ManagedNode managedNode(ServerNode node) {

@@ -80,7 +80,7 @@ public record Findings(
                     ClientRequest request = ClientRequest.of(write, startNs);
                     long discardedNs = Math.max(0, verdict.atNs() - startNs);
                     String fault = faults.at(request.atNs(), request.node());
-                    losses.add(new Loss(request, fault, discardedNs, verdict.cause(), verdict.reason()));
+                    losses.add(new Loss(request, write.key(), fault, discardedNs, verdict.cause(), verdict.reason()));
                 }
             }
             List<RecordedRequest> requests = all ? records.requests() : List.of();

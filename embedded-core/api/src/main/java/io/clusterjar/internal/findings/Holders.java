@@ -15,6 +15,7 @@ import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.internal.managed.ControlPlane;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,8 +68,10 @@ final class Holders {
     /** The claimant of each slot with the highest epoch. */
     private final @Nullable Holder[] owners = new Holder[Slots.COUNT];
 
-    /** The masters that the sentinels with the highest epochs report. */
+    /** The masters that the sentinels with the highest epochs report, or the master of a managed failover. */
     private final List<Holder> elected = new ArrayList<>();
+    /** True if a managed failover makes every node a replica of the elected master, whatever its history. */
+    private final boolean managed;
 
     Holders(RedisDeployment deployment, RequestRecording recording) {
         lineage = recording.lineage();
@@ -100,6 +103,12 @@ final class Holders {
         }
         if (deployment instanceof EmbeddedSentinel sentinels && !launcher.isClosed()) {
             sentinels.masterNames().forEach(name -> addElected(sentinels, name));
+        }
+        ControlPlane control = Internals.controlPlane(deployment);
+        Holder managedMaster = control != null && control.managesFailover() ? find(control.master().name()) : null;
+        managed = managedMaster != null;
+        if (managedMaster != null) {
+            elected.add(managedMaster);
         }
     }
 
@@ -162,7 +171,7 @@ final class Holders {
             return null;
         }
         return elected.stream()
-                .filter(other -> other.status.master() && sharesRoot(master, other))
+                .filter(other -> other.status.master() && (managed || sharesRoot(master, other)))
                 .findFirst()
                 .orElse(null);
     }

@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CommandTrait;
 import io.clusterjar.engine.command.Redaction;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.port.net.UndeliveredBytes;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.recording.NodeRecorder;
@@ -12,7 +13,6 @@ import io.clusterjar.engine.recording.ReplyProgress;
 import io.clusterjar.engine.util.Bytes;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +76,7 @@ public final class RequestRecorder {
             progress = null;
         } else if (stream == null) {
             progress = client.kind() == Caller.Kind.IN_PROCESS
-                    ? node.open(IN_PROCESS, () -> Long.MAX_VALUE, new AtomicLong())
+                    ? node.open(IN_PROCESS, () -> Long.MAX_VALUE, UndeliveredBytes.NONE)
                     : null;
         } else {
             boolean isClient = client.kind() == Caller.Kind.CLIENT

@@ -2,6 +2,7 @@ package io.clusterjar.engine.recording;
 
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.command.KeyFinder;
+import io.clusterjar.engine.port.net.UndeliveredBytes;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
@@ -9,7 +10,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,7 @@ public final class NodeRecorder {
      * @param sentBytes returns the number of bytes written to its stream
      * @param undeliveredBytes counts those that have not reached the client
      */
-    public ReplyProgress open(String endpoint, LongSupplier sentBytes, AtomicLong undeliveredBytes) {
+    public ReplyProgress open(String endpoint, LongSupplier sentBytes, UndeliveredBytes undeliveredBytes) {
         ReplyProgress progress = new ReplyProgress(++lastConnection, endpoint, sentBytes, undeliveredBytes);
         connections.put(progress.connection, progress);
         return progress;

@@ -60,7 +60,12 @@ public record RecordedRequest(
      *
      * @param index its index among the stored arguments, or 0 if it is not among them
      */
-    public record Key(int index, int slot, long hash) {}
+    public record Key(int index, int slot, long hash) {
+        /** Returns true if this is the given key. A recorded key may be truncated, so its 64-bit hash is compared. */
+        public boolean matches(byte[] key) {
+            return hash == RecordLog.hash(key, 0, key.length);
+        }
+    }
 
     /** Returns true if the request changed data and its client received a reply other than an error. */
     public boolean isAcknowledgedWrite() {

@@ -1,13 +1,13 @@
 package io.clusterjar.engine.recording;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.clusterjar.engine.port.net.UndeliveredBytes;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** How much of one connection's output has reached its client. Replies may still arrive after it has closed. */
 public final class ReplyProgress {
     final int connection;
-    private final AtomicLong undeliveredBytes;
+    private final UndeliveredBytes undeliveredBytes;
     /** Null once the connection has closed, so that it is not retained. */
     private @Nullable LongSupplier sent;
 
@@ -23,7 +23,7 @@ public final class ReplyProgress {
 
     final String endpoint;
 
-    ReplyProgress(int connection, String endpoint, LongSupplier sent, AtomicLong undeliveredBytes) {
+    ReplyProgress(int connection, String endpoint, LongSupplier sent, UndeliveredBytes undeliveredBytes) {
         this.connection = connection;
         this.endpoint = endpoint;
         this.sent = sent;
@@ -31,7 +31,7 @@ public final class ReplyProgress {
     }
 
     long deliveredBytes() {
-        return (sent == null ? finalSentBytes : sent.getAsLong()) - Math.max(0, undeliveredBytes.get());
+        return (sent == null ? finalSentBytes : sent.getAsLong()) - Math.max(0, undeliveredBytes.count());
     }
 
     void close() {
@@ -39,6 +39,7 @@ public final class ReplyProgress {
             finalSentBytes = sent.getAsLong();
             sent = null;
             clientName = null;
+            undeliveredBytes.shrink();
         }
     }
 }

@@ -4,7 +4,6 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamPlane;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A stream that forwards addressing and socket options to an underlying stream. */
@@ -57,10 +56,5 @@ abstract class ForwardingStream implements Stream {
     @Override
     public final Address translateBack(Address mapped) {
         return delegate().translateBack(mapped);
-    }
-
-    @Override
-    public final AtomicLong undeliveredBytes() {
-        return delegate().undeliveredBytes();
     }
 }

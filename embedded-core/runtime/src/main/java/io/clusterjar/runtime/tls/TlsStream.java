@@ -3,6 +3,8 @@ package io.clusterjar.runtime.tls;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.port.net.UndeliveredBytes;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
 import java.io.ByteArrayOutputStream;
@@ -41,6 +43,11 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
     private @Nullable ByteBuffer pendingInput;
     /** Data written before it could be encrypted, or null. */
     private @Nullable ByteArrayOutputStream pendingOutput;
+
+    /** Counts from the start of the handshake, whose last records may be in flight when the first request arrives. */
+    private @Nullable UndeliveredBytes undeliveredCiphertext;
+    /** Null unless requested. */
+    private @Nullable UndeliveredPlaintext undeliveredPlaintext;
 
     private boolean open = true;
     private boolean established;
@@ -294,6 +301,13 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
+        if (undeliveredPlaintext != null) {
+            undeliveredPlaintext.onWrite(length);
+        }
+        encryptOrBuffer(bytes, offset, length);
+    }
+
+    private void encryptOrBuffer(byte[] bytes, int offset, int length) {
         if (!open) {
             return;
         }
@@ -329,7 +343,7 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
         ByteArrayOutputStream waiting = pendingOutput;
         if (waiting != null && established && !busy && open) {
             pendingOutput = null;
-            write(waiting.toByteArray(), 0, waiting.size());
+            encryptOrBuffer(waiting.toByteArray(), 0, waiting.size());
         }
     }
 
@@ -343,7 +357,14 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
             encrypted = buffers.growEncrypted();
             result = invoke(SSLEngine::wrap, content, encrypted);
         }
+        if (undeliveredCiphertext == null) {
+            boolean servesClient = !engine.getUseClientMode() && plane() == StreamPlane.CLIENT;
+            undeliveredCiphertext = servesClient ? delegate().undeliveredBytes() : UndeliveredBytes.NONE;
+        }
         delegate().write(encrypted.array(), 0, encrypted.position());
+        if (undeliveredPlaintext != null) {
+            undeliveredPlaintext.onRecord(result.bytesConsumed(), encrypted.position());
+        }
         if (result.getHandshakeStatus() == HandshakeStatus.FINISHED) {
             establish();
         }
@@ -357,6 +378,16 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
     @Override
     public long queuedBytes() {
         return delegate().queuedBytes() + (pendingOutput == null ? 0 : pendingOutput.size());
+    }
+
+    @Override
+    public UndeliveredBytes undeliveredBytes() {
+        if (undeliveredCiphertext == null) {
+            undeliveredCiphertext = delegate().undeliveredBytes();
+        }
+        undeliveredPlaintext = new UndeliveredPlaintext(undeliveredCiphertext);
+        undeliveredPlaintext.onWrite(pendingOutput == null ? 0 : pendingOutput.size());
+        return undeliveredPlaintext;
     }
 
     // ---- closing

@@ -3,6 +3,7 @@ package io.clusterjar.runtime.virtualnet;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.port.net.UndeliveredBytes;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -74,10 +75,10 @@ public abstract class AbstractStream implements Stream, StreamOwner.OwnedStream 
     }
 
     @Override
-    public final AtomicLong undeliveredBytes() {
+    public final UndeliveredBytes undeliveredBytes() {
         AtomicLong counter = new AtomicLong();
         undelivered = counter;
-        return counter;
+        return counter::get;
     }
 
     /** Counts written bytes, or delivered ones if {@code lengthBytes} is negative. Does nothing for a null stream. */

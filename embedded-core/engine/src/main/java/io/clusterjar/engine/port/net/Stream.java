@@ -1,7 +1,5 @@
 package io.clusterjar.engine.port.net;
 
-import java.util.concurrent.atomic.AtomicLong;
-
 /** One end of an ordered, reliable byte stream with TCP semantics. Confined to the node's thread. */
 public interface Stream {
     /** Queues bytes for sending. The caller may reuse the array afterwards. Does nothing if the stream is closed. */
@@ -19,10 +17,11 @@ public interface Stream {
     long queuedBytes();
 
     /**
-     * Returns a counter of the bytes that are written from now on and do not reach the peer, or have not yet. It stays valid after the stream has closed. A stream that delivers immediately counts nothing.
+     * Returns a counter of the bytes that are written from now on and do not reach the peer, or have not yet. It stays
+     * valid after the stream has closed. A stream that delivers immediately counts nothing.
      */
-    default AtomicLong undeliveredBytes() {
-        return new AtomicLong();
+    default UndeliveredBytes undeliveredBytes() {
+        return UndeliveredBytes.NONE;
     }
 
     /** Sends the queued data, then closes. The handler receives no further callbacks. */
