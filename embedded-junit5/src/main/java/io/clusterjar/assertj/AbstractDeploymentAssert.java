@@ -47,8 +47,7 @@ public abstract class AbstractDeploymentAssert<
         Objects.requireNonNull(key, "key");
         LostWrites lost = nonNullActual().lostWrites();
         return verify(
-                lost.stream().anyMatch(write -> write.hasKey(key)),
-                "a lost write to " + key + ", but found:\n" + lost);
+                lost.stream().anyMatch(write -> write.hasKey(key)), "a lost write to " + key + ", but found:\n" + lost);
     }
 
     /** Verifies that exactly {@code count} running nodes have the master role. */

@@ -46,7 +46,11 @@ class LostWritesScenariosTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldReportTheWriteWhenAManagedFailoverReplacesALiveMaster(boolean paused) {
-        try (EmbeddedRedis redis = recorded().replicas(1).stableEndpoints(Duration.ofSeconds(1)).managedFailover(DETECTION).startStepped(1)) {
+        try (EmbeddedRedis redis = recorded()
+                .replicas(1)
+                .stableEndpoints(Duration.ofSeconds(1))
+                .managedFailover(DETECTION)
+                .startStepped(1)) {
             ClusterNode old = redis.node(0);
             old.execute("SET", "kept", "1");
             redis.await().replicated();
@@ -74,7 +78,8 @@ class LostWritesScenariosTest {
 
     @Test
     @RedisStandalone(tls = true)
-    void shouldCountEarlierRepliesAsDeliveredWhenATlsRecordIsCutOff(EmbeddedRedis redis, Jedis jedis, RedisCommands<String, String> lettuce) {
+    void shouldCountEarlierRepliesAsDeliveredWhenATlsRecordIsCutOff(
+            EmbeddedRedis redis, Jedis jedis, RedisCommands<String, String> lettuce) {
         jedis.incr("n");
         Fault cut = redis.network().repliesToClients().closeAfter(10);
         assertThatThrownBy(() -> jedis.set("unanswered", "1")).isInstanceOf(JedisConnectionException.class);
@@ -105,10 +110,16 @@ class LostWritesScenariosTest {
     @ParameterizedTest
     @EnumSource(ReshardStep.class)
     void shouldFollowTheKeysWhenAReshardRollsBackAnotherMigration(ReshardStep step) {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicas(0).recordRequests(true).startStepped(1);
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
+                        .masters(3)
+                        .replicas(0)
+                        .recordRequests(true)
+                        .startStepped(1);
                 LocalClient client = cluster.client()) {
             ClusterNode owner = cluster.masterOf("k");
-            List<ClusterNode> others = cluster.masters().stream().filter(node -> !node.equals(owner)).toList();
+            List<ClusterNode> others = cluster.masters().stream()
+                    .filter(node -> !node.equals(owner))
+                    .toList();
             List.of("{k}1", "{k}2", "{k}deleted").forEach(key -> client.set(key, "before"));
             cluster.reshard("k").to(others.get(0), step);
             List.of("{k}1", "{k}new").forEach(key -> client.set(key, "during"));
@@ -123,6 +134,27 @@ class LostWritesScenariosTest {
             assertThat(cluster).hasNoLostWrites();
             others.get(1).crash();
             assertThat(lostRequests(cluster)).contains("SET {k}2 before", "SET {k}1 during", "SET {k}new during");
+        }
+    }
+
+    @Test
+    void shouldReportNothingWhenAMasterGivesUpItsLastSlotAfterADeletion() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
+                .masters(1)
+                .replicas(0)
+                .recordRequests(true)
+                .startStepped(1)) {
+            ClusterNode added = cluster.addMaster();
+            cluster.reshard("k").to(added);
+            cluster.await().converged();
+            added.execute("SET", "k", "1");
+            added.execute("DEL", "k");
+
+            cluster.reshard("k").to(cluster.node(0));
+            cluster.await().converged();
+            added.crash();
+
+            assertThat(cluster).hasNoLostWrites();
         }
     }
 
@@ -164,7 +196,10 @@ class LostWritesScenariosTest {
     @ParameterizedTest
     @ValueSource(strings = {"always", "everysec", "no"})
     void shouldReportExactlyTheMissingKeysWhenTheNodeLosesPower(String fsync) {
-        try (EmbeddedRedis redis = recorded().config("appendonly", "yes").config("appendfsync", fsync).startStepped(1)) {
+        try (EmbeddedRedis redis = recorded()
+                .config("appendonly", "yes")
+                .config("appendfsync", fsync)
+                .startStepped(1)) {
             ClusterNode node = redis.node(0);
             node.execute("SET", "old", "1");
             redis.clock().advance(Duration.ofMillis(2500));

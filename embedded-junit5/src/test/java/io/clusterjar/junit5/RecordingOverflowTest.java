@@ -45,7 +45,8 @@ class RecordingOverflowTest {
                 assertThatThrownBy(() -> client.execute(unknown)).hasMessageContaining("unknown command");
             }
 
-            RequestRecording recording = Internals.launcher(redis).requests().recordingSwitch().recording();
+            RequestRecording recording =
+                    Internals.launcher(redis).requests().recordingSwitch().recording();
             assertThat(recording.evictedWrites()).isPositive().isLessThan(recording.evictedRequests());
             assertThat(retainedBytes(recording)).isBetween(3_300_000L, 4_000_000L);
             assertThat(redis.lostWrites().toString()).endsWith(Findings.INCOMPLETE);

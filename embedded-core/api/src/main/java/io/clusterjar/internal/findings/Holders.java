@@ -105,7 +105,9 @@ final class Holders {
             sentinels.masterNames().forEach(name -> addElected(sentinels, name));
         }
         ControlPlane control = Internals.controlPlane(deployment);
-        Holder managedMaster = control != null && control.managesFailover() ? find(control.master().name()) : null;
+        Holder managedMaster = control != null && control.managesFailover()
+                ? find(control.master().name())
+                : null;
         managed = managedMaster != null;
         if (managedMaster != null) {
             elected.add(managedMaster);

@@ -12,7 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param discardedNs relative to the start of the timeline
  * @param reason a clause that can follow "when"
  */
-public record Loss(ClientRequest request, RecordedRequest.@Nullable Key key, String fault, long discardedNs, LostWrite.Cause cause, String reason) {
+public record Loss(
+        ClientRequest request,
+        RecordedRequest.@Nullable Key key,
+        String fault,
+        long discardedNs,
+        LostWrite.Cause cause,
+        String reason) {
     /** Returns the line that introduces a list of losses. */
     public static String heading(int count) {
         return switch (count) {

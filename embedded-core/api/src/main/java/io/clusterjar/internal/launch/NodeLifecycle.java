@@ -348,6 +348,7 @@ public final class NodeLifecycle {
     public void setBatching(ManagedNode managedNode, boolean enabled) {
         callOnNode(managedNode, () -> {
             managedNode.redisNode().inspector().setBatching(enabled);
+            managedNode.redisNode().recordSlotChanges();
             return null;
         });
     }

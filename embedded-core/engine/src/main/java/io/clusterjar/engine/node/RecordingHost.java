@@ -26,8 +26,10 @@ final class RecordingHost implements NodeHistory.Source {
     private boolean shutDown;
     private long generation = -1;
     private SlotSet ownSlots = new SlotSet();
-    /** The targets of the slots that were migrating at the end of the last iteration. */
+    /** The targets of the slots that have been migrating since the last check. */
     private final Map<Integer, KnownNode> targets = new HashMap<>();
+    /** The slots that have been importing since the last check. */
+    private final SlotSet importing = new SlotSet();
 
     RecordingHost(Engine engine, Replication replication, @Nullable ClusterAgent cluster, NodeRecorder recorder) {
         this.engine = engine;
@@ -71,6 +73,7 @@ final class RecordingHost implements NodeHistory.Source {
         generation = -1;
         ownSlots = new SlotSet();
         targets.clear();
+        importing.clear();
     }
 
     void onShutdown() {
@@ -84,6 +87,11 @@ final class RecordingHost implements NodeHistory.Source {
 
     void endIteration() {
         requests.endIteration();
+        recordSlotChanges();
+    }
+
+    /** Records the slots that this node has given up since the last check. */
+    void recordSlotChanges() {
         if (cluster == null) {
             return;
         }
@@ -95,14 +103,44 @@ final class RecordingHost implements NodeHistory.Source {
                 ownSlots = new SlotSet(state.myself().slots());
             }
         }
+        if (!importing.isEmpty()) {
+            recordCancelledImports(state);
+            importing.clear();
+        }
         targets.clear();
+        noteOpenSlots();
+    }
+
+    /** Remembers the open slots. Administrative commands can open and close one within an iteration. */
+    void noteOpenSlots() {
+        if (cluster == null) {
+            return;
+        }
+        ClusterState state = cluster.state();
         SlotSet open = state.openSlots();
         for (int slot = open.isEmpty() ? -1 : open.next(0); slot >= 0; slot = open.next(slot + 1)) {
             KnownNode target = state.migratingTo(slot);
             if (target != null) {
                 targets.put(slot, target);
             }
+            if (state.importingFrom(slot) != null) {
+                importing.set(slot);
+            }
         }
+    }
+
+    /** Records the slots whose import has ended without leaving a key here. */
+    private void recordCancelledImports(ClusterState state) {
+        SlotSet cancelled = new SlotSet();
+        importing.forEach(slot -> {
+            if (state.importingFrom(slot) == null
+                    && state.myself().isMaster()
+                    && !state.myself().slots().get(slot)
+                    && isEmpty(slot)) {
+                cancelled.set(slot);
+            }
+        });
+        recorder.history().onSlotsReleased(cancelled);
     }
 
     /** Records the empty slots that another shard has taken over. A failover does not count. */

@@ -518,7 +518,18 @@ public final class RedisNode implements RedisInstance {
     @Override
     public byte[] executeAsAdmin(Args args) {
         scripts.drain();
-        return engine.inProcessCalls().executeAsAdmin(args);
+        byte[] reply = engine.inProcessCalls().executeAsAdmin(args);
+        if (recording != null) {
+            recording.noteOpenSlots();
+        }
+        return reply;
+    }
+
+    /** Records the slots that a batch of administrative commands has moved, if requests are recorded. */
+    public void recordSlotChanges() {
+        if (recording != null) {
+            recording.recordSlotChanges();
+        }
     }
 
     @Override

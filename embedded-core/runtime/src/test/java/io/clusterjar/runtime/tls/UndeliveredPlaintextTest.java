@@ -40,7 +40,8 @@ class UndeliveredPlaintextTest {
     void shouldMergeTheNewestRecordsWhenTooManyAreInFlight() {
         send(UndeliveredPlaintext.MAX_RECORDS + 1);
 
-        assertThat(undeliveredAfter((long) UndeliveredPlaintext.MAX_RECORDS * CIPHER_BYTES)).isEqualTo(2 * PLAIN_BYTES);
+        assertThat(undeliveredAfter((long) UndeliveredPlaintext.MAX_RECORDS * CIPHER_BYTES))
+                .isEqualTo(2 * PLAIN_BYTES);
         assertThat(undeliveredAfter(CIPHER_BYTES)).isZero();
     }
 
@@ -49,7 +50,8 @@ class UndeliveredPlaintextTest {
         send(UndeliveredPlaintext.MAX_RECORDS_AFTER_CLOSE + 1);
         plaintext.shrink();
 
-        assertThat(undeliveredAfter((long) UndeliveredPlaintext.MAX_RECORDS_AFTER_CLOSE * CIPHER_BYTES)).isEqualTo(2 * PLAIN_BYTES);
+        assertThat(undeliveredAfter((long) UndeliveredPlaintext.MAX_RECORDS_AFTER_CLOSE * CIPHER_BYTES))
+                .isEqualTo(2 * PLAIN_BYTES);
         assertThat(undeliveredAfter(CIPHER_BYTES)).isZero();
     }
 }
