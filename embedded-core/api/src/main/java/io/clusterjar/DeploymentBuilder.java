@@ -181,6 +181,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
 
     /** Same as {@link #tls()}, with your own PEM files. Each is the path or {@code classpath:} location of a file. */
     public B tls(String certificate, String key, String caCertificate) {
+        Objects.requireNonNull(certificate, "certificate");
+        Objects.requireNonNull(key, "key");
+        Objects.requireNonNull(caCertificate, "caCertificate");
         settings.enableTls(UserFile.of(certificate), UserFile.of(key), UserFile.of(caCertificate));
         return self();
     }

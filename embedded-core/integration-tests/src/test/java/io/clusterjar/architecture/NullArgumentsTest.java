@@ -81,6 +81,8 @@ class NullArgumentsTest {
             Map.entry(Duration.class, Duration.ofMillis(1)),
             Map.entry(Path.class, Path.of("x")),
             Map.entry(Object.class, "x"),
+            Map.entry(Class.class, String.class),
+            Map.entry(Throwable.class, new AssertionError("x")),
             Map.entry(Future.class, CompletableFuture.completedFuture("x")),
             Map.entry(EmbeddedCluster.class, cluster),
             Map.entry(RedisDeployment.class, cluster),
