@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.intercept.JournalRecord;
+import io.clusterjar.engine.intercept.JournalText;
 import io.clusterjar.engine.intercept.ReplyFormatter;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.deployment.RedirectTarget;
@@ -14,7 +15,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,7 +143,7 @@ public final class JournalEntry {
 
     /**
      * Returns the reply as readable text, truncated if long: {@code OK}, {@code "book"}, {@code ["a", nil]}. The client
-     * has not necessarily received it.
+     * has not necessarily received it. Unlike {@link #toString}, this does not redact secrets.
      */
     public String reply() {
         return ReplyFormatter.format(exchange.reply());
@@ -213,11 +213,12 @@ public final class JournalEntry {
                     case TRANSACTION -> "in EXEC: ";
                     case SCRIPT -> "in a script: ";
                 };
-        String request = decodeAll(exchange.args()).stream().collect(Collectors.joining(" "));
+        String request = JournalText.request(exchange);
         String truncated =
                 request.length() <= MAX_DISPLAY_CHARS ? request : request.substring(0, MAX_DISPLAY_CHARS) + "...";
         return TIME_OF_DAY.format(time()) + " " + clientLabel() + " > " + exchange.node() + ": " + context + truncated
-                + " -> " + (pending ? "pending for " + Durations.formatMs(took().toMillis()) : reply());
+                + " -> "
+                + (pending ? "pending for " + Durations.formatMs(took().toMillis()) : JournalText.reply(exchange));
     }
 
     /** Labels the client by its name, else its view, else its library. */

@@ -20,9 +20,9 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
 
     private String currentTest = "";
 
-    DeploymentHolder(DeploymentRequest request) {
+    DeploymentHolder(DeploymentRequest request, ExtensionContext context) {
         this.request = request;
-        this.deployment = request.start();
+        this.deployment = request.start(context);
         this.dirty = !request.isIsolated() || deployment.engine() == NodeEngine.EXTERNAL;
     }
 

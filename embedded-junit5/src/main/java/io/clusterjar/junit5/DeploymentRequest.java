@@ -6,6 +6,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.internal.integration.DeclaredDeployment;
 import io.clusterjar.internal.integration.DeclaredNodes;
 import io.clusterjar.internal.integration.DeclaredSentinels;
+import io.clusterjar.internal.integration.DefaultRecording;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
 /** A request for a deployment. Its values are validated at start. */
@@ -216,9 +218,10 @@ final class DeploymentRequest {
         }
     }
 
-    RedisDeployment start() {
+    RedisDeployment start(ExtensionContext context) {
         try {
-            return starter.get();
+            return DefaultRecording.start(
+                    context.getConfigurationParameter(DefaultRecording.PROPERTY).orElse(null), starter);
         } catch (EngineLimitException e) {
             throw new TestAbortedException(this + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {

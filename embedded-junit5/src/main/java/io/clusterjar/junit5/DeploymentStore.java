@@ -89,10 +89,13 @@ final class DeploymentStore {
                     sessionStore(owner),
                     declared.request().declared(),
                     DeploymentHolder.class,
-                    () -> new DeploymentHolder(declared.request()));
+                    () -> new DeploymentHolder(declared.request(), owner));
         }
         return getOrCompute(
-                owner, key(declared, owner), DeploymentHolder.class, () -> new DeploymentHolder(declared.request()));
+                owner,
+                key(declared, owner),
+                DeploymentHolder.class,
+                () -> new DeploymentHolder(declared.request(), owner));
     }
 
     private static String key(Declaration declared, ExtensionContext owner) {

@@ -4,7 +4,6 @@ import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.internal.integration.DefaultRecording;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import io.clusterjar.junit5.Registrations.Registration;
 import java.lang.reflect.Field;
@@ -103,7 +102,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     }
 
     private D start() {
-        D deployment = DefaultRecording.start(starter.get());
+        D deployment = starter.get();
         running.add(deployment);
         return deployment;
     }

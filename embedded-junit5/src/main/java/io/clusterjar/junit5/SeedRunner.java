@@ -145,10 +145,14 @@ final class SeedRunner implements ParameterResolver, InvocationInterceptor {
         return out.toString();
     }
 
-    private PreparedRun start() {
+    private PreparedRun start(ExtensionContext context) {
         try {
+            boolean records = DefaultRecording.isEnabled(
+                    context.getConfigurationParameter(DefaultRecording.PROPERTY).orElse(null));
             PreparedRun prepared = preparer.apply(request.simulation());
-            DefaultRecording.start(prepared.run().cluster());
+            if (records) {
+                DefaultRecording.enable(prepared.run().cluster());
+            }
             return prepared;
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(request + ": " + e.getMessage(), e);
@@ -159,7 +163,7 @@ final class SeedRunner implements ParameterResolver, InvocationInterceptor {
     @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
     private RunResource runResource(ExtensionContext context) {
         return context.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(this, key -> new RunResource(start()), RunResource.class);
+                .getOrComputeIfAbsent(this, key -> new RunResource(start(context)), RunResource.class);
     }
 
     @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.

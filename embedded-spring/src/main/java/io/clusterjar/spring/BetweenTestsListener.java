@@ -63,6 +63,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
                 .faults()
                 .isEmpty());
         deployment.await().fastForward().converged();
+        DataCleanup.redirectClients(deployment);
         try {
             for (ClusterNode master : deployment.masters()) {
                 master.execute("FLUSHALL");

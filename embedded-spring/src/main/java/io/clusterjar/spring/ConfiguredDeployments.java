@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.integration.DefaultRecording;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,7 +106,9 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
 
     private void start(Class<?> configuration, DefaultListableBeanFactory beans) {
         DeploymentAnnotation annotation = DeploymentAnnotation.onConfiguration(configuration);
-        RedisDeployment deployment = annotation.declared().start(BeanUtils::instantiateClass);
+        RedisDeployment deployment = DefaultRecording.start(
+                context.getEnvironment().getProperty(DefaultRecording.PROPERTY),
+                () -> annotation.declared().start(BeanUtils::instantiateClass));
         try {
             DeploymentBeans.register(deployment, deployment::close, annotation.defaults(), context);
             beans.registerSingleton(DeploymentBeans.CLEANUP, annotation.cleanup());

@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.integration.DeclaredDeployment;
+import io.clusterjar.internal.integration.DefaultRecording;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextCustomizer;
@@ -19,13 +20,18 @@ record DeploymentContextCustomizer(DeclaredDeployment declared, ClientDefaults d
             DeploymentBeans.inherit(context);
             return;
         }
-        RedisDeployment prestarted = DeploymentPreloader.INSTANCE.claim(declared);
-        RedisDeployment deployment = prestarted == null ? declared.start(BeanUtils::instantiateClass) : prestarted;
+        RedisDeployment deployment =
+                DefaultRecording.start(context.getEnvironment().getProperty(DefaultRecording.PROPERTY), this::start);
         try {
             DeploymentBeans.register(deployment, deployment::close, defaults, context);
         } catch (RuntimeException | Error e) {
             deployment.close();
             throw e;
         }
+    }
+
+    private RedisDeployment start() {
+        RedisDeployment prestarted = DeploymentPreloader.INSTANCE.claim(declared);
+        return prestarted == null ? declared.start(BeanUtils::instantiateClass) : prestarted;
     }
 }

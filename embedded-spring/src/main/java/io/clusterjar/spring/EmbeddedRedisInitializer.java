@@ -50,7 +50,8 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
             AotPlaceholders.register(context, settings.masters() != null);
             return;
         }
-        RedisDeployment deployment = DefaultRecording.start(start(settings));
+        RedisDeployment deployment = DefaultRecording.start(
+                context.getEnvironment().getProperty(DefaultRecording.PROPERTY), () -> start(settings));
         try {
             DeploymentBeans.register(deployment, () -> shutdown(deployment), ClientDefaults.NONE, context);
         } catch (RuntimeException | Error e) {

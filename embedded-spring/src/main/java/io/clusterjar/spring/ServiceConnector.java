@@ -41,7 +41,9 @@ final class ServiceConnector implements BeanFactoryInitializer<ListableBeanFacto
             ConfigurableEnvironment environment,
             Consumer<RedisDeployment> onStart) {
         RootBeanDefinition connector = new RootBeanDefinition(ServiceConnector.class, () -> {
-            RedisDeployment deployment = DefaultRecording.start(beans.getBean(deploymentBean, RedisDeployment.class));
+            RedisDeployment deployment = DefaultRecording.start(
+                    environment.getProperty(DefaultRecording.PROPERTY),
+                    () -> beans.getBean(deploymentBean, RedisDeployment.class));
             Object details = DeploymentBeans.connect(deployment, environment);
             onStart.accept(deployment);
             return new ServiceConnector(details);

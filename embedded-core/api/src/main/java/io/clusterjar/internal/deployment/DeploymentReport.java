@@ -1,6 +1,7 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Journal;
 import io.clusterjar.JournalEntry;
@@ -142,10 +143,15 @@ public final class DeploymentReport {
         if (!status.master()) {
             out.append(status.linkUp() ? " (link up)" : " (link down)");
         }
-        out.append(" epoch ").append(status.configEpoch()).append('/').append(status.currentEpoch());
+        boolean inCluster = node.deployment() instanceof EmbeddedCluster;
+        if (inCluster) {
+            out.append(" epoch ").append(status.configEpoch()).append('/').append(status.currentEpoch());
+        }
         out.append(" offset ").append(status.offset());
         out.append(" keys ").append(status.keys());
-        out.append(status.clusterOk() ? " state ok" : " state fail");
+        if (inCluster) {
+            out.append(status.clusterOk() ? " state ok" : " state fail");
+        }
         ServerProfile profile = Internals.managedNode(node).profile();
         if (profile != ServerProfile.REDIS_7_2) {
             out.append(" version ").append(profile.id());

@@ -51,7 +51,8 @@ public record Findings(
         if (recording == null) {
             throw new IllegalStateException("lostWrites() needs recorded requests, but "
                     + Internals.launcher(deployment).name()
-                    + " does not record them. Call recordRequests(true) on its builder");
+                    + " does not record them. Call recordRequests(true) on its builder. Under JUnit and Spring,"
+                    + " recording is on unless clusterjar.record-requests=false or recordRequests(false) is set");
         }
         return analyse(deployment, recording, false);
     }

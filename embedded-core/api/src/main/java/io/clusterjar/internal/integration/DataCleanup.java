@@ -4,6 +4,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.managed.ControlPlane;
 
 /** Cleans up between tests without a reset, so that roles and parameters are kept. */
 public final class DataCleanup {
@@ -14,6 +15,14 @@ public final class DataCleanup {
         Launcher launcher = Internals.launcher(deployment);
         if (InternalCalls.call(() -> launcher.data().restore(launcher))) {
             deployment.await().replicated();
+        }
+    }
+
+    /** Points the stable endpoints, if there are any, to the current master, and disconnects former masters' clients. */
+    public static void redirectClients(RedisDeployment deployment) {
+        ControlPlane control = Internals.controlPlane(deployment);
+        if (control != null) {
+            InternalCalls.atSafepoint(Internals.launcher(deployment), control::onCleanup);
         }
     }
 

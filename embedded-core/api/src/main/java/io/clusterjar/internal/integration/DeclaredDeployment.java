@@ -42,7 +42,7 @@ public sealed interface DeclaredDeployment {
     }
 
     /**
-     * Starts the deployment.
+     * Starts the deployment. The caller applies {@link DefaultRecording}.
      *
      * @throws IllegalArgumentException if an attribute is invalid; the message names it
      */
@@ -110,7 +110,7 @@ public sealed interface DeclaredDeployment {
 
         @Override
         public EmbeddedCluster start(CustomizerFactory factory) {
-            return DefaultRecording.start(builder(factory).start());
+            return builder(factory).start();
         }
     }
 
@@ -146,8 +146,7 @@ public sealed interface DeclaredDeployment {
 
         @Override
         public EmbeddedRedis start(CustomizerFactory factory) {
-            return DefaultRecording.start(
-                    customized(baseBuilder(), customizers, factory).start());
+            return customized(baseBuilder(), customizers, factory).start();
         }
     }
 
@@ -192,8 +191,7 @@ public sealed interface DeclaredDeployment {
 
         @Override
         public EmbeddedSentinel start(CustomizerFactory factory) {
-            return DefaultRecording.start(
-                    customized(baseBuilder(), customizers, factory).start());
+            return customized(baseBuilder(), customizers, factory).start();
         }
     }
 

@@ -3,28 +3,53 @@ package io.clusterjar.internal.integration;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.Internals;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Turns request recording on for the deployments of a test framework. */
 public final class DefaultRecording {
-    /** The system property that turns the default off. */
+    /** The property that turns the default off. */
     public static final String PROPERTY = "clusterjar.record-requests";
 
     private DefaultRecording() {}
 
     /**
-     * Starts recording, unless the builder or {@value #PROPERTY} has turned it off, or the nodes are not embedded.
+     * Reads {@value #PROPERTY}.
      *
-     * @throws IllegalArgumentException if the property is invalid; the deployment is then closed
+     * @param configured the value in the framework's configuration; if null or blank, the system property or
+     *     environment variable applies
+     * @throws IllegalArgumentException if the value is invalid
      */
-    public static <D extends RedisDeployment> D start(D deployment) {
-        String value = Internals.setting(PROPERTY).orElse("true").strip();
+    public static boolean isEnabled(@Nullable String configured) {
+        String value = configured == null || configured.isBlank()
+                ? Internals.setting(PROPERTY).orElse("true").strip()
+                : configured.strip();
         if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            deployment.close();
             throw new IllegalArgumentException(PROPERTY + "=" + value + " is not one of [true, false]");
         }
-        if (value.equalsIgnoreCase("true") && deployment.engine() == NodeEngine.EMBEDDED) {
-            Internals.launcher(deployment).requests().recordingSwitch().startByDefault();
+        return value.equalsIgnoreCase("true");
+    }
+
+    /**
+     * Starts a deployment and its recording, unless the builder or {@value #PROPERTY} has turned that off, or the nodes
+     * are not embedded.
+     *
+     * @param configured see {@link #isEnabled}
+     * @throws IllegalArgumentException if the property is invalid; the deployment is then not started
+     */
+    public static <D extends RedisDeployment> D start(@Nullable String configured, Supplier<D> starter) {
+        boolean enabled = isEnabled(configured);
+        D deployment = starter.get();
+        if (enabled) {
+            enable(deployment);
         }
         return deployment;
+    }
+
+    /** Starts recording, unless the builder has turned it off or the nodes are not embedded. */
+    public static void enable(RedisDeployment deployment) {
+        if (deployment.engine() == NodeEngine.EMBEDDED) {
+            Internals.launcher(deployment).requests().recordingSwitch().startByDefault();
+        }
     }
 }

@@ -2,7 +2,7 @@ package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.intercept.JournalBuffer;
 import io.clusterjar.engine.intercept.JournalRecord;
-import io.clusterjar.engine.intercept.ReplyFormatter;
+import io.clusterjar.engine.intercept.JournalText;
 import io.clusterjar.engine.intercept.RequestAction;
 import io.clusterjar.engine.intercept.RequestFilter;
 import io.clusterjar.engine.intercept.RequestRule;
@@ -143,7 +143,7 @@ public final class RequestRuleRegistry {
 
     private static String text(RequestView request) {
         String command = PLANE + request.command().toUpperCase(Locale.ROOT).replace('|', ' ');
-        return request.keys().isEmpty()
+        return request.keys().isEmpty() || request.hidesArguments()
                 ? command
                 : command + " " + Bytes.text(request.keys().get(0));
     }
@@ -180,7 +180,7 @@ public final class RequestRuleRegistry {
                 recorder.lane(exchange.node(), TimelineLane.Type.NODE),
                 exchange.endpoint(),
                 exchange.durationNs(),
-                text(exchange).substring(PLANE.length()) + " -> " + ReplyFormatter.format(exchange.reply()));
+                text(exchange).substring(PLANE.length()) + " -> " + JournalText.reply(exchange));
     }
 
     private void installOnAll() {

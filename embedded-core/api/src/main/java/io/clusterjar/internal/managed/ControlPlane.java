@@ -143,9 +143,22 @@ public final class ControlPlane implements DeploymentListener {
         }
         if (group != null) {
             group.reset();
+            group.takeFormerMasters().forEach(ManagedFailover::disconnectClients);
         }
         initialMaster = master();
         endpoints.forEach(endpoint -> endpoint.reset(initialTargetsOf(endpoint.name())));
+    }
+
+    /**
+     * Prepares for the next test without a reset. The endpoints skip their lag, and the former masters lose their
+     * clients, which would otherwise write to a replica.
+     */
+    public void onCleanup() {
+        poll();
+        endpoints.forEach(EndpointRecord::skipLag);
+        if (group != null) {
+            group.takeFormerMasters().forEach(ManagedFailover::disconnectClients);
+        }
     }
 
     // ---- planned failover

@@ -60,8 +60,13 @@ public final class EndpointRecord {
 
     /** Points the endpoint to these nodes immediately, and cancels pending changes. */
     void reset(List<ManagedNode> nodes) {
-        generation++;
         latest = addressesOf(nodes);
+        skipLag();
+    }
+
+    /** Applies the pending changes immediately. */
+    void skipLag() {
+        generation++;
         floating.setTargets(latest);
     }
 

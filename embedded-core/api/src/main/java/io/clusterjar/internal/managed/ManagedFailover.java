@@ -9,6 +9,7 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.FaultHistory;
 import io.clusterjar.internal.timeline.TimelineLane;
 import java.time.Duration;
 import java.util.Arrays;
@@ -132,6 +133,7 @@ public final class ManagedFailover {
             return false;
         }
         record(replica, "is promoted by the managed failover to replace " + old.name() + " (" + reason + ")");
+        addToReport("managed failover from " + old.name() + " to " + replica.name() + " (" + reason + ")");
         launcher.lifecycle().publishEvent(old, REPLACED);
         adopt(replica);
         return true;
@@ -226,6 +228,7 @@ public final class ManagedFailover {
         if (failover != null) {
             failover.failure = reason;
             record(group.master(), "planned failover aborted: " + reason);
+            addToReport("managed failover to " + failover.target.name() + " (aborted: " + reason + ")");
             end(failover, group.master());
         }
     }
@@ -244,12 +247,16 @@ public final class ManagedFailover {
         abort("the deployment was reset");
         unavailableSinceNs = AVAILABLE;
         if (!group.master().startsAsMaster()) {
-            send(group.master(), "CLIENT", "KILL", "TYPE", "normal");
-            send(group.master(), "CLIENT", "KILL", "TYPE", "pubsub");
+            disconnectClients(group.master());
         }
     }
 
     // ---- nodes
+
+    static void disconnectClients(ManagedNode node) {
+        send(node, "CLIENT", "KILL", "TYPE", "normal");
+        send(node, "CLIENT", "KILL", "TYPE", "pubsub");
+    }
 
     /** Runs a command as an event of the node. Returns false if the node cannot run it now or rejects it. */
     private static boolean send(ManagedNode node, String... words) {
@@ -265,6 +272,12 @@ public final class ManagedFailover {
     private void record(ManagedNode node, String text) {
         TimelineLane lane = launcher.recorder().lane(node.name(), TimelineLane.Type.NODE);
         launcher.recorder().record(EventKind.DEPLOYMENT, lane, null, text);
+    }
+
+    private void addToReport(String text) {
+        launcher.recorder()
+                .faultHistory()
+                .onInjected(new FaultHistory.Failover(text), launcher.recorder().sinceStartNs());
     }
 
     private long nowNs() {

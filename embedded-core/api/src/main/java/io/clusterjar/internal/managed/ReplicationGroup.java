@@ -14,6 +14,9 @@ final class ReplicationGroup {
     /** The replicas that have synchronised with the master since they started. Never iterated. */
     private final Set<ManagedNode> synced = new HashSet<>();
 
+    /** The masters that were replaced since the last {@link #takeFormerMasters}. Never iterated. */
+    private final Set<ManagedNode> replaced = new HashSet<>();
+
     private ManagedNode master;
 
     ReplicationGroup(Launcher launcher, HealthCheck health) {
@@ -43,8 +46,18 @@ final class ReplicationGroup {
 
     /** Replaces the master. Replicas that miss the change must synchronise again before they are used. */
     void setMaster(ManagedNode next) {
+        replaced.add(master);
         master = next;
         synced.removeIf(node -> node == next || !health.passes(node));
+    }
+
+    /** Returns the other nodes that have been the master since the last call, in node order. */
+    List<ManagedNode> takeFormerMasters() {
+        List<ManagedNode> former = launcher.nodes().stream()
+                .filter(node -> node != master && replaced.contains(node))
+                .toList();
+        replaced.clear();
+        return former;
     }
 
     /** Returns the available nodes that have the master role. */

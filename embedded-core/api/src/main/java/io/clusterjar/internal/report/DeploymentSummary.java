@@ -62,7 +62,7 @@ public final class DeploymentSummary {
                 + (isMaster ? 1 : 0);
     }
 
-    /** Returns the faults since the last reset. Prefers the active ones, then the latest. */
+    /** Returns the faults and managed failovers since the last reset. Prefers the active ones, then the latest. */
     public static Section faults(RedisDeployment deployment) {
         FaultHistory history = history(deployment);
         List<FaultHistory.Entry> entries = history.entries();
@@ -76,7 +76,8 @@ public final class DeploymentSummary {
             String end = isActive
                     ? ", active"
                     : entry.endNs() < 0 ? ", ended" : ", healed at " + ReportText.seconds(entry.endNs());
-            String line = "at " + ReportText.seconds(entry.startNs()) + end + ": "
+            String line = "at " + ReportText.seconds(entry.startNs())
+                    + (entry.fault() instanceof FaultHistory.Failover ? "" : end) + ": "
                     + FaultNames.shorten(entry.fault().description());
             items.add(new Item(line, items.size() + (isActive ? entries.size() : 0)));
             active += isActive ? 1 : 0;

@@ -29,6 +29,14 @@ public final class FaultHistory {
         }
     }
 
+    /** A managed failover, which is listed among the faults and has no duration. */
+    public record Failover(String description) implements FaultView {
+        @Override
+        public boolean isActive() {
+            return false;
+        }
+    }
+
     FaultHistory() {}
 
     /** Must be called at a safepoint. */

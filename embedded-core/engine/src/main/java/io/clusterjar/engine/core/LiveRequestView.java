@@ -116,6 +116,11 @@ final class LiveRequestView implements RequestView {
     }
 
     @Override
+    public boolean hidesArguments() {
+        return command == null;
+    }
+
+    @Override
     public boolean hasArg(byte[] pattern) {
         for (int i = 1; i < args.count(); i++) {
             if (secrets().get(i) ? Glob.matches(pattern, REDACTED, true) : matches(pattern, i, true)) {

@@ -9,6 +9,7 @@ import io.clusterjar.engine.intercept.RequestAction;
 import io.clusterjar.engine.intercept.RequestPhase;
 import io.clusterjar.engine.intercept.RequestRule;
 import io.clusterjar.engine.intercept.RequestRules;
+import io.clusterjar.engine.intercept.Secrecy;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
@@ -48,6 +49,9 @@ final class RequestInterceptor {
 
     /** Actions to run after replies are sent. */
     private final List<RequestAction> afterReplies = new ArrayList<>();
+
+    /** The client whose running transaction has produced a secret, which the reply to {@code EXEC} repeats. */
+    private @Nullable Connection secretTransaction;
 
     private record PendingAction(Connection client, RequestAction action) {}
 
@@ -341,7 +345,14 @@ final class RequestInterceptor {
             return;
         }
         byte[] reply = Arrays.copyOfRange(out.buffer(), start, Math.min(end, start + MAX_REPLY_BYTES));
-        JournalRecord entry = toRecord(client, source, command, args, reply);
+        Secrecy secrecy = JournalSecrets.of(command, reply);
+        if (source == Source.TRANSACTION && secrecy != Secrecy.NONE) {
+            secretTransaction = client;
+        } else if (source == Source.CLIENT && secretTransaction == client) {
+            secretTransaction = null;
+            secrecy = secrecy == Secrecy.NONE ? Secrecy.REPLY : secrecy;
+        }
+        JournalRecord entry = toRecord(client, source, command, args, reply, secrecy);
         for (JournalBuffer journal : rules.journals()) {
             journal.add(entry);
         }
@@ -352,14 +363,15 @@ final class RequestInterceptor {
         List<JournalRecord> found = new ArrayList<>();
         for (BlockingState state : blockedClients.all()) {
             if (isIntercepted(state.client) && state.args != null) {
-                found.add(toRecord(state.client, Source.CLIENT, state.command, state.args, Bytes.EMPTY));
+                Secrecy secrecy = JournalSecrets.of(state.command, Bytes.EMPTY);
+                found.add(toRecord(state.client, Source.CLIENT, state.command, state.args, Bytes.EMPTY, secrecy));
             }
         }
         return found;
     }
 
     private JournalRecord toRecord(
-            Connection client, Source source, @Nullable Command command, Args args, byte[] reply) {
+            Connection client, Source source, @Nullable Command command, Args args, byte[] reply, Secrecy secrecy) {
         LiveRequestView request = new LiveRequestView(rules.node(), client, command, args);
         long arrivalNs = Math.max(startNs, client.arrivalNs);
         return new JournalRecord(
@@ -378,6 +390,7 @@ final class RequestInterceptor {
                 request.args(),
                 request.keys(),
                 request.slot(),
-                reply);
+                reply,
+                secrecy);
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
  * @param keys the truncated keys
  * @param slot the slot of the first key, or -1
  * @param reply the first bytes of the RESP reply, or empty if there was none
+ * @param secrecy what {@link JournalText} hides
  */
 public record JournalRecord(
         long arrivalNs,
@@ -34,7 +35,8 @@ public record JournalRecord(
         List<byte[]> args,
         List<byte[]> keys,
         int slot,
-        byte[] reply)
+        byte[] reply,
+        Secrecy secrecy)
         implements RequestView {
     private static final int OVERHEAD_BYTES = 250;
     private static final int ARG_OVERHEAD_BYTES = 24;
@@ -44,6 +46,11 @@ public record JournalRecord(
         CLIENT,
         TRANSACTION,
         SCRIPT
+    }
+
+    @Override
+    public boolean hidesArguments() {
+        return secrecy == Secrecy.ARGUMENTS_AND_REPLY;
     }
 
     /** Returns the approximate heap size. */

@@ -24,6 +24,9 @@ public interface RequestView {
     /** Returns the truncated arguments, starting with the command name. Secrets are redacted. */
     List<byte[]> args();
 
+    /** Returns true if reports must not show the keys and arguments, because any of them may be a secret. */
+    boolean hidesArguments();
+
     default boolean hasKey(byte[] pattern) {
         return keys().stream().anyMatch(key -> Glob.matches(pattern, key));
     }
