@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Inherited
 @Documented
 @ExtendWith(ChaosExtension.class)
+@SuppressWarnings("exports") // only JUnit instantiates the extension
 public @interface RedisChaos {
     /**
      * A {@link io.clusterjar.simulation.plan.FaultMix}, such as {@code "standard perMinute=12 crash=0"}, or a fault
