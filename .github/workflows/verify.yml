@@ -33,7 +33,7 @@ jobs:
             25
             17
           cache: maven
-      - run: .ci/run
+      - run: .ci/run --all
 
   quick:
     if: github.event_name != 'schedule'
