@@ -27,7 +27,7 @@ import redis.clients.jedis.StreamEntryID;
 /** Runs the {@code edge} command against a real master of each version. Isolated, because it sets a system property. */
 @Tag("once")
 @Isolated
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The real servers do not run on Windows")
 class EdgeVersionsTest {
     private static final int TIMEOUT_MS = 60_000;
     private static final long EXPIRY_MS = 4_102_444_800_000L;

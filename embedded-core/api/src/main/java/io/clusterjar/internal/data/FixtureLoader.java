@@ -207,6 +207,7 @@ final class FixtureLoader implements DataLoader {
     private void restoreProcesses(Launcher launcher) {
         Map<ManagedNode, ProcessWriter> writers = new LinkedHashMap<>();
         try {
+            // Real servers expire keys by the system clock.
             restore(launcher, System.currentTimeMillis(), node -> writers.computeIfAbsent(node, ProcessWriter::new));
             writers.values().forEach(writer -> writer.flush(config.savePoints().length > 0));
         } finally {

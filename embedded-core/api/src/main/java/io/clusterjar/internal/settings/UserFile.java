@@ -58,7 +58,7 @@ public final class UserFile {
         return of(Path.of("")).child(location);
     }
 
-    /** Resolves a name against this directory. Absolute paths and {@code classpath:} locations stand alone. */
+    /** Resolves a name against this directory, unless it is an absolute path or a {@code classpath:} location. */
     public UserFile child(String name) {
         if (name.startsWith(CLASSPATH)) {
             return new UserFile(null, normalize(name.substring(CLASSPATH.length())), loader);

@@ -11,7 +11,7 @@ final class JournalSecrets {
     private JournalSecrets() {}
 
     /** Classifies a request by the first bytes of its reply. An unknown command may be a misspelt or renamed one. */
-    @SuppressWarnings("ReferenceEquality")
+    @SuppressWarnings("ReferenceEquality") // Redaction.NONE is a singleton
     static Secrecy of(@Nullable Command command, byte[] reply) {
         if (command == null || command.definition().redaction() != Redaction.NONE && !isAccepted(reply)) {
             return Secrecy.ARGUMENTS_AND_REPLY;

@@ -209,7 +209,7 @@ public final class RequestRecorder {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality")
+    @SuppressWarnings("ReferenceEquality") // Redaction.NONE is a singleton
     private static boolean hasSecrets(Command command) {
         return command.definition().redaction() != Redaction.NONE;
     }

@@ -144,7 +144,7 @@ final class RecordingHost implements NodeHistory.Source {
     }
 
     /** Records the empty slots that another shard has taken over. A failover does not count. */
-    @SuppressWarnings("ReferenceEquality")
+    @SuppressWarnings("ReferenceEquality") // the cluster state has one object per node
     private void recordReleasedSlots(ClusterState state) {
         SlotSet released = new SlotSet();
         ownSlots.forEach(slot -> {

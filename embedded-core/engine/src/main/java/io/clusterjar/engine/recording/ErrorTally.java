@@ -17,7 +17,6 @@ public final class ErrorTally {
      * @param error the start of the first reply
      * @param client the first client that received one
      */
-    @SuppressWarnings("ArrayRecordComponent")
     public record Group(
             byte[] error, String command, String client, String node, long count, long firstNs, long lastNs) {}
 

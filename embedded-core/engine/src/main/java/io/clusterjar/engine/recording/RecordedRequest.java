@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param position the node's data after a write, or null for other requests
  * @param error the start of the error reply, or an empty array
  */
-@SuppressWarnings("ArrayRecordComponent")
 public record RecordedRequest(
         long atNs,
         String node,
