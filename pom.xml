@@ -62,8 +62,10 @@
 
     <!-- Run-time dependencies. -->
     <agrona.version>2.6.0</agrona.version>
+    <jackson.version>2.22.3</jackson.version>
     <jctools.version>4.0.7</jctools.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
     <!-- Clients and frameworks that users supply. They are not in dependencyManagement, so that Spring Boot can
@@ -146,6 +148,11 @@
       <dependency>
         <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-chronicle</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-control</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -22,6 +22,8 @@
     <module>api</module>
     <module>server</module>
     <module>chronicle</module>
+    <module>control</module>
+    <module>cli</module>
     <module>bom</module>
   </modules>
 

@@ -62,6 +62,11 @@
       </dependency>
       <dependency>
         <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-control</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-junit5</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,5 @@
+/** The HTTP control API and the live console. */
+@NullMarked
+package io.clusterjar.control;
+
+import org.jspecify.annotations.NullMarked;
