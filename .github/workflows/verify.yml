@@ -33,6 +33,9 @@ jobs:
             25
             17
           cache: maven
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
       - run: .ci/run --all
 
   quick:

@@ -18,8 +18,8 @@ public enum OptionalProgram {
     LUA("lua5.1", "lua-5.1"),
     LUAC("luac5.1", "luac-5.1"),
     NUTCRACKER("nutcracker"),
-    NODE("node"),
-    NPM("npm"),
+    NODE("node", "node.exe"),
+    NPM(File.separatorChar == '\\' ? "npm.cmd" : "npm"),
     BROWSER("chromium", "chromium-browser", "google-chrome", "chrome");
 
     private static final boolean REQUIRED = "required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"));
