@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.FaultScope;
 import io.clusterjar.internal.reshard.AtomicSlotMigration;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +42,8 @@ public final class AtomicResharding implements Fault {
 
     void start() {
         migration.start(step);
-        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, () -> this);
+        FaultScope scope = FaultScope.ofNodes(ActiveFault.Kind.MIGRATION, List.of(target.name()));
+        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, scope, () -> this);
         cluster.timeline().note(description());
     }
 

@@ -17,6 +17,10 @@ public final class HeldMessages implements MessageFault {
         this.filter = fault.filter();
     }
 
+    Fault registered() {
+        return fault;
+    }
+
     @Override
     public long matched() {
         return filter.matched();

@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.FaultScope;
 import io.clusterjar.runtime.virtualnet.BusMessage;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;
@@ -76,20 +77,20 @@ public final class Messages {
 
     /** Holds the selected messages back until they are released. */
     public HeldMessages hold() {
-        return new HeldMessages(filter(MessageFilter.Action.HOLD, "hold"));
+        return new HeldMessages(filter(MessageFilter.Action.HOLD, ActiveFault.Kind.HOLD_MESSAGES, "hold"));
     }
 
     /** Drops the selected messages. */
     public MessageFault drop() {
-        return filter(MessageFilter.Action.DROP, "drop");
+        return filter(MessageFilter.Action.DROP, ActiveFault.Kind.DROP_MESSAGES, "drop");
     }
 
     /** Delivers each selected message twice. */
     public MessageFault duplicate() {
-        return filter(MessageFilter.Action.DUPLICATE, "duplicate");
+        return filter(MessageFilter.Action.DUPLICATE, ActiveFault.Kind.DUPLICATE_MESSAGES, "duplicate");
     }
 
-    private DefaultMessageFault filter(MessageFilter.Action action, String verb) {
+    private DefaultMessageFault filter(MessageFilter.Action action, ActiveFault.Kind kind, String verb) {
         boolean[] selected = new boolean[BusMessageType.values().length];
         types.forEach(type -> selected[type.ordinal()] = true);
         Predicate<BusMessage> predicate =
@@ -99,6 +100,7 @@ public final class Messages {
         Links links = Links.between(from, to).oneWay();
         return faults.inject(
                 Category.MESSAGE,
+                FaultScope.ofLinks(kind, links.on(Plane.internal(Set.of(Plane.BUS)))),
                 () -> new DefaultMessageFault(
                         faults, virtualNetwork.filterMessages(links, predicate, action, description)));
     }

@@ -1,10 +1,12 @@
 package io.clusterjar;
 
+import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.FaultScope;
 import io.clusterjar.internal.fault.NetworkFault;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
@@ -84,7 +86,7 @@ public final class Network {
         Objects.requireNonNull(cut, "cut");
         Objects.requireNonNull(group, "group");
         List<String> names = names("group", group);
-        return cut("isolation of", Links.between(Endpoints.of(names), Endpoints.allBut(names)), cut);
+        return cut(Kind.ISOLATE, "isolation of", Links.between(Endpoints.of(names), Endpoints.allBut(names)), cut);
     }
 
     /** Partitions two endpoints from each other with {@link Cut#BLACKHOLE}. */
@@ -117,13 +119,13 @@ public final class Network {
     public Fault partition(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b, Cut cut) {
         Objects.requireNonNull(b, "b");
         Objects.requireNonNull(cut, "cut");
-        return cut("partition of", between(a, b), cut);
+        return cut(Kind.PARTITION, "partition of", between(a, b), cut);
     }
 
-    private Fault cut(String verb, Links between, Cut cut) {
+    private Fault cut(Kind kind, String verb, Links between, Cut cut) {
         Links links = cut.of(between);
         return new Link(deployment, network, links)
-                .inject(cut.rule(), verb + " " + links + " (" + cut.modeName() + ")");
+                .inject(kind, cut.rule(), verb + " " + links + " (" + cut.modeName() + ")");
     }
 
     private Links between(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
@@ -337,6 +339,7 @@ public final class Network {
             Objects.requireNonNull(jitter, "jitter");
             Objects.requireNonNull(latency, "latency");
             return apply(
+                    Kind.LATENCY,
                     LinkRules.latency(latency, jitter),
                     "latency " + Durations.format(latency) + " +" + Durations.format(jitter));
         }
@@ -348,7 +351,7 @@ public final class Network {
          * @param probability 0 to 1
          */
         public Fault loss(double probability) {
-            return apply(LinkRules.loss(probability), "loss " + probability);
+            return apply(Kind.LOSS, LinkRules.loss(probability), "loss " + probability);
         }
 
         /**
@@ -357,7 +360,7 @@ public final class Network {
          * @param bytesPerSecond bytes per second of cluster time, at least 1
          */
         public Fault bandwidth(long bytesPerSecond) {
-            return apply(LinkRules.bandwidth(bytesPerSecond), "bandwidth " + bytesPerSecond + " B/s");
+            return apply(Kind.BANDWIDTH, LinkRules.bandwidth(bytesPerSecond), "bandwidth " + bytesPerSecond + " B/s");
         }
 
         /** Alternates between passing traffic for {@code up} and dropping it for {@code down}, starting with up. */
@@ -365,13 +368,15 @@ public final class Network {
             Objects.requireNonNull(down, "down");
             Objects.requireNonNull(up, "up");
             return apply(
-                    LinkRules.flaky(up, down), "flaky up " + Durations.format(up) + " down " + Durations.format(down));
+                    Kind.FLAKY,
+                    LinkRules.flaky(up, down),
+                    "flaky up " + Durations.format(up) + " down " + Durations.format(down));
         }
 
         /** Cuts the selected connections, like a partition. */
         public Fault cut(CutMode mode) {
             Cut cut = Cut.of(mode);
-            return apply(cut.rule(), cut.modeName());
+            return apply(Kind.CUT, cut.rule(), cut.modeName());
         }
 
         /**
@@ -383,7 +388,9 @@ public final class Network {
         public Fault slice(int maxBytes, Duration gap) {
             Objects.requireNonNull(gap, "gap");
             return apply(
-                    StreamRules.slice(maxBytes, gap), "slices of " + maxBytes + " B every " + Durations.format(gap));
+                    Kind.SLICE,
+                    StreamRules.slice(maxBytes, gap),
+                    "slices of " + maxBytes + " B every " + Durations.format(gap));
         }
 
         /**
@@ -393,7 +400,7 @@ public final class Network {
          * @param bytes at least 0, which closes a connection instead of delivering its next byte
          */
         public Fault closeAfter(long bytes) {
-            return apply(StreamRules.closeAfter(bytes), "close after " + bytes + " B");
+            return apply(Kind.CLOSE_AFTER, StreamRules.closeAfter(bytes), "close after " + bytes + " B");
         }
 
         /**
@@ -406,7 +413,10 @@ public final class Network {
         public Fault dropIdle(Duration timeout) {
             Objects.requireNonNull(timeout, "timeout");
             return new Link(deployment, network, new Links(links.from(), links.to(), links.planes(), true), share)
-                    .apply(StreamRules.dropIdle(timeout), "drop after " + Durations.format(timeout) + " idle");
+                    .apply(
+                            Kind.DROP_IDLE,
+                            StreamRules.dropIdle(timeout),
+                            "drop after " + Durations.format(timeout) + " idle");
         }
 
         /** Resets the connections that are currently open. New connections are unaffected. */
@@ -418,18 +428,20 @@ public final class Network {
             });
         }
 
-        private Fault apply(LinkRule.Factory rule, String effect) {
-            return inject(rule, effect + " on " + target());
+        private Fault apply(Kind kind, LinkRule.Factory rule, String effect) {
+            return inject(kind, rule, effect + " on " + target());
         }
 
         private String target() {
             return share < 1 ? links + ", share " + share : links.toString();
         }
 
-        private Fault inject(LinkRule.Factory rule, String description) {
+        private Fault inject(Kind kind, LinkRule.Factory rule, String description) {
             FaultRegistry faults = deployment.faultRegistry();
             return faults.inject(
-                    Category.LINK, () -> new NetworkFault(faults, network.apply(links, share, rule, description)));
+                    Category.LINK,
+                    FaultScope.ofLinks(kind, links),
+                    () -> new NetworkFault(faults, network.apply(links, share, rule, description)));
         }
     }
 }

@@ -503,6 +503,24 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
+     * Returns the active faults of every kind, oldest first. Empty once the deployment is closed.
+     *
+     * @since 0.1.0
+     */
+    public List<ActiveFault> activeFaults() {
+        return ActiveFault.listOf(this);
+    }
+
+    /**
+     * Returns the entry of {@link #activeFaults} for the result of an injecting call, or empty if it is not active.
+     *
+     * @since 0.1.0
+     */
+    public Optional<ActiveFault> activeFault(Fault fault) {
+        return ActiveFault.find(this, Objects.requireNonNull(fault, "fault"));
+    }
+
+    /**
      * Returns recent events, oldest first, one line each: role changes, suspected failures, elections, starts and
      * stops.
      */

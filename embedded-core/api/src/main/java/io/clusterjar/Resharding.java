@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.FaultScope;
 import io.clusterjar.internal.reshard.SlotMover;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +36,8 @@ public final class Resharding implements Fault {
     }
 
     void start(ReshardStep first) {
-        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, () -> this);
+        FaultScope scope = FaultScope.ofNodes(ActiveFault.Kind.MIGRATION, List.of(target.name()));
+        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, scope, () -> this);
         try {
             goOn(first);
         } catch (RuntimeException | Error e) {

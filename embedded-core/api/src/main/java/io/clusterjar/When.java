@@ -8,6 +8,7 @@ import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.fault.DefaultRequestFault;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.FaultScope;
 import io.clusterjar.internal.launch.RequestRuleRegistry;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;
@@ -175,6 +176,7 @@ public final class When {
         RequestRuleRegistry rules = deployment.launcher().requests();
         return faults.inject(
                 Category.REQUEST,
+                FaultScope.ofLinks(ActiveFault.Kind.REQUEST, links),
                 () -> new DefaultRequestFault(
                         faults, rules.addRule(filter, pattern.first(), pattern.last(), action, links, description)));
     }

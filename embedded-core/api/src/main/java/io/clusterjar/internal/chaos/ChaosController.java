@@ -4,6 +4,7 @@ import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.internal.EngineLimits;
@@ -170,5 +171,10 @@ public final class ChaosController {
                         step.run();
                     }
                 }));
+    }
+
+    /** Returns the registry's fault for a running plan, or the argument if it is not a plan. */
+    public static Fault registered(Fault fault) {
+        return fault instanceof ChaosRun run ? run.registeredFault() : fault;
     }
 }

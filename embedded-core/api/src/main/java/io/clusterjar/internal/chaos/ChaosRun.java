@@ -75,6 +75,11 @@ final class ChaosRun implements Chaos {
         after(spec.duration(), this::stop);
     }
 
+    /** Returns the fault that represents this plan in the registry. */
+    Fault registeredFault() {
+        return registered.get(registered.size() - 1);
+    }
+
     private void after(Duration delay, Runnable task) {
         launcher.after(delay, () -> {
             if (isActive()) {

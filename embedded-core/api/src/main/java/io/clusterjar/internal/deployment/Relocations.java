@@ -118,7 +118,7 @@ public final class Relocations {
         Runnable awaitHealed =
                 () -> launcher.query(() -> List.copyOf(restarted)).forEach(controller::awaitLoaded);
         return new NodeFault(faults, NodeFault.Kind.ADDRESS, nodes.get(0), description, heal, awaitHealed)
-                .inject(() -> {});
+                .inject(nodes, () -> {});
     }
 
     /** Stops a node with its data saved, and returns the address that it leaves. */

@@ -30,8 +30,9 @@ public final class FaultRegistry {
      * A registered fault.
      *
      * @param id unique within the deployment and never reused, even after a reset
+     * @param injectedAtNs a reading of the timeline recorder's clock
      */
-    public record Entry(long id, Category category, Fault fault) {}
+    public record Entry(long id, Category category, Fault fault, FaultScope scope, long injectedAtNs) {}
 
     private final Launcher launcher;
     /** Sorted by category, then by age. Some faults may be inactive, such as the pause of a node that has exited. */
@@ -52,7 +53,7 @@ public final class FaultRegistry {
      *
      * @param injection returns the fault; must change nothing if it throws
      */
-    public <T extends Fault> T inject(Category category, Supplier<T> injection) {
+    public <T extends Fault> T inject(Category category, FaultScope scope, Supplier<T> injection) {
         List<T> injected = new ArrayList<>(1);
         InternalCalls.atSafepoint(launcher, () -> {
             injected.add(injection.get());
@@ -61,7 +62,14 @@ public final class FaultRegistry {
             while (index > 0 && all.get(index - 1).category.compareTo(category) > 0) {
                 index--;
             }
-            all.add(index, new Entry(++lastId, category, injected.get(0)));
+            all.add(
+                    index,
+                    new Entry(
+                            ++lastId,
+                            category,
+                            injected.get(0),
+                            scope,
+                            launcher.recorder().nowNs()));
             entries = all;
             launcher.recorder()
                     .faultHistory()

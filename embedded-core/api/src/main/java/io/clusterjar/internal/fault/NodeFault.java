@@ -1,30 +1,38 @@
 package io.clusterjar.internal.fault;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
 import io.clusterjar.ServerNode;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.launch.ManagedNode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A process, disk, clock or kernel fault, registered in {@link FaultRegistry}. */
 public final class NodeFault implements Fault {
     /** At most one fault of each kind is active per node. */
     public enum Kind {
-        PAUSE,
-        CRASH,
-        FSYNC,
-        FULL_DISK,
-        SLOW_DISK,
-        SKEW,
-        DRIFT,
-        SPEED,
-        FREEZE,
-        CHAOS,
-        TCP_RETRIES,
-        ADDRESS,
-        LOADING
+        PAUSE(ActiveFault.Kind.PAUSE),
+        CRASH(ActiveFault.Kind.CRASH),
+        FSYNC(ActiveFault.Kind.FAIL_FSYNC),
+        FULL_DISK(ActiveFault.Kind.FULL_DISK),
+        SLOW_DISK(ActiveFault.Kind.SLOW_DISK),
+        SKEW(ActiveFault.Kind.SKEW),
+        DRIFT(ActiveFault.Kind.DRIFT),
+        SPEED(ActiveFault.Kind.SPEED),
+        FREEZE(ActiveFault.Kind.FREEZE),
+        CHAOS(ActiveFault.Kind.CHAOS),
+        TCP_RETRIES(ActiveFault.Kind.TCP_RETRIES),
+        ADDRESS(ActiveFault.Kind.ADDRESS),
+        LOADING(ActiveFault.Kind.LOADING);
+
+        private final ActiveFault.Kind listedAs;
+
+        Kind(ActiveFault.Kind listedAs) {
+            this.listedAs = listedAs;
+        }
     }
 
     private final FaultRegistry registry;
@@ -63,7 +71,14 @@ public final class NodeFault implements Fault {
      * @param action injects the fault; must change nothing if it throws
      */
     public Fault inject(Runnable action) {
-        return registry.inject(kind == Kind.TCP_RETRIES ? Category.TCP : Category.NODE, () -> {
+        return inject(node == null ? List.of() : List.of(node), action);
+    }
+
+    /** Like {@link #inject(Runnable)}, for a fault that affects other nodes besides its own. */
+    public Fault inject(List<ServerNode> affected, Runnable action) {
+        FaultScope scope = FaultScope.ofNodes(
+                kind.listedAs, affected.stream().map(ServerNode::name).toList());
+        return registry.inject(kind == Kind.TCP_RETRIES ? Category.TCP : Category.NODE, scope, () -> {
             action.run();
             registry.unregister(kind, node);
             active = true;

@@ -132,6 +132,16 @@ public final class TimelineRecorder {
         return nowNs.getAsLong() - startNs;
     }
 
+    /** Converts a reading of {@link #nowNs} to the time since the start. Earlier readings yield zero. */
+    public synchronized long sinceStartNs(long atNs) {
+        return Math.max(0, atNs - startNs);
+    }
+
+    /** Returns a reading of the recorder's clock, which {@link #clear} does not affect. */
+    public long nowNs() {
+        return nowNs.getAsLong();
+    }
+
     public void record(
             EventKind kind, @Nullable TimelineLane lane, @Nullable TimelineLane other, long a, long b, long c) {
         record(kind, lane, other, a, b, c, "");

@@ -1,0 +1,206 @@
+package io.clusterjar;
+
+import io.clusterjar.internal.chaos.ChaosController;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.runtime.virtualnet.Links;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fault that was active when it was {@linkplain RedisDeployment#activeFaults listed}, with its ID and targets.
+ * Closing it heals the fault. Two instances are equal if they represent the same fault. Thread-safe.
+ *
+ * @since 0.1.0
+ */
+public final class ActiveFault implements Fault {
+    /** The name that stands for every client, with or without a view, in {@link #sideA} and {@link #sideB}. */
+    public static final String ALL_CLIENTS = "*";
+
+    /** The kind of a fault. Later versions can add constants. */
+    public enum Kind {
+        /** {@link Network#partition(Endpoint, Endpoint)}. */
+        PARTITION,
+        /** {@link Network#isolate(Endpoint...)}. */
+        ISOLATE,
+        /** {@link Network.Link#cut}. */
+        CUT,
+        /** {@link Network.Link#latency(Duration)}. */
+        LATENCY,
+        /** {@link Network.Link#loss}. */
+        LOSS,
+        /** {@link Network.Link#bandwidth}. */
+        BANDWIDTH,
+        /** {@link Network.Link#flaky}. */
+        FLAKY,
+        /** {@link Network.Link#slice}. */
+        SLICE,
+        /** {@link Network.Link#closeAfter}. */
+        CLOSE_AFTER,
+        /** {@link Network.Link#dropIdle}. */
+        DROP_IDLE,
+        /** {@link Messages#hold}. */
+        HOLD_MESSAGES,
+        /** {@link Messages#drop}. */
+        DROP_MESSAGES,
+        /** {@link Messages#duplicate}. */
+        DUPLICATE_MESSAGES,
+        /** Any fault of {@link RedisDeployment#when}. */
+        REQUEST,
+        /** {@link Network#tcpRetries}. */
+        TCP_RETRIES,
+        /** A paused process. */
+        PAUSE,
+        /** A process crash or a power loss. */
+        CRASH,
+        /** A disk on which fsync fails. */
+        FAIL_FSYNC,
+        /** A full disk. */
+        FULL_DISK,
+        /** A slow disk. */
+        SLOW_DISK,
+        /** A node clock that is ahead or behind. */
+        SKEW,
+        /** A node clock that runs fast or slow. */
+        DRIFT,
+        /** A cluster clock that does not run at normal speed. */
+        SPEED,
+        /** A frozen cluster clock. */
+        FREEZE,
+        /** A running {@link Chaos} plan. The faults that it injects are listed separately. */
+        CHAOS,
+        /** Nodes that run at other addresses than their original ones. */
+        ADDRESS,
+        /** A node that is held while it loads its data. */
+        LOADING,
+        /** A held {@link Resharding} or {@link AtomicResharding}. Closing it completes the migration. */
+        MIGRATION
+    }
+
+    private final FaultRegistry.Entry entry;
+    private final Duration startTime;
+
+    private ActiveFault(FaultRegistry.Entry entry, Duration startTime) {
+        this.entry = entry;
+        this.startTime = startTime;
+    }
+
+    static List<ActiveFault> listOf(RedisDeployment deployment) {
+        return deployment.queryEvenIfClosed(() -> deployment.faultRegistry().active().stream()
+                .sorted((x, y) -> Long.compare(x.id(), y.id()))
+                .map(entry -> new ActiveFault(
+                        entry, Duration.ofNanos(deployment.launcher().recorder().sinceStartNs(entry.injectedAtNs()))))
+                .toList());
+    }
+
+    static Optional<ActiveFault> find(RedisDeployment deployment, Fault fault) {
+        Fault registered = registered(fault);
+        return listOf(deployment).stream()
+                .filter(active -> active.entry.fault() == registered)
+                .findFirst();
+    }
+
+    /** Returns the object that the registry holds for a handle. */
+    private static Fault registered(Fault fault) {
+        if (fault instanceof ActiveFault active) {
+            return active.entry.fault();
+        }
+        return fault instanceof HeldMessages held ? held.registered() : ChaosController.registered(fault);
+    }
+
+    /** Returns the ID. IDs start at 1, increase with each fault of the deployment, and are not reused after a reset. */
+    public long id() {
+        return entry.id();
+    }
+
+    /** Returns the kind. */
+    public Kind kind() {
+        return entry.scope().kind();
+    }
+
+    /**
+     * Returns the names of the endpoints on the first side: the first group of a link fault, the senders of a message
+     * fault, the client of a request fault, the node of a node fault, or the target of a migration. The list is empty
+     * if the fault is not restricted to certain endpoints.
+     */
+    public List<String> sideA() {
+        return entry.scope().a();
+    }
+
+    /**
+     * Returns the names of the endpoints on the second side of a link, message or request fault. The list is empty if
+     * that side consists of all other endpoints, as for an isolation, and for other kinds of fault.
+     */
+    public List<String> sideB() {
+        return entry.scope().b();
+    }
+
+    /** Returns true if the fault affects only the traffic from {@link #sideA} to {@link #sideB}. */
+    public boolean isOneWay() {
+        Links links = entry.scope().links();
+        return links != null && !links.bothWays();
+    }
+
+    /** Returns the traffic types that a link, message or request fault affects. Empty for other kinds of fault. */
+    public Set<Plane> planes() {
+        Links links = entry.scope().links();
+        Set<Plane> planes = EnumSet.noneOf(Plane.class);
+        if (links != null) {
+            links.planes().forEach(plane -> planes.add(Plane.valueOf(plane.name())));
+        }
+        return Collections.unmodifiableSet(planes);
+    }
+
+    /** Returns the time of the injection on the {@link Timeline}; zero if the timeline has been cleared since. */
+    public Duration startTime() {
+        return startTime;
+    }
+
+    /**
+     * Returns the fault as a more specific type, or empty if it is not of that type.
+     *
+     * @param type {@link RequestFault}, {@link MessageFault}, {@link HeldMessages}, {@link Resharding} or
+     *     {@link AtomicResharding}
+     */
+    public <T extends Fault> Optional<T> as(Class<T> type) {
+        Objects.requireNonNull(type, "type");
+        Fault fault =
+                kind() == Kind.HOLD_MESSAGES ? new HeldMessages((DefaultMessageFault) entry.fault()) : entry.fault();
+        return type.isInstance(fault) ? Optional.of(type.cast(fault)) : Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        entry.fault().close();
+    }
+
+    @Override
+    public boolean isActive() {
+        return entry.fault().isActive();
+    }
+
+    @Override
+    public String description() {
+        return entry.fault().description();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ActiveFault that && entry.fault() == that.entry.fault();
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(id());
+    }
+
+    @Override
+    public String toString() {
+        return "#" + id() + " " + description();
+    }
+}
