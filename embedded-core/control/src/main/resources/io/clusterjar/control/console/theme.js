@@ -1,0 +1,21 @@
+// The light or dark theme. It follows the system until the user chooses one. Canvases redraw on `themechange`.
+
+const THEME_KEY = 'clusterjar.theme';
+const systemDark = matchMedia('(prefers-color-scheme: dark)');
+
+/** Applies the theme and follows changes of the system's. */
+export function initTheme() {
+  systemDark.addEventListener('change', apply);
+  apply();
+}
+
+/** Switches to the other theme and stores the choice. */
+export function toggleTheme() {
+  localStorage.setItem(THEME_KEY, document.documentElement.dataset['theme'] === 'dark' ? 'light' : 'dark');
+  apply();
+}
+
+function apply() {
+  document.documentElement.dataset['theme'] = localStorage.getItem(THEME_KEY) ?? (systemDark.matches ? 'dark' : 'light');
+  window.dispatchEvent(new Event('themechange'));
+}

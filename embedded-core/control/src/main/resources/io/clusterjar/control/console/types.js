@@ -1,0 +1,75 @@
+// JSDoc types of the control API's responses. /v1/openapi.json describes every field.
+
+/**
+ * @typedef {object} NodeInfo
+ * @property {string} name
+ * @property {string | null} id
+ * @property {'redis' | 'sentinel' | 'proxy'} type
+ * @property {string} address
+ * @property {'running' | 'paused' | 'down'} state
+ * @property {'master' | 'replica' | null} role
+ * @property {string | null} master
+ * @property {boolean | null} linkUp
+ * @property {number | null} shard
+ * @property {number | null} epoch
+ * @property {number | null} offset
+ * @property {number | null} lagBytes
+ * @property {number | null} keys
+ * @property {[number, number][] | null} slots
+ * @property {{slot: number, to: string}[] | null} migrating
+ * @property {boolean | null} clusterOk
+ * @property {string[] | null} suspects
+ * @property {string[] | null} seesFailed
+ * @property {string | null} version
+ */
+
+/** @typedef {{now: string, timeMs: number, frozen: boolean, speed: number}} Clock */
+/** @typedef {{id: number, kind: string, description: string, a: string[], b: string[], sinceMs: number}} Fault */
+/** @typedef {{id: number, timeMs: number, description: string, java: string, cli: string}} Action */
+/** @typedef {'bus' | 'replication' | 'client'} Plane */
+/** @typedef {{from: string, to: string, plane: Plane, messages: number, blocked: number}} Link */
+
+/**
+ * @typedef {object} Client
+ * @property {string} name
+ * @property {string | null} placedWith
+ * @property {number} acknowledged
+ * @property {number} refused
+ * @property {number} unknown
+ * @property {number} lost
+ * @property {boolean} writing
+ */
+
+/**
+ * @typedef {object} LostWrite
+ * @property {string} request
+ * @property {string | null} key
+ * @property {string | null} client
+ * @property {string} node
+ * @property {string} cause
+ * @property {string} reason
+ * @property {number} acknowledgedAtMs
+ * @property {number} discardedAtMs
+ */
+
+/**
+ * @typedef {object} State The response of GET /v1/state.
+ * @property {string} name
+ * @property {'cluster' | 'sentinel' | 'standalone'} kind
+ * @property {string} version
+ * @property {string[]} addresses
+ * @property {boolean | null} clusterOk
+ * @property {boolean | null} converged
+ * @property {Clock} clock
+ * @property {NodeInfo[]} nodes
+ * @property {string[]} masterNames
+ * @property {Fault[]} faults
+ * @property {Client[]} clients
+ * @property {Link[]} links
+ * @property {number} lostWrites
+ * @property {number} cursor
+ * @property {number} actions
+ * @property {number} generation
+ */
+
+export {};
