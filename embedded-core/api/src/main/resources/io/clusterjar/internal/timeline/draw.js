@@ -1,5 +1,6 @@
 // The picture: one canvas that shows a window of warped time over the lanes. Nothing here changes the model.
-const AXIS = 36, FAULT = 19, STRIP = 54, BADGE = {
+let STRIP = 54;
+const AXIS = 36, FAULT = 19, BADGE = {
   'violation': [10, '!', 'bad'], 'lost-write': [10, 'L', 'bad'], 'elected': [9, '★', 'gold'], 'crashed': [8, '✕', 'bad'], 'failed': [8, '✕', 'bad'], 'fail': [7, '⚑', 'bad'],
   'stopped': [7, '■', 'muted'], 'paused': [7, '‖', 'warn'], 'resumed': [6, '▸', 'good'], 'started': [5, '▸', 'good'], 'election-asked': [6, '?', 'violet'],
   'vote-granted': [6, '✓', 'violet'], 'manual-failover': [6, '⇄', 'violet'], 'role': [5, 'R', 'accent'], 'suspected': [4, '●', 'warn'], 'state': [4, 'S', 'bad'],
@@ -161,7 +162,7 @@ class Picture {
         g.fillStyle = barColor(m, c, b); g.fillRect(a, yb, z - a, bar);
         if (b.life === 'paused') this.hatch(a, yb, z - a, bar, c.warn, 8, true);
       }
-      if (z - a > 64 && r.h >= 16) {
+      if (z - a > 64 && r.h >= 15) {
         const label = b.life === 'down' ? 'down' : (b.life === 'paused' ? 'paused · ' : '') + (b.role || 'starting') + (b.epoch ? ' · epoch ' + b.epoch : '');
         g.fillStyle = b.life === 'down' ? c.muted : b.role === 'master' ? '#fff' : c.text; g.globalAlpha = b.role === 'master' ? .95 : .72;
         g.font = (bar > 16 ? 11 : 9) + 'px system-ui, sans-serif'; g.textAlign = 'left';

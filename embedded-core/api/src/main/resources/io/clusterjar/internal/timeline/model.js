@@ -3,11 +3,11 @@
 const groupOf = JSON.parse(document.getElementById('groups').textContent);
 const S = 1e9;
 
-function readRecording(text) {
+const parseLines = text => text.split('\n').filter(line => line.trim()).map(line => JSON.parse(line));
+
+function readRecording(records) {
   const m = {head: {}, lanes: [], byName: new Map(), faults: [], faultById: new Map(), packets: new Map(), events: []};
-  for (const line of text.split('\n')) {
-    if (!line.trim()) continue;
-    const o = JSON.parse(line);
+  for (const o of records) {
     if (o.kind === 'recording') m.head = o;
     else if (o.kind === 'failure') m.failure = o;
     else if (o.kind === 'lane') { const l = {...o, name: o.lane, index: m.lanes.length, events: []}; m.lanes.push(l); m.byName.set(l.name, l); }

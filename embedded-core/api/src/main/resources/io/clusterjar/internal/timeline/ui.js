@@ -1,6 +1,6 @@
 // Hands and eyes: what is shown, filtered, hovered and listed.
 const $ = id => document.getElementById(id);
-const model = readRecording($('recording').textContent);
+let model = readRecording(parseLines($('recording').textContent));
 const DOTS = {life: 'good', role: 'accent', slots: 'blue', epoch: 'muted', suspicion: 'warn', state: 'bad', election: 'violet', replication: 'good', fault: 'warn', message: 'violet', drop: 'bad', client: 'good', loss: 'bad', clock: 'warn', violation: 'bad'};
 
 const ui = {
@@ -29,23 +29,24 @@ function quiet(on) { ui.quiet = on; ui.closed.clear(); if (on) model.shards.forE
 
 function layout() {
   const m = model, n = m.lanes.length, grouped = ui.grouped = m.shards.length > 4 && m.shards.some(s => s.lanes.length > 1);
-  ui.faultRows = Math.min(m.faultRows, 6); ui.stripTop = AXIS + ui.faultRows * FAULT + 4; ui.top = ui.stripTop + (m.hasSlots ? STRIP : 0);
-  const base = n <= 8 ? 40 : n <= 14 ? 30 : n <= 30 ? 22 : n <= 60 ? 18 : 15, room = ($('plot').clientHeight - ui.top - 6 * m.shards.length - 20) / Math.max(n, 1), h = Math.round(Math.max(base, Math.min(grouped ? 30 : 62, room)));
-  ui.rows = []; ui.rowOf = new Map(); let y = grouped ? 0 : 6;
+  STRIP = ui.compact ? 26 : 54; ui.faultRows = Math.min(m.faultRows, ui.compact ? 2 : 6); ui.stripTop = AXIS + ui.faultRows * FAULT + 4; ui.top = ui.stripTop + (m.hasSlots ? STRIP : 0);
+  const base = n <= 8 ? 40 : n <= 14 ? 30 : n <= 30 ? 22 : n <= 60 ? 18 : 15, room = ($('plot').clientHeight - ui.top - 6 * m.shards.length - 20) / Math.max(n, 1), gap = ui.compact ? 2 : 6;
+  const h = ui.compact ? Math.floor(Math.max(12, Math.min(26, ($('plot').clientHeight - ui.top - gap * m.shards.length - 10) / Math.max(n, 1)))) : Math.round(Math.max(base, Math.min(grouped ? 30 : 62, room)));
+  ui.rows = []; ui.rowOf = new Map(); let y = grouped ? 0 : gap;
   for (const s of m.shards) {
     const closed = ui.closed.has(s);
     if (grouped) { const r = {type: 'group', shard: s, lanes: s.lanes, badges: s.badges, closed, y, h: closed ? Math.max(h, 18) : 16}; ui.rows.push(r); y += r.h; if (closed) s.lanes.forEach(l => ui.rowOf.set(l.name, r)); }
     if (!closed) for (const l of s.lanes) { const r = {type: 'lane', lane: l, y, h}; ui.rows.push(r); ui.rowOf.set(l.name, r); y += h; }
-    if (!grouped) y += 6;
+    if (!grouped) y += gap;
   }
-  for (const l of m.others) { const r = {type: 'lane', lane: l, y, h: Math.max(22, h * .75)}; ui.rows.push(r); ui.rowOf.set(l.name, r); y += r.h; }
+  for (const l of m.others) { const r = {type: 'lane', lane: l, y, h: ui.compact ? h : Math.max(22, h * .75)}; ui.rows.push(r); ui.rowOf.set(l.name, r); y += r.h; }
   ui.height = y + 8; headers();
 }
 
 function headers() {
   const c = palette(), inner = $('inner'); inner.textContent = ''; inner.style.height = ui.height + 'px'; $('corner').style.height = ui.top + 'px'; $('corner').textContent = '';
   const say = (y, text) => { const s = document.createElement('span'); s.style.top = y + 'px'; s.textContent = text; $('corner').append(s); };
-  say(18, 'cluster time'); if (model.faults.length) say(AXIS + 2, 'faults'); if (model.hasSlots) { say(ui.stripTop, 'slot owners: 0'); say(ui.stripTop + STRIP - 24, '… 16383'); }
+  say(18, 'cluster time'); if (model.faults.length) say(AXIS + 2, 'faults'); if (model.hasSlots && ui.compact) say(ui.stripTop, 'slot owners'); else if (model.hasSlots) { say(ui.stripTop, 'slot owners: 0'); say(ui.stripTop + STRIP - 24, '… 16383'); }
   for (const r of ui.rows) {
     const d = document.createElement('div'); d.style.top = r.y + 'px'; d.style.height = r.h + 'px';
     if (r.type === 'group') {
@@ -70,7 +71,7 @@ function paintNow() {
   const w = $('plot').clientWidth, h = $('plot').clientHeight;
   if (w !== picture.w || h !== picture.h || picture.ratio !== devicePixelRatio) { picture.size(w, h); picture.ratio = devicePixelRatio; }
   ui.scroll = Math.max(0, Math.min(ui.scroll, ui.height - (h - ui.top))); $('inner').style.transform = `translateY(${-ui.scroll}px)`;
-  const stats = picture.draw(ui), t = view(); overview(); listSoon();
+  const stats = picture.draw(ui), t = view(); if (!ui.compact) { overview(); listSoon(); }
   Object.assign(document.body.dataset, {ready: 'yes', lanes: model.lanes.length, faults: model.faults.length, violations: model.violations.length, overlaps: model.overlaps.length,
     from: Math.round(t[0] / 1e6), to: Math.round(t[1] / 1e6), squeezed: ui.squeeze ? ui.warp.gaps.length : 0, past: ui.past ? ui.past.size : 0,
     drawnBars: stats.bars, drawnArrows: stats.arrows, drawnDrops: stats.drops, drawnBadges: stats.badges, drawnFaults: stats.faults, drawnOperations: stats.operations, drawnLosses: stats.losses});
@@ -260,6 +261,26 @@ function brand() {
   const v = model.violations[0], box = $('violations'); if (v && !(failure && model.violations.length === 1)) { box.hidden = false; box.textContent = clock(v.t) + '  ' + (v.lane ? v.lane + ': ' : '') + v.violation.slice(0, 400); box.onclick = toViolation; }
 }
 
+/** Replaces the recording with a later one. A view that includes the end follows it; any other view stays in place. */
+function load(records) {
+  const old = model, len = ui.v1 - ui.v0, times = [ui.warp.from(ui.v0), ui.warp.from(ui.v1)], atEnd = ui.v1 >= ui.warp.end, whole = atEnd && ui.v0 <= 0, wasQuiet = ui.quiet;
+  const chosen = new Map(old.shards.filter(s => ui.closed.has(s) !== !!(ui.quiet && s.quiet && s.lanes.length > 1)).map(s => [s.leader.name, ui.closed.has(s)]));
+  picture.m = model = readRecording(records); prepare(); quiet(old.lanes.length ? wasQuiet : model.lanes.length > 40);
+  for (const s of model.shards) if (chosen.has(s.leader.name)) chosen.get(s.leader.name) ? ui.closed.add(s) : ui.closed.delete(s);
+  ui.past = ui.past && model.violations.length ? causalPast(model, model.violations[0]) : null; ui.warp = buildWarp(model, ui.squeeze);
+  const end = ui.warp.end;
+  if (whole || model.end < old.end) setView(-end * .02, end * 1.02); else if (atEnd) setView(end + len * .02 - len, end + len * .02); else setView(...times.map(ui.warp.to));
+  refresh();
+}
+/** Shows only the lanes, with less height. The console uses this for its strip. */
+function compact(on) { ui.compact = on; document.body.classList.toggle('compact', on); refresh(); }
+function refresh() {
+  const focused = document.activeElement.dataset.filter;
+  if (!ui.compact) { $('violations').hidden = true; brand(); listLosses(); listFaults(); filters(); }
+  if (focused) $('filters').querySelector(`[data-filter="${focused}"]`)?.focus();
+  layout(); pressed(); paint();
+}
+
 const asked = new URLSearchParams(location.search);
 document.documentElement.dataset.theme = asked.get('theme') || (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
 prepare(); const picture = new Picture(model, $('canvas')); ui.warp = buildWarp(model, true); brand(); listLosses(); listFaults(); filters(); layout(); hands(); pressed();
@@ -267,4 +288,4 @@ if (asked.get('side') === 'no') document.body.classList.add('noside');
 model.violations.length ? toViolation() : fit();
 if (asked.has('from')) setTimes(+asked.get('from') * 1e6, +asked.get('to') * 1e6, 0);
 paintNow(); list();
-window.timeline = {model, ui, view, setTimes, fit, toViolation, squeeze, stats: () => picture.stats, search: q => { $('search').value = q; search(); }};
+window.timeline = {get model() { return model; }, load, compact, theme, ui, view, setTimes, fit, toViolation, squeeze, stats: () => picture.stats, search: q => { $('search').value = q; search(); }};
