@@ -1,0 +1,127 @@
+package io.clusterjar.cli;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterjar.cli.api.ApiException;
+import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.DurationConverter;
+import io.clusterjar.cli.support.Text;
+import io.clusterjar.cli.support.UsageException;
+import java.io.Console;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.nio.charset.Charset;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The entry point of {@code clusterjar.jar}. */
+public final class Main {
+    private static final int HELP_WIDTH = 100;
+    private static final int HELP_OPTIONS_WIDTH = 28;
+
+    private Main() {}
+
+    /** Runs a command and exits with 0 on success, 1 on failure, or 2 if the command line is invalid. */
+    public static void main(String[] args) {
+        Context context = new Context(System.out, System.err, System.getenv(), isTerminal(), new CountDownLatch(1));
+        System.exit(run(context, args));
+    }
+
+    /** Runs a command and returns its exit code. */
+    public static int run(Context context, String... args) {
+        requireNonNull(context, "context");
+        requireNonNull(args, "args");
+        try {
+            return commandLine(context, args).execute(args);
+        } finally {
+            context.out().flush();
+            context.err().flush();
+        }
+    }
+
+    private static CommandLine commandLine(Context context, String[] args) {
+        CommandLine root = new CommandLine(new RootCommand());
+        for (String name : neededCommands(args)) {
+            root.addSubcommand(name, Commands.create(name, context));
+        }
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, RootCommand::commandList);
+        // These settings apply to the subcommands that have been added so far.
+        root.setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setUsageHelpWidth(HELP_WIDTH)
+                .setUsageHelpLongOptionsMaxWidth(HELP_OPTIONS_WIDTH)
+                .registerConverter(Duration.class, new DurationConverter())
+                .setOut(new PrintWriter(context.out(), true, Charset.defaultCharset()))
+                .setErr(new PrintWriter(context.err(), true, Charset.defaultCharset()))
+                .setParameterExceptionHandler((e, ignored) -> reportUsage(e, context))
+                .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, context));
+        if (!context.terminal()) {
+            root.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+        }
+        return root;
+    }
+
+    /** Returns the command to run, or all commands for help, completion and suggestions. Each one delays the start. */
+    private static List<String> neededCommands(String[] args) {
+        List<String> all = Commands.names();
+        boolean single = args.length > 0
+                && all.contains(args[0])
+                && !List.of("help", "completion").contains(args[0]);
+        return single ? List.of(args[0]) : all;
+    }
+
+    private static int reportUsage(ParameterException e, Context context) {
+        CommandLine command = e.getCommandLine();
+        String message = String.valueOf(e.getMessage());
+        List<String> suggestions = List.of();
+        if (e instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
+            String word = unmatched.getUnmatched().get(0);
+            boolean isCommand = command.getParent() == null && !unmatched.isUnknownOption();
+            message = isCommand
+                    ? "unknown command '" + word + "'"
+                    : (unmatched.isUnknownOption() ? "unknown option '" : "unexpected argument '") + word + "'";
+            suggestions = Suggestions.closest(
+                    word,
+                    isCommand
+                            ? Commands.names()
+                            : command.getCommandSpec().optionsMap().keySet());
+        }
+        context.err().println("clusterjar: " + Text.line(message));
+        if (!suggestions.isEmpty()) {
+            context.err().println("Did you mean " + String.join(" or ", suggestions) + "?");
+        }
+        context.err().println("Run '" + command.getCommandSpec().qualifiedName() + " --help' for usage.");
+        return ExitCode.USAGE;
+    }
+
+    private static int reportFailure(Exception e, Context context) throws Exception {
+        if (!(e instanceof CommandException || e instanceof UsageException)) {
+            throw e; // a bug in this tool, for which picocli prints the stack trace
+        }
+        context.err().println("clusterjar: " + Text.lines(String.valueOf(e.getMessage())));
+        boolean badInput = e instanceof ApiException api && api.status() == HttpURLConnection.HTTP_BAD_REQUEST;
+        return badInput || e instanceof UsageException ? ExitCode.USAGE : ExitCode.SOFTWARE;
+    }
+
+    // Console.isTerminal() exists from JDK 22, where a console can also be redirected.
+    @SuppressWarnings("SystemConsoleNull")
+    private static boolean isTerminal() {
+        Console console = System.console();
+        if (console == null) {
+            return false;
+        }
+        try {
+            return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException beforeJdk22) {
+            return true;
+        }
+    }
+}

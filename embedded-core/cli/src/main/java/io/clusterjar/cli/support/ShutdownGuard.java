@@ -1,0 +1,67 @@
+package io.clusterjar.cli.support;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Turns Ctrl-C and SIGTERM into an orderly stop. When the JVM shuts down, the guard counts down a latch and delays the
+ * exit until it is closed. Open it before the resources that it protects, so that it is closed after them.
+ */
+public final class ShutdownGuard implements AutoCloseable {
+    /** The longest time for which a command's clean-up can delay the exit. */
+    private static final int MAX_CLEANUP_SECONDS = 30;
+
+    private final CountDownLatch stop;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread hook = new Thread(this::stopAndWait, "clusterjar-shutdown");
+
+    private ShutdownGuard(CountDownLatch stop) {
+        this.stop = stop;
+    }
+
+    /** Installs a guard that counts down {@code stop} when the JVM shuts down. */
+    public static ShutdownGuard install(CountDownLatch stop) {
+        ShutdownGuard guard = new ShutdownGuard(requireNonNull(stop, "stop"));
+        try {
+            Runtime.getRuntime().addShutdownHook(guard.hook);
+        } catch (IllegalStateException alreadyShuttingDown) {
+            stop.countDown();
+        }
+        return guard;
+    }
+
+    /** Blocks until the command must stop. An interrupt of the thread also ends the wait. */
+    public void awaitStop() {
+        try {
+            stop.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void stopAndWait() {
+        stop.countDown();
+        try {
+            if (!closed.await(MAX_CLEANUP_SECONDS, TimeUnit.SECONDS)) {
+                System.err.println(
+                        "clusterjar: exiting, although the clean-up did not finish in " + MAX_CLEANUP_SECONDS + "s");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Lets the JVM exit. */
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException alreadyShuttingDown) {
+            // The hook is running and has just been released.
+            return;
+        }
+    }
+}
