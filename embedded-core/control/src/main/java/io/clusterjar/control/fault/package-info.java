@@ -1,0 +1,5 @@
+/** Routes that inject, list and heal faults. */
+@NullMarked
+package io.clusterjar.control.fault;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,236 @@
+package io.clusterjar.control.http;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Durations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Binds Jackson's tokens to a request record, without coercion. Every error names the path of its field. The record's
+ * type bounds the nesting, because binding stops at the first token that does not fit.
+ */
+final class JsonBinder {
+    static final int MAX_ELEMENTS = 16_384;
+    static final int MAX_NUMBER_CHARS = 100;
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNumberLength(MAX_NUMBER_CHARS)
+                    .build())
+            .build();
+
+    private final JsonParser parser;
+    private String current = "";
+
+    private JsonBinder(JsonParser parser) {
+        this.parser = parser;
+    }
+
+    /** Returns the record for a body. An empty body is the same as {@code {}}. */
+    static <T> T bind(String body, Class<T> type) {
+        String text = body.startsWith("\uFEFF") ? body.substring(1) : body;
+        try (JsonParser parser = FACTORY.createParser(text.isBlank() ? "{}" : text)) {
+            return type.cast(new JsonBinder(parser).document(type));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the constant whose {@link Json#name} is {@code text}. */
+    static <T> T constant(Class<T> type, String field, String text) {
+        List<String> names = names(type);
+        if (!names.contains(text)) {
+            throw ApiException.invalid(field, field + "=" + ApiException.quote(text) + " is not one of " + names);
+        }
+        return type.getEnumConstants()[names.indexOf(text)];
+    }
+
+    static List<String> names(Class<?> enumType) {
+        return Arrays.stream(enumType.getEnumConstants())
+                .map(constant -> Json.name((Enum<?>) constant))
+                .toList();
+    }
+
+    private Object document(Class<?> type) throws IOException {
+        try {
+            parser.nextToken();
+            Object value = value(type, "");
+            current = "";
+            if (parser.nextToken() != null) {
+                throw malformed("unexpected content after the JSON object");
+            }
+            return value;
+        } catch (JsonProcessingException e) {
+            // Jackson appends its source description and the names of its own options.
+            throw malformed(e.getOriginalMessage().replaceFirst("(?s)( \\(start marker|: enable `|, from `).*", ""));
+        }
+    }
+
+    private ApiException malformed(String reason) {
+        String message = "Malformed JSON at line " + parser.currentLocation().getLineNr() + ", column "
+                + parser.currentLocation().getColumnNr() + ": " + reason;
+        return new ApiException(400, "malformed-json", message, current.isEmpty() ? null : current);
+    }
+
+    private Object value(Type type, String path) throws IOException {
+        current = path;
+        if (type instanceof ParameterizedType generic) {
+            Type[] arguments = generic.getActualTypeArguments();
+            return generic.getRawType() == Map.class ? map(arguments[1], path) : list(arguments[0], path);
+        }
+        Class<?> raw = (Class<?>) type;
+        if (raw.isRecord()) {
+            return record(raw, path);
+        }
+        JsonToken token = parser.currentToken();
+        if (raw == boolean.class || raw == Boolean.class) {
+            expect(token.isBoolean(), path, "true or false");
+            return parser.getBooleanValue();
+        }
+        if (raw == int.class || raw == Integer.class) {
+            return (int) integer(path, Integer.SIZE);
+        }
+        if (raw == long.class || raw == Long.class) {
+            return integer(path, Long.SIZE);
+        }
+        if (raw == double.class || raw == Double.class) {
+            expect(token.isNumeric(), path, "a number");
+            return inRange(Double.isFinite(parser.getDoubleValue()), path).getDoubleValue();
+        }
+        expect(token == JsonToken.VALUE_STRING, path, raw == Duration.class ? "a string such as \"15s\"" : "a string");
+        if (raw == Duration.class) {
+            return Durations.parse(path, parser.getText());
+        }
+        return raw.isEnum() ? constant(raw, path, parser.getText()) : raw.cast(parser.getText());
+    }
+
+    private long integer(String path, int bits) throws IOException {
+        expect(parser.currentToken() == JsonToken.VALUE_NUMBER_INT, path, "an integer");
+        return inRange(parser.getBigIntegerValue().bitLength() < bits, path).getLongValue();
+    }
+
+    private JsonParser inRange(boolean inRange, String path) throws IOException {
+        if (!inRange) {
+            throw ApiException.invalid(path, path + "=" + parser.getText() + " is out of range");
+        }
+        return parser;
+    }
+
+    private List<Object> list(Type element, String path) throws IOException {
+        expect(parser.currentToken() == JsonToken.START_ARRAY, path, "an array");
+        List<Object> values = new ArrayList<>();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            checkSize(values.size(), path);
+            values.add(value(element, path + "[" + values.size() + "]"));
+        }
+        return List.copyOf(values);
+    }
+
+    private Map<String, Object> map(Type element, String path) throws IOException {
+        expect(parser.currentToken() == JsonToken.START_OBJECT, path, "an object");
+        Map<String, Object> values = new LinkedHashMap<>();
+        for (String name = nextField(values, path); name != null; name = nextField(values, path)) {
+            checkSize(values.size(), path);
+            values.put(name, value(element, child(path, name)));
+        }
+        return Collections.unmodifiableMap(values);
+    }
+
+    private Object record(Class<?> type, String path) throws IOException {
+        expect(parser.currentToken() == JsonToken.START_OBJECT, path, "an object");
+        List<Property> properties = Property.of(type);
+        List<String> names = properties.stream().map(Property::name).toList();
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        for (String name = nextField(values, path); name != null; name = nextField(values, path)) {
+            String field = child(path, name);
+            if (!names.contains(name)) {
+                String allowed = names.isEmpty() ? "this request has no fields" : "the fields are " + names;
+                throw new ApiException(
+                        400, "unknown-field", "Unknown field " + ApiException.quote(field) + "; " + allowed, field);
+            }
+            Type fieldType = properties.get(names.indexOf(name)).type().getType();
+            values.put(name, parser.currentToken() == JsonToken.VALUE_NULL ? null : value(fieldType, field));
+        }
+        for (Property property : properties) {
+            if (values.get(property.name()) == null && !property.isNullable()) {
+                throw ApiException.missing(child(path, property.name()));
+            }
+        }
+        return construct(type, names.stream().map(values::get).toArray());
+    }
+
+    /** Returns the name of the next field and moves to its value, or returns null at the end of the object. */
+    private @Nullable String nextField(Map<String, ?> seen, String path) throws IOException {
+        String name = parser.nextFieldName();
+        if (name != null) {
+            current = child(path, name);
+            if (seen.containsKey(name)) {
+                throw new ApiException(
+                        400, "duplicate-field", "Field " + ApiException.quote(current) + " occurs twice", current);
+            }
+            parser.nextToken();
+        }
+        return name;
+    }
+
+    private static Object construct(Class<?> type, Object[] arguments) {
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor(Arrays.stream(type.getRecordComponents())
+                    .map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return constructor.newInstance(arguments);
+        } catch (ReflectiveOperationException e) {
+            if (e instanceof InvocationTargetException && e.getCause() instanceof RuntimeException refusal) {
+                throw refusal;
+            }
+            throw new LinkageError("Cannot construct " + type.getName(), e);
+        }
+    }
+
+    private void expect(boolean matches, String path, String expected) {
+        if (!matches) {
+            String actual =
+                    switch (parser.currentToken()) {
+                        case START_OBJECT -> "an object";
+                        case START_ARRAY -> "an array";
+                        case VALUE_STRING -> "a string";
+                        case VALUE_NUMBER_INT -> "an integer";
+                        case VALUE_NUMBER_FLOAT -> "a decimal number";
+                        case VALUE_TRUE, VALUE_FALSE -> "a boolean";
+                        default -> "null";
+                    };
+            String message = (path.isEmpty() ? "The body" : path) + " must be " + expected + ", not " + actual;
+            throw new ApiException(400, "wrong-type", message, path.isEmpty() ? null : path);
+        }
+    }
+
+    private static void checkSize(int size, String path) {
+        if (size == MAX_ELEMENTS) {
+            throw ApiException.invalid(path, path + " has more than " + MAX_ELEMENTS + " elements");
+        }
+    }
+
+    private static String child(String path, String name) {
+        return path.isEmpty() ? name : path + "." + name;
+    }
+}

@@ -1,0 +1,96 @@
+package io.clusterjar.control.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Session;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the route of a request, validates the request and runs the handler. Thread-safe. */
+public final class Router {
+    private enum Deployment {
+        DEMO
+    }
+
+    static final Route.Parameter DEPLOYMENT = new Route.Parameter(
+            "deployment", Deployment.class, "Addresses the deployment of the running demo instead.", false);
+
+    private final List<Route> routes;
+
+    /** Creates a router. The first matching route handles a request. */
+    public Router(List<Route> routes) {
+        this.routes = List.copyOf(routes);
+    }
+
+    /** Returns the routes. */
+    public List<Route> routes() {
+        return routes;
+    }
+
+    /**
+     * Runs a request in this thread, with the same validation as over HTTP.
+     *
+     * @param target the path and query
+     * @param body JSON text, an object to write as JSON, or null
+     * @return the JSON response, or a text node for a route that returns text
+     * @throws ApiException if the request fails
+     */
+    public JsonNode call(Session session, String method, String target, @Nullable Object body) {
+        Target parsed = Target.parse(target);
+        String text = body == null ? "" : body instanceof String json ? json : Json.write(body);
+        Reply reply = run(find(method, parsed), session, parsed, name -> Optional.empty(), text);
+        if (reply instanceof Reply.Value value) {
+            return Json.tree(value.value());
+        }
+        if (reply instanceof Reply.Text plain) {
+            return Json.tree(plain.text());
+        }
+        throw ApiException.unsupported(target + " streams events and requires HTTP");
+    }
+
+    Route find(String method, Target target) {
+        for (Route route : routes) {
+            if (route.method().equals(method) && target.match(route.path()).isPresent()) {
+                return route;
+            }
+        }
+        String path = ApiException.quote(String.join("/", target.segments()));
+        List<String> allowed = methods(target);
+        if (allowed.isEmpty()) {
+            throw ApiException.notFound("There is no route " + path + "; GET /v1/openapi.json lists the routes");
+        }
+        throw new ApiException(
+                405, "method-not-allowed", path + " allows " + allowed + ", not " + ApiException.quote(method), null);
+    }
+
+    List<String> methods(Target target) {
+        return routes.stream()
+                .filter(route -> target.match(route.path()).isPresent())
+                .map(Route::method)
+                .distinct()
+                .toList();
+    }
+
+    Reply run(Route route, Session session, Target target, Function<String, Optional<String>> headers, String body) {
+        try {
+            List<Route.Parameter> declared = new ArrayList<>(route.query());
+            if (!route.serverWide()) {
+                declared.add(DEPLOYMENT);
+            }
+            var query = target.bindQuery(declared);
+            if (route.requestType() == null) {
+                JsonBinder.bind(body, Route.NoFields.class);
+            }
+            Session addressed = query.containsKey(DEPLOYMENT.name())
+                    ? session.demo().current().orElseThrow(() -> ApiException.notFound("No demo is running"))
+                    : session;
+            var path = target.match(route.path()).orElseThrow();
+            return route.handler().apply(new Request(this, addressed, path, query, headers, body));
+        } catch (RuntimeException e) {
+            throw Errors.translate(e);
+        }
+    }
+}

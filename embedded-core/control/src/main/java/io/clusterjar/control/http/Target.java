@@ -1,0 +1,98 @@
+package io.clusterjar.control.http;
+
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Durations;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The decoded path and query of a request. */
+record Target(List<String> segments, Map<String, String> query) {
+    static Target parse(String target) {
+        String[] parts = target.split("\\?", 2);
+        List<String> segments = Arrays.stream(parts[0].split("/", -1))
+                .map(segment -> decode(segment.replace("+", "%2B")))
+                .toList();
+        Map<String, String> query = new LinkedHashMap<>();
+        for (String pair : (parts.length == 2 ? parts[1] : "").split("&", -1)) {
+            String[] sides = pair.split("=", 2);
+            String name = decode(sides[0]);
+            if (!pair.isEmpty() && query.put(name, sides.length == 2 ? decode(sides[1]) : "") != null) {
+                throw new ApiException(
+                        400, "duplicate-field", "Query parameter " + ApiException.quote(name) + " occurs twice", name);
+            }
+        }
+        return new Target(segments, query);
+    }
+
+    /** Returns the path parameters if the path matches a template. */
+    Optional<Map<String, String>> match(String template) {
+        String[] expected = template.split("/", -1);
+        if (expected.length != segments.size()) {
+            return Optional.empty();
+        }
+        Map<String, String> parameters = new LinkedHashMap<>();
+        for (int i = 0; i < expected.length; i++) {
+            if (expected[i].startsWith("{") && !segments.get(i).isEmpty()) {
+                parameters.put(expected[i].substring(1, expected[i].length() - 1), segments.get(i));
+            } else if (!expected[i].equals(segments.get(i))) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(parameters);
+    }
+
+    /** Returns the query parameters as values of their declared types. */
+    Map<String, Object> bindQuery(List<Route.Parameter> declared) {
+        List<String> names = declared.stream().map(Route.Parameter::name).toList();
+        for (String name : query.keySet()) {
+            if (!names.contains(name)) {
+                String message = "Unknown query parameter " + ApiException.quote(name) + "; this route takes " + names;
+                throw new ApiException(400, "unknown-field", message, name);
+            }
+        }
+        Map<String, Object> values = new LinkedHashMap<>();
+        for (Route.Parameter parameter : declared) {
+            String text = query.get(parameter.name());
+            if (text != null) {
+                values.put(parameter.name(), convert(parameter.name(), parameter.type(), text));
+            } else if (parameter.required()) {
+                throw ApiException.missing(parameter.name());
+            }
+        }
+        return values;
+    }
+
+    static Object convert(String name, Class<?> type, String text) {
+        if (type == Long.class || type == Integer.class) {
+            try {
+                return type == Long.class ? (Object) Long.valueOf(text) : (Object) Integer.valueOf(text);
+            } catch (NumberFormatException e) {
+                throw ApiException.invalid(name, name + "=" + ApiException.quote(text) + " is not an integer in range");
+            }
+        }
+        if (type == Boolean.class) {
+            if (!text.equals("true") && !text.equals("false")) {
+                throw ApiException.invalid(name, name + "=" + ApiException.quote(text) + " is not true or false");
+            }
+            return Boolean.valueOf(text);
+        }
+        if (type == Duration.class) {
+            return Durations.parse(name, text);
+        }
+        return type.isEnum() ? JsonBinder.constant(type, name, text) : type.cast(text);
+    }
+
+    private static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw new ApiException(400, "malformed-url", "Invalid escape in " + ApiException.quote(text), null);
+        }
+    }
+}
