@@ -151,7 +151,7 @@ public final class ActiveFault implements Fault {
         Links links = entry.scope().links();
         Set<Plane> planes = EnumSet.noneOf(Plane.class);
         if (links != null) {
-            links.planes().forEach(plane -> planes.add(Plane.valueOf(plane.name())));
+            links.planes().forEach(plane -> planes.add(Plane.of(plane)));
         }
         return Collections.unmodifiableSet(planes);
     }

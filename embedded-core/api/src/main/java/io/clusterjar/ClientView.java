@@ -7,6 +7,7 @@ import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.net.Socket;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A separate network endpoint for a client, so that faults can affect this client alone. Every node has an additional
@@ -54,6 +55,19 @@ public final class ClientView implements Endpoint, AutoCloseable {
         ServerNode.requireIn(deployment, "node", node);
         InternalCalls.run(() -> ports.colocateWith(node.name()));
         return this;
+    }
+
+    /**
+     * Returns the server with which this client is {@linkplain #placeWith placed}, or empty if there is none.
+     *
+     * @since 0.1.0
+     */
+    public Optional<ServerNode> placedWith() {
+        String node = deployment.queryEvenIfClosed(
+                () -> deployment.launcher().runtime().network().colocationOf(endpoint()));
+        return deployment.servers().stream()
+                .filter(server -> server.name().equals(node))
+                .findFirst();
     }
 
     /**

@@ -158,6 +158,16 @@ public final class ClusterNode extends ServerNode {
         return deployment().nodeController().loadingHolds().hold(this, cause);
     }
 
+    /**
+     * Returns the node's state at one moment. This is cheaper than calling several accessors, and also lists the nodes
+     * that it suspects and the slots that it is migrating.
+     *
+     * @since 0.1.0
+     */
+    public NodeSnapshot snapshot() {
+        return deployment().queryEvenIfClosed(() -> new NodeSnapshot(this));
+    }
+
     NodeStatus status() {
         return deployment().queryEvenIfClosed(managedNode()::status);
     }

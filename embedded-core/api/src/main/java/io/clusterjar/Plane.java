@@ -22,6 +22,14 @@ public enum Plane {
         this.internal = internal;
     }
 
+    static Plane of(StreamPlane plane) {
+        return switch (plane) {
+            case CLIENT -> CLIENT;
+            case BUS -> BUS;
+            case REPLICATION -> REPLICATION;
+        };
+    }
+
     static StreamPlane[] internal(Set<Plane> planes) {
         return planes.stream().map(plane -> plane.internal).toArray(StreamPlane[]::new);
     }

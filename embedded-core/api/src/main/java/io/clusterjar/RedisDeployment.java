@@ -85,6 +85,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return launcher;
     }
 
+    /**
+     * Returns the {@linkplain DeploymentBuilder#name name} used in thread names and messages.
+     *
+     * @since 0.1.0
+     */
+    public String name() {
+        return launcher.name();
+    }
+
     /** Returns all servers in start order: the Redis nodes, then sentinels and proxies. */
     public List<ServerNode> servers() {
         return servers;
@@ -391,6 +400,17 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return network;
     }
 
+    /**
+     * Returns the cumulative message counts of every link that has had traffic, sorted by sender and receiver. Compare
+     * two results to find the traffic in between. Connections that closed before the first call are not counted, and
+     * neither are in-process clients. A reset does not clear the counts.
+     *
+     * @since 0.1.0
+     */
+    public List<LinkTraffic> traffic() {
+        return LinkTraffic.listOf(this);
+    }
+
     /** Returns the clock that the nodes share. */
     public ClusterClock clock() {
         return clock;
@@ -438,6 +458,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         checkOpen();
         EngineLimits.requireEmbedded(this, "clientView(..)");
         return views.getOrCreate(name);
+    }
+
+    /**
+     * Returns the {@linkplain #clientView client views}, oldest first.
+     *
+     * @since 0.1.0
+     */
+    public List<ClientView> clientViews() {
+        return queryEvenIfClosed(views::all);
     }
 
     /** Starts a fault plan or mix in the background, with the defaults of {@link ChaosSpec}. */
@@ -542,6 +571,26 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public LostWrites lostWrites() {
         return new LostWrites(Findings.ofWrites(this));
+    }
+
+    /**
+     * Returns true if requests are {@linkplain DeploymentBuilder#recordRequests recorded}.
+     *
+     * @since 0.1.0
+     */
+    public boolean recordsRequests() {
+        return !usesRedisServer() && launcher.requests().recordingSwitch().recording() != null;
+    }
+
+    /**
+     * Returns the outcomes of the writes of each client that has sent one since the start or the last {@link #reset}.
+     * Unlike {@link #lostWrites}, this is cheap enough to poll.
+     *
+     * @throws IllegalStateException unless {@link #recordsRequests} is true
+     * @since 0.1.0
+     */
+    public List<WriteCounts> writeCounts() {
+        return WriteCounts.listOf(this);
     }
 
     /** Returns a multi-line report of roles, epochs, offsets, active faults and recent events. */

@@ -12,6 +12,7 @@ import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -85,6 +86,50 @@ public final class Timeline {
         Arrays.stream(concerned)
                 .map(node -> recorder.lane(node.name(), TimelineLane.Type.NODE))
                 .forEach(lane -> recorder.record(EventKind.VIOLATION, lane, null, text));
+    }
+
+    /**
+     * Returns the cluster time since the start of the timeline.
+     *
+     * @since 0.1.0
+     */
+    public Duration now() {
+        return Duration.ofNanos(recorder.sinceStartNs());
+    }
+
+    /**
+     * Returns how often the timeline has been cleared. Each {@link RedisDeployment#reset} adds one.
+     *
+     * @since 0.1.0
+     */
+    public long generation() {
+        return recorder.clearCount();
+    }
+
+    /**
+     * Returns the cursor after the latest event. Cursors keep increasing across resets.
+     *
+     * @since 0.1.0
+     */
+    public long cursor() {
+        return recorder.cursor();
+    }
+
+    /**
+     * Returns the events after a cursor, without waiting and without suspending the nodes. The cost depends on
+     * {@code limit} and the number of new events, not on the length of the timeline. Recorded requests and lost writes
+     * are not included, because they are derived when the whole timeline is read.
+     *
+     * @param cursor 0 for the oldest event, or a cursor of this timeline, of a batch or of an event
+     * @param limit the maximum number of events, at least 1
+     * @throws IllegalArgumentException if the cursor is negative or greater than {@link #cursor()}
+     * @since 0.1.0
+     */
+    public TimelineBatch eventsAfter(long cursor, int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("limit=" + limit + " must be at least 1");
+        }
+        return new TimelineBatch(recorder.eventsAfter(cursor, limit));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.ViewPorts;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The client views of a deployment. Accessed only at safepoints. */
@@ -42,6 +43,11 @@ public final class ClientViews {
     /** Returns true if a view has this name. Called at a safepoint. */
     public boolean exists(String name) {
         return views.containsKey(name);
+    }
+
+    /** Returns the open views, oldest first. Called at a safepoint. */
+    public List<ClientView> all() {
+        return List.copyOf(views.values());
     }
 
     private ClientView create(String name) {

@@ -56,7 +56,12 @@ public final class FaultRegistry {
     public <T extends Fault> T inject(Category category, FaultScope scope, Supplier<T> injection) {
         List<T> injected = new ArrayList<>(1);
         InternalCalls.atSafepoint(launcher, () -> {
-            injected.add(injection.get());
+            launcher.recorder().setNextFaultId(scope.links() == null ? 0 : lastId + 1);
+            try {
+                injected.add(injection.get());
+            } finally {
+                launcher.recorder().setNextFaultId(0);
+            }
             List<Entry> all = new ArrayList<>(entries);
             int index = all.size();
             while (index > 0 && all.get(index - 1).category.compareTo(category) > 0) {

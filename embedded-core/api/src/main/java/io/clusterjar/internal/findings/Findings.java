@@ -45,16 +45,21 @@ public record Findings(
      * @throws IllegalStateException if requests are not recorded
      */
     public static Findings ofWrites(RedisDeployment deployment) {
-        EngineLimits.requireEmbedded(deployment, "lostWrites()");
+        return analyse(deployment, requireRecording(deployment, "lostWrites()"), false);
+    }
+
+    /** Returns the recording, or throws an exception that names the operation and explains how to turn it on. */
+    public static RequestRecording requireRecording(RedisDeployment deployment, String operation) {
+        EngineLimits.requireEmbedded(deployment, operation);
         RequestRecording recording =
                 Internals.launcher(deployment).requests().recordingSwitch().recording();
         if (recording == null) {
-            throw new IllegalStateException("lostWrites() needs recorded requests, but "
+            throw new IllegalStateException(operation + " needs recorded requests, but "
                     + Internals.launcher(deployment).name()
                     + " does not record them. Call recordRequests(true) on its builder. Under JUnit and Spring,"
                     + " recording is on unless clusterjar.record-requests=false or recordRequests(false) is set");
         }
-        return analyse(deployment, recording, false);
+        return recording;
     }
 
     private static Findings analyse(RedisDeployment deployment, RequestRecording recording, boolean all) {

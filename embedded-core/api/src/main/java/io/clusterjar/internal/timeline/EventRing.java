@@ -1,6 +1,9 @@
 package io.clusterjar.internal.timeline;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +91,24 @@ final class EventRing {
     void clear() {
         chunks.clear();
         evicted = 0;
+    }
+
+    /** Appends the first {@code limit} events whose number is at least {@code first}. Older chunks are not visited. */
+    void copyFrom(long first, int limit, List<RecordedEvent> to) {
+        ArrayDeque<Chunk> newer = new ArrayDeque<>();
+        for (Iterator<Chunk> all = chunks.descendingIterator(); all.hasNext(); ) {
+            newer.addFirst(all.next());
+            if (newer.getFirst().number[0] <= first) {
+                break;
+            }
+        }
+        int left = limit;
+        for (Chunk chunk : newer) {
+            int found = Arrays.binarySearch(chunk.number, 0, chunk.size, first);
+            for (int i = found < 0 ? -found - 1 : found; i < chunk.size && left > 0; i++, left--) {
+                to.add(chunk.event(i));
+            }
+        }
     }
 
     /** Visits the events, oldest first. */

@@ -13,6 +13,9 @@ final class FaultCounter {
     final long number;
     final String description;
     final Links links;
+    /** The ID in the fault registry, or 0 for a power outage. */
+    long id;
+
     long startNs;
     /** -1 while the fault is active. */
     long endNs = -1;

@@ -60,6 +60,11 @@ public final class TimelineRecorder {
     private long startNs;
     private long nextNumber;
     private long faultNumber;
+    private long nextFaultId;
+    /** The cursor at the last {@link #clear}, which takes one cursor value itself. */
+    private long baseCursor;
+
+    private long clearCount;
 
     /** Identifies a state for which only the latest evicted event is retained. */
     private record StateKey(
@@ -206,6 +211,8 @@ public final class TimelineRecorder {
         firstRoles.clear();
         changedRoles.clear();
         faultHistory.clear();
+        baseCursor += nextNumber + 1;
+        clearCount++;
         nextNumber = 0;
         startNs = nowNs.getAsLong();
         List<FaultCounter> active = new ArrayList<>(faults.values());
@@ -229,8 +236,14 @@ public final class TimelineRecorder {
 
     // ---- network
 
+    /** Sets the registry ID of the network fault that is about to start, or 0. Called at a safepoint. */
+    public synchronized void setNextFaultId(long id) {
+        nextFaultId = id;
+    }
+
     public synchronized void onFaultStarted(InjectedFault fault, Links links) {
         FaultCounter info = new FaultCounter(++faultNumber, fault.description(), links, nowNs.getAsLong() - startNs);
+        info.id = nextFaultId;
         evictFaults();
         faults.put(info.number, info);
         activeFaults.put(fault, info);
@@ -290,6 +303,24 @@ public final class TimelineRecorder {
     }
 
     // ---- reading
+
+    /** Returns the cursor of the latest event. It never decreases. */
+    public synchronized long cursor() {
+        return baseCursor + nextNumber;
+    }
+
+    public synchronized long clearCount() {
+        return clearCount;
+    }
+
+    /** Returns up to {@code limit} events after a cursor. */
+    public synchronized EventBatch eventsAfter(long cursor, int limit) {
+        return EventBatch.read(
+                List.of(mainEvents, messages, operations), baseCursor, cursor(), cursor, limit, number -> {
+                    FaultCounter fault = faults.get(number);
+                    return fault == null ? 0 : fault.id;
+                });
+    }
 
     /** Returns the last {@value #MAX_LINES} node events as log lines with UTC times, oldest first. */
     public synchronized List<String> lines() {

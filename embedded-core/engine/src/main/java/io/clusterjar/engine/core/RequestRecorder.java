@@ -149,6 +149,10 @@ public final class RequestRecorder {
                 && command.name().equals("del");
     }
 
+    private static boolean isWrite(@Nullable Command command) {
+        return command != null && command.has(CommandFlag.WRITE);
+    }
+
     /** Such a command is recorded when it runs. */
     private static boolean isQueuedWrite(Command command) {
         return command.has(CommandFlag.WRITE) && Dispatcher.isQueued(command.trait);
@@ -162,6 +166,9 @@ public final class RequestRecorder {
             Command command = request.command();
             byte[] error = errorAt(out, start, out.length());
             node.addError(progress, command.name(), hasSecrets(command) ? codeOf(error) : error, nowNs());
+            if (isWrite(command)) {
+                node.addRefusedWrite(progress);
+            }
         }
     }
 
@@ -206,6 +213,9 @@ public final class RequestRecorder {
                     ? command.name()
                     : Bytes.text(args.buffer(), args.offset(0), Math.min(args.length(0), Byte.SIZE * 4));
             node.addError(progress, name, error, nowNs());
+            if ((flags & (NodeRecorder.WRITE | NodeRecorder.UNIT)) == 0 && isWrite(command)) {
+                node.addRefusedWrite(progress);
+            }
         }
     }
 

@@ -19,6 +19,8 @@ import io.clusterjar.engine.store.DatasetDigest;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Access to a node's internal state, for invariants and slot migration. Use it only at a safepoint. */
@@ -128,6 +130,24 @@ public final class NodeInspector {
     /** Returns the migrating and importing slots. */
     public SlotSet openSlots() {
         return cluster == null ? new SlotSet() : cluster.state().openSlots();
+    }
+
+    /** Returns the ID of this node's shard, or an empty string without cluster mode. */
+    public String shardId() {
+        return cluster == null ? "" : cluster.state().myself().shardId();
+    }
+
+    /** Returns the ID of the target of each migrating slot. */
+    public SortedMap<Integer, String> migratingSlots() {
+        SortedMap<Integer, String> targets = new TreeMap<>();
+        SlotSet open = openSlots();
+        for (int slot = open.next(0); slot >= 0 && cluster != null; slot = open.next(slot + 1)) {
+            KnownNode target = cluster.state().migratingTo(slot);
+            if (target != null) {
+                targets.put(slot, target.id());
+            }
+        }
+        return targets;
     }
 
     /** Returns true if this node is the source or target of an unfinished atomic migration. */

@@ -33,6 +33,9 @@ public final class NodeRecorder {
     private final RecordLog others;
     private final KeyFinder keyFinder = new KeyFinder();
     private final Map<Integer, ReplyProgress> connections = new LinkedHashMap<>();
+    /** By client index. Unlike the records, these are never evicted. */
+    private final Map<Integer, WriteTally> tallies = new LinkedHashMap<>();
+
     private int lastConnection;
 
     NodeRecorder(RequestRecording recording, String node, ChunkPool writePool, ChunkPool otherPool) {
@@ -90,6 +93,7 @@ public final class NodeRecorder {
         if (from.clientName != clientName) {
             from.client = recording.clientIndex(from.endpoint, clientName);
             from.clientName = clientName;
+            from.tally = tallies.computeIfAbsent(from.client, unused -> new WriteTally());
         }
     }
 
@@ -123,9 +127,10 @@ public final class NodeRecorder {
             long replyEndBytes) {
         RecordLog log = (flags & CHANGES) != 0 ? writes : others;
         int command = spec == null ? 0 : recording.commandIndex(spec);
-        long identity = RecordLog.identity(error.length == 0 ? flags : flags | RecordLog.ERROR, command, from.client);
+        int outcome = error.length == 0 ? flags : flags | RecordLog.ERROR;
+        long identity = RecordLog.identity(outcome, command, from.client);
         log.append(identity, args, spec == null ? 0 : keyIndex(spec, args), secrets, error);
-        stamp(log, from, flags, atNs, replyEndBytes);
+        stamp(log, from, outcome, atNs, replyEndBytes);
     }
 
     private void stamp(RecordLog log, ReplyProgress from, int flags, long atNs, long replyEndBytes) {
@@ -134,9 +139,35 @@ public final class NodeRecorder {
             mark = history.advance();
             from.lastWriteEndBytes = replyEndBytes;
             from.lastWriteNs = atNs;
+            count(from, flags);
+        } else if ((flags & (IN_TRANSACTION | IN_SCRIPT)) != 0) {
+            from.nestedWrites++;
         }
         from.lastReplyEndBytes = replyEndBytes;
         log.stamp(atNs, from.connection, history.term(), mark, replyEndBytes);
+    }
+
+    private static void count(ReplyProgress from, int flags) {
+        int count = RecordLog.writeCount(flags, from.nestedWrites);
+        from.nestedWrites = 0;
+        if ((flags & (RecordLog.ERROR | MUTED)) == 0) {
+            from.tally.acknowledged += count;
+        } else if ((flags & MUTED) != 0) {
+            from.tally.unanswered += count;
+        } else {
+            from.tally.refused += count;
+        }
+    }
+
+    /** Counts a write command that was rejected before it changed data. */
+    public void addRefusedWrite(ReplyProgress from) {
+        from.tally.refused++;
+    }
+
+    /** Adds this node's tallies to sums that are indexed by client, and reports its open connections. */
+    void addTallies(List<WriteTally> sums, UndeliveredWrites undelivered) {
+        tallies.forEach((client, tally) -> sums.get(client).add(tally));
+        connections.values().forEach(progress -> undelivered.inspect(node, progress));
     }
 
     private int keyIndex(CommandSpec spec, Args args) {
@@ -194,6 +225,7 @@ public final class NodeRecorder {
     void clear() {
         writes.clear();
         others.clear();
+        tallies.clear();
         connections.values().forEach(progress -> progress.clientName = null);
     }
 }

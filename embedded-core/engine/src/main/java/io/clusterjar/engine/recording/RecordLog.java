@@ -169,6 +169,11 @@ final class RecordLog {
         requests++;
     }
 
+    /** Returns the number of write commands that a request completes, given the nested ones that precede it. */
+    static int writeCount(int flags, int nestedWrites) {
+        return (flags & WRITE) + ((flags & UNIT) != 0 ? nestedWrites : 0);
+    }
+
     /** Packs the first word of a request's header. */
     static long identity(int flags, int command, int client) {
         return (long) flags << 16 | (long) command << 32 | (long) client << 48;

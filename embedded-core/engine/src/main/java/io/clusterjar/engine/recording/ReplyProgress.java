@@ -21,6 +21,11 @@ public final class ReplyProgress {
     @Nullable
     String clientName;
 
+    /** The node's tally for {@link #client}. */
+    WriteTally tally = new WriteTally();
+    /** The writes of the running transaction or script. */
+    int nestedWrites;
+
     final String endpoint;
 
     ReplyProgress(int connection, String endpoint, LongSupplier sent, UndeliveredBytes undeliveredBytes) {

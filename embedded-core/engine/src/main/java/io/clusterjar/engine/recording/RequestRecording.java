@@ -186,6 +186,26 @@ public final class RequestRecording {
         return new RecordReader(this, chunks);
     }
 
+    /** Returns the outcomes of the writes of each client that has sent one, in the order of the first requests. */
+    public synchronized Map<String, WriteTally> writeTallies() {
+        List<WriteTally> sums = clients.stream().map(client -> new WriteTally()).toList();
+        UndeliveredWrites undelivered = new UndeliveredWrites();
+        for (NodeRecorder node : nodes.values()) {
+            node.publish();
+            node.addTallies(sums, undelivered);
+        }
+        closedConnections.forEach((id, progress) -> undelivered.inspect(id.node, progress));
+        undelivered.reclassify(writes.chunks(), sums);
+        Map<String, WriteTally> byClient = new LinkedHashMap<>();
+        for (int i = 0; i < sums.size(); i++) {
+            if (!sums.get(i).isEmpty()) { // a client may be named like the overflow label
+                byClient.computeIfAbsent(clients.get(i), unused -> new WriteTally())
+                        .add(sums.get(i));
+            }
+        }
+        return byClient;
+    }
+
     /** Returns the time up to which the fate of a write is unknown, because later records have been evicted. */
     public synchronized long horizonNs() {
         return Math.max(forgottenReplyNs, writes.evictedMoveNs());

@@ -48,6 +48,10 @@ public final class Pipe extends LinkWatcher {
     /** Time of the next retransmission after a black hole. No queued segment is delivered earlier. */
     private long retransmitAtNs = Long.MIN_VALUE;
 
+    /** Counts of delivered data segments and of blocked segments, which {@link TrafficCounts} reads. */
+    long deliveredMessages;
+
+    long blockedMessages;
     private long queuedBytes;
     private boolean senderLostPower;
     /** True once a fault has closed the connection. All further segments are discarded. */
@@ -174,8 +178,9 @@ public final class Pipe extends LinkWatcher {
         return queuedBytes;
     }
 
-    /** Reports data that bypasses a clear pipe to the observer, if this is a bus link. */
+    /** Counts data that bypasses a clear pipe, and reports it to the observer if this is a bus link. */
     public void recordBypass(byte[] bytes, int offset, int lengthBytes) {
+        deliveredMessages++;
         if (observed) {
             byte[] packets = offset == 0 ? bytes : Arrays.copyOfRange(bytes, offset, offset + lengthBytes);
             reportPackets(packets, lengthBytes, loop.nowNs());
@@ -247,7 +252,7 @@ public final class Pipe extends LinkWatcher {
         }
         long nowNs = loop.nowNs();
         scheduleDropCheck();
-        if (observer != null && conditions != null) {
+        if (conditions != null) {
             reportBlocked(conditions.cuttingFault(nowNs), segment);
         }
         if (conditions != null && conditions.cut(nowNs) == LinkCut.RESET) {
@@ -428,6 +433,9 @@ public final class Pipe extends LinkWatcher {
     }
 
     private void reportBlocked(@Nullable InjectedFault fault, Segment segment) {
+        if (fault != null) {
+            blockedMessages++;
+        }
         if (observer != null && fault != null) {
             observer.onBlocked(fault, link, segment.bytes, segment.lengthBytes);
         }
@@ -456,6 +464,9 @@ public final class Pipe extends LinkWatcher {
     }
 
     private void deliver(Segment segment) {
+        if (segment.kind == Segment.Kind.DATA) {
+            deliveredMessages++;
+        }
         if (sink instanceof SegmentSink) {
             segment.markArrived();
             ((SegmentSink) sink).arrive(segment);

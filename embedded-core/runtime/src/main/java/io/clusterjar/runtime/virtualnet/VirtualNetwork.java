@@ -34,6 +34,7 @@ public final class VirtualNetwork {
      */
     private final List<LinkWatcher> watchers = new ArrayList<>();
 
+    private final TrafficCounts traffic = new TrafficCounts();
     private volatile boolean healthy = true;
     private volatile boolean closed;
     private long faultCount;
@@ -270,8 +271,21 @@ public final class VirtualNetwork {
                     watchers.set(last.index, last);
                 }
                 watcher.index = LinkWatcher.NOT_REGISTERED;
+                traffic.onClosed(watcher);
             }
         }
+    }
+
+    /** Returns the message counts of the links. Called at a safepoint. */
+    public Map<LinkId, TrafficCounts.Count> traffic() {
+        synchronized (watchers) {
+            return traffic.read(watchers);
+        }
+    }
+
+    /** Returns the endpoint with which another is colocated, or null. Called at a safepoint. */
+    public @Nullable String colocationOf(String endpoint) {
+        return colocations.get(endpoint);
     }
 
     private List<LinkWatcher> watchers() {
