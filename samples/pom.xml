@@ -28,6 +28,12 @@
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-chronicle</artifactId>
     </dependency>
+    <!-- serve starts its deployment with the code of the command-line tool. -->
+    <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-cli</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>

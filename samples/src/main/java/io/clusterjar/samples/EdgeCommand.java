@@ -3,6 +3,7 @@ package io.clusterjar.samples;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.StartFailedException;
+import io.clusterjar.cli.support.UsageException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.LocalTime;

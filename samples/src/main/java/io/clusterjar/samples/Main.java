@@ -2,6 +2,9 @@ package io.clusterjar.samples;
 
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Timeline;
+import io.clusterjar.cli.deployment.DeploymentOptions;
+import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.UsageException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,7 +88,7 @@ public final class Main {
     static int run(String[] args, PrintStream out, PrintStream err, CountDownLatch interrupted) {
         try {
             return dispatch(List.of(args), out, interrupted);
-        } catch (UsageException e) {
+        } catch (UsageException | CommandException e) {
             err.println("clusterjar: " + e.getMessage());
             return USAGE;
         }
@@ -161,7 +164,7 @@ public final class Main {
         int at = args.indexOf(ServeOptions.VERSION_OPTION);
         if (at >= 0) {
             args.remove(at);
-            version = ServeOptions.version(at < args.size() ? args.remove(at) : "");
+            version = DeploymentOptions.parseVersion(at < args.size() ? args.remove(at) : "");
         }
         if (args.size() != 2 || !isHostAndPort(args.get(1))) {
             throw new UsageException("edge requires a directory and HOST:PORT, for example: edge box-1 127.0.0.1:6379");

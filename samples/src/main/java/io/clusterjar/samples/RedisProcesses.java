@@ -1,5 +1,6 @@
 package io.clusterjar.samples;
 
+import io.clusterjar.cli.support.UsageException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

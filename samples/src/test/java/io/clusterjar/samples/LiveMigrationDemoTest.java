@@ -3,6 +3,7 @@ package io.clusterjar.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.clusterjar.cli.support.UsageException;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

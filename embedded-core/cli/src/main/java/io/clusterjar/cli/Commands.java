@@ -3,6 +3,8 @@ package io.clusterjar.cli;
 import io.clusterjar.cli.demo.DemoCommand;
 import io.clusterjar.cli.simulate.SimulateCommand;
 import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.up.DownCommand;
+import io.clusterjar.cli.up.UpCommand;
 import java.util.List;
 
 /** The list of commands. They are created by name, so that an invocation loads only the one that it runs. */
@@ -15,7 +17,7 @@ final class Commands {
      */
     record Group(String heading, List<String> names) {}
 
-    static final List<Group> GROUPS = List.of(new Group("Run", List.of("demo", "simulate")));
+    static final List<Group> GROUPS = List.of(new Group("Run", List.of("up", "down", "demo", "simulate")));
 
     private Commands() {}
 
@@ -25,6 +27,8 @@ final class Commands {
 
     static Object create(String name, Context context) {
         return switch (name) {
+            case "up" -> new UpCommand(context);
+            case "down" -> new DownCommand(context);
             case "demo" -> new DemoCommand(context);
             case "simulate" -> new SimulateCommand(context);
             default -> throw new IllegalArgumentException("name=" + name + " is not a command");

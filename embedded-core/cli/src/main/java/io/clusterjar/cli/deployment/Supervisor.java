@@ -1,4 +1,6 @@
-package io.clusterjar.samples;
+package io.clusterjar.cli.deployment;
+
+import static java.util.Objects.requireNonNull;
 
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.NodeState;
@@ -12,20 +14,22 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Restarts crashed nodes after a delay, like a service manager. */
-final class Supervisor {
+public final class Supervisor {
     private final RedisDeployment deployment;
     private final int restartSeconds;
     private final PrintStream out;
     private final Map<ServerNode, Integer> secondsDown = new HashMap<>();
 
-    Supervisor(RedisDeployment deployment, int restartSeconds, PrintStream out) {
-        this.deployment = deployment;
+    /** Creates a supervisor that reports each restart to {@code out}. */
+    public Supervisor(RedisDeployment deployment, int restartSeconds, PrintStream out) {
+        this.deployment = requireNonNull(deployment, "deployment");
         this.restartSeconds = restartSeconds;
-        this.out = out;
+        this.out = requireNonNull(out, "out");
     }
 
     /** Checks the nodes every second until {@code interrupted} is counted down or the deployment is closed. */
-    void watch(CountDownLatch interrupted) throws InterruptedException {
+    public void watch(CountDownLatch interrupted) throws InterruptedException {
+        requireNonNull(interrupted, "interrupted");
         while (!interrupted.await(1, TimeUnit.SECONDS)) {
             try {
                 deployment.servers().forEach(this::check);

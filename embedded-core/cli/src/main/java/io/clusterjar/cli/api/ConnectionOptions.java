@@ -1,0 +1,110 @@
+package io.clusterjar.cli.api;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.UsageException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that select a deployment. They take precedence over the environment, and that over the state files. */
+public final class ConnectionOptions {
+    private static final String TOKEN_FRAGMENT = "token=";
+    private static final Pattern TOKEN = Pattern.compile("[!-~]+");
+    private static final int MAX_PORT = 65_535;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            order = 101,
+            description = "The deployment to use if several are running (default: CLUSTERJAR_NAME).")
+    private @Nullable String name;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            order = 102,
+            description = "The URL of a control API or console (default: CLUSTERJAR_URL).")
+    private @Nullable String url;
+
+    @Option(
+            names = "--token",
+            paramLabel = "TOKEN",
+            order = 103,
+            description = "The token of that API (default: CLUSTERJAR_TOKEN).")
+    private @Nullable String token;
+
+    @Option(names = "--demo", order = 104, description = "Use the deployment of the console's running demo.")
+    private boolean demo;
+
+    /** Creates the options with nothing selected. */
+    public ConnectionOptions() {}
+
+    /** Returns a client for the selected deployment. */
+    public ApiClient connect(Context context) {
+        ApiClient client = locate(requireNonNull(context, "context"));
+        return demo ? client.forDemo() : client;
+    }
+
+    private ApiClient locate(Context context) {
+        if (name != null && url != null) {
+            throw new UsageException("--name and --url both select a deployment; remove one of them");
+        }
+        StateDirectory states = new StateDirectory(context);
+        Optional<String> address =
+                name != null ? Optional.empty() : Optional.ofNullable(url).or(() -> context.variable("CLUSTERJAR_URL"));
+        Optional<String> given = Optional.ofNullable(token);
+        if (address.isEmpty()) {
+            StateFile file = states.find(
+                    name != null ? name : context.variable("CLUSTERJAR_NAME").orElse(null));
+            return client(file.url(), given.orElse(file.token()));
+        }
+        URI uri = parseUrl(address.get());
+        return client(
+                uri,
+                given.or(() -> tokenOfConsoleUrl(uri))
+                        .or(() -> context.variable("CLUSTERJAR_TOKEN"))
+                        .or(() -> storedToken(states, uri))
+                        .orElseThrow(() ->
+                                new UsageException(uri + " requires a token; set CLUSTERJAR_TOKEN or use --token")));
+    }
+
+    private static ApiClient client(URI uri, String token) {
+        if (!TOKEN.matcher(token).matches()) {
+            throw new UsageException("the token must consist of printable ASCII characters without spaces");
+        }
+        return new ApiClient(uri, token);
+    }
+
+    private static Optional<String> tokenOfConsoleUrl(URI uri) {
+        return Optional.ofNullable(uri.getFragment())
+                .filter(fragment -> fragment.startsWith(TOKEN_FRAGMENT))
+                .map(fragment -> fragment.substring(TOKEN_FRAGMENT.length()));
+    }
+
+    /** A stored token is only ever sent to the address that it was stored with. */
+    private static Optional<String> storedToken(StateDirectory states, URI uri) {
+        return states.list().stream()
+                .filter(file -> file.url().getRawAuthority().equals(uri.getRawAuthority()) && file.isLive())
+                .map(StateFile::token)
+                .findFirst();
+    }
+
+    private static URI parseUrl(String text) {
+        String invalid = "url=" + text + " must have the form http://HOST:PORT";
+        try {
+            URI uri = new URI(text);
+            boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+            if (!http || uri.getHost() == null || uri.getPort() > MAX_PORT) {
+                throw new UsageException(invalid);
+            }
+            return uri;
+        } catch (URISyntaxException e) {
+            throw new UsageException(invalid);
+        }
+    }
+}

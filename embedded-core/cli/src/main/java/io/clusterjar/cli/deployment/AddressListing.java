@@ -1,0 +1,80 @@
+package io.clusterjar.cli.deployment;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.SentinelNode;
+import io.clusterjar.ServerNode;
+import io.clusterjar.SlotRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Describes the servers of a deployment that has just started, and how to connect to it. */
+public final class AddressListing {
+    private AddressListing() {}
+
+    /** Returns the Redis nodes, then the sentinels, then the proxies. */
+    public static List<ServerNode> servers(RedisDeployment deployment) {
+        List<ServerNode> servers =
+                new ArrayList<>(requireNonNull(deployment, "deployment").nodes());
+        if (deployment instanceof EmbeddedSentinel redis) {
+            servers.addAll(redis.sentinels());
+        }
+        deployment.servers().stream().filter(ProxyNode.class::isInstance).forEach(servers::add);
+        return servers;
+    }
+
+    /** Returns what a server does, such as {@code master of slots 0-5460}. A proxy is described by its name. */
+    public static String role(ServerNode server) {
+        if (!(requireNonNull(server, "server") instanceof ClusterNode node)) {
+            return server instanceof SentinelNode ? "sentinel" : server.name();
+        }
+        Optional<ClusterNode> master = node.master();
+        if (master.isPresent()) {
+            return "replica of " + master.get().address();
+        }
+        if (node.deployment() instanceof EmbeddedSentinel redis) {
+            return "master "
+                    + redis.masterNames().stream()
+                            .filter(name -> redis.masterNamed(name) == node)
+                            .collect(Collectors.joining(" "));
+        }
+        return !(node.deployment() instanceof EmbeddedCluster)
+                ? "master"
+                : "master of slots "
+                        + node.slots().stream().map(SlotRange::toString).collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Returns a {@code redis-cli} command for the proxy, the first sentinel or the first node.
+     *
+     * @param login whether the command asks for the password
+     */
+    public static String redisCli(RedisDeployment deployment, boolean login) {
+        List<ServerNode> servers = servers(deployment);
+        ServerNode last = servers.get(servers.size() - 1);
+        ServerNode target = last instanceof ProxyNode
+                ? last
+                : deployment instanceof EmbeddedSentinel redis
+                        ? redis.sentinels().get(0)
+                        : servers.get(0);
+        StringBuilder command = new StringBuilder("redis-cli");
+        if (deployment.usesTls()) {
+            command.append(" --tls --cacert ").append(deployment.tls().caCertificate());
+        }
+        if (deployment instanceof EmbeddedCluster && !(target instanceof ProxyNode)) {
+            command.append(" -c");
+        }
+        command.append(" -p ").append(target.port());
+        if (login && target instanceof ClusterNode && !deployment.username().isEmpty()) {
+            command.append(" --user ").append(deployment.username());
+        }
+        return command.append(login ? " --askpass" : "").toString();
+    }
+}

@@ -1,0 +1,68 @@
+package io.clusterjar.cli.up;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerNode;
+import io.clusterjar.cli.api.Json;
+import io.clusterjar.cli.api.StateFile;
+import io.clusterjar.cli.deployment.AddressListing;
+import io.clusterjar.cli.support.Table;
+import io.clusterjar.cli.support.Text;
+import io.clusterjar.control.ControlServer;
+import java.io.PrintStream;
+import java.util.List;
+
+/** What {@code up} prints when the deployment is ready, for people and for scripts. */
+record Announcement(RedisDeployment deployment, ControlServer server, StateFile state) {
+    /** Prints the addresses. The token appears only in the console's URL. */
+    void print(PrintStream out, boolean console) {
+        deployment.overriddenDirectives().forEach(directive -> out.println("Not applied: " + Text.line(directive)));
+        Table servers = new Table();
+        for (ServerNode node : AddressListing.servers(deployment)) {
+            servers.row(node.name(), node.address(), node instanceof ProxyNode ? "proxy" : AddressListing.role(node));
+        }
+        servers.print(out);
+        out.println();
+        boolean login = !(deployment instanceof EmbeddedSentinel redis
+                        ? redis.sentinelPassword()
+                        : deployment.password())
+                .isEmpty();
+        Table hints = new Table()
+                .row("Connect with:", AddressListing.redisCli(deployment, login))
+                .row(
+                        "Control with:",
+                        "clusterjar status" + (state.name().equals("default") ? "" : " --name " + state.name()))
+                .row("Control API:", server.uri() + " (token in " + state.path() + ")");
+        if (console) {
+            hints.row("Console:", server.consoleUri().toString());
+        }
+        hints.print(out);
+        out.println("Press Ctrl-C to stop.");
+        out.flush();
+    }
+
+    String json() {
+        ObjectNode json = Json.object()
+                .put("name", state.name())
+                .put("url", server.uri().toString())
+                .put("token", server.token())
+                .put("consoleUrl", server.consoleUri().toString())
+                .put("pid", state.pid());
+        json.set("addresses", Json.array(deployment.addresses()));
+        json.set(
+                "sentinelAddresses",
+                Json.array(deployment instanceof EmbeddedSentinel redis ? redis.sentinelAddresses() : List.of()));
+        json.set(
+                "proxyAddresses",
+                Json.array(deployment.servers().stream()
+                        .filter(ProxyNode.class::isInstance)
+                        .map(ServerNode::address)
+                        .toList()));
+        if (deployment.usesTls()) {
+            json.put("caCertificate", deployment.tls().caCertificate().toString());
+        }
+        return Json.write(json);
+    }
+}

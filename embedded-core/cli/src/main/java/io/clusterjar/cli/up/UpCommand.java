@@ -1,0 +1,177 @@
+package io.clusterjar.cli.up;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.cli.api.ApiClient;
+import io.clusterjar.cli.api.StateDirectory;
+import io.clusterjar.cli.api.StateFile;
+import io.clusterjar.cli.deployment.DeploymentLauncher;
+import io.clusterjar.cli.deployment.DeploymentOptions;
+import io.clusterjar.cli.deployment.Supervisor;
+import io.clusterjar.cli.support.Browser;
+import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.ShutdownGuard;
+import io.clusterjar.cli.support.Text;
+import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.control.ControlServer;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code up} command: runs a deployment and its control API until it is stopped. */
+@Command(
+        name = "up",
+        description = {
+            "Start a deployment and log its faults, elections and role changes.",
+            "It runs until Ctrl-C or 'clusterjar down'. The other commands find it automatically."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  clusterjar up --console",
+            "  clusterjar up --masters 5 --replicas 2 --server-version valkey-9.1",
+            "  clusterjar up --sentinel orders --config-file redis.conf --initial-data dump.rdb",
+            "  clusterjar up --port 0 --name ci --json > deployment.json &"
+        })
+public final class UpCommand implements Callable<Integer> {
+    private final Context context;
+
+    @Option(names = "--console", order = 1, description = "Print the URL of the live console and open it in a browser.")
+    private boolean console;
+
+    @Option(names = "--no-open", order = 2, description = "Do not open a browser.")
+    private boolean noOpen;
+
+    @Option(
+            names = "--json",
+            order = 3,
+            description = "When ready, print the addresses and the token as one line of JSON. The log goes to stderr.")
+    private boolean json;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            order = 4,
+            description = "The name by which other commands select this deployment (default: CLUSTERJAR_NAME).")
+    private @Nullable String name;
+
+    @Mixin
+    private DeploymentOptions shape = new DeploymentOptions();
+
+    @Mixin
+    private NodeOptions nodes = new NodeOptions();
+
+    @Option(
+            names = "--api-port",
+            paramLabel = "N",
+            order = 50,
+            description = "Port of the control API and the console (default: a free port).")
+    private int apiPort;
+
+    @Option(
+            names = "--api-host",
+            paramLabel = "HOST",
+            order = 51,
+            description = "Address on which the control API listens (default: loopback). It does not use TLS.")
+    private @Nullable String apiHost;
+
+    @Option(
+            names = "--allow-host",
+            paramLabel = "HOST",
+            order = 52,
+            description = "Accept API requests that are addressed to this host name; repeatable.")
+    private List<String> allowedHosts = new ArrayList<>();
+
+    /** Creates the command. */
+    public UpCommand(Context context) {
+        this.context = requireNonNull(context, "context");
+    }
+
+    @Override
+    public Integer call() {
+        shape.validate();
+        nodes.validate(shape);
+        String chosenName =
+                name != null ? name : context.variable("CLUSTERJAR_NAME").orElse(null);
+        StateDirectory states = new StateDirectory(context);
+        if (chosenName != null) {
+            states.requireUnused(chosenName);
+        }
+        try (ShutdownGuard guard = ShutdownGuard.install(context.stop())) {
+            StateFile state = null;
+            try (RedisDeployment deployment = startDeployment(chosenName);
+                    ControlServer server = startServer(deployment)) {
+                state = states.register(chosenName, server.uri(), server.token());
+                run(deployment, server, state, guard);
+            } finally {
+                // 'down' waits for this, so that the ports are free when it returns.
+                if (state != null) {
+                    state.delete();
+                }
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    // The watchers and the browser's redirect page only have to be closed.
+    @SuppressWarnings("try")
+    private void run(RedisDeployment deployment, ControlServer server, StateFile state, ShutdownGuard guard) {
+        PrintStream log = json ? context.err() : context.out();
+        ApiClient api = new ApiClient(server.uri(), server.token());
+        Announcement announcement = new Announcement(deployment, server, state);
+        announcement.print(log, console);
+        if (json) {
+            context.out().println(announcement.json());
+        }
+        context.out().flush();
+        try (Watchers watchers = new Watchers(context.stop(), server);
+                Browser browser = console && !noOpen ? Browser.open(context, server.consoleUri()) : null) {
+            watchers.logEvents(api, log);
+            watchers.stopOnRequest(state);
+            Integer restartSeconds = shape.restartSeconds();
+            if (restartSeconds != null) {
+                new Supervisor(deployment, restartSeconds, log).watch(context.stop());
+            }
+            guard.awaitStop();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private RedisDeployment startDeployment(@Nullable String chosenName) {
+        DeploymentLauncher launcher = new DeploymentLauncher(shape, builder -> {
+            nodes.applyTo(builder);
+            builder.recordRequests(true); // for lost-writes and the console's clients
+            if (chosenName != null) {
+                builder.name(chosenName);
+            }
+        });
+        return launcher.startPreferring(
+                DeploymentOptions.DEFAULT_PORT, DeploymentOptions.DEFAULT_SENTINEL_PORT, warning -> context.err()
+                        .println("clusterjar: " + Text.line(warning)));
+    }
+
+    private ControlServer startServer(RedisDeployment deployment) {
+        try {
+            ControlServer.Builder builder = ControlServer.builder(deployment).port(apiPort);
+            if (apiHost != null) {
+                builder.host(apiHost);
+            }
+            allowedHosts.forEach(builder::allowHost);
+            return builder.start();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("cannot start the control API: " + e.getMessage());
+        } catch (UncheckedIOException e) {
+            throw new CommandException(e.getMessage() + "; check --api-host and --api-port", e);
+        }
+    }
+}
