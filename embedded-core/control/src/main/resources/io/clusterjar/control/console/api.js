@@ -60,7 +60,7 @@ export function setDeployment(name) {
  */
 export async function send(method, path, body, options = {}) {
   const token = sessionStorage.getItem(TOKEN_KEY);
-  if (!token) throw new ApiError(401, 'missing-token', 'The URL contains no token.');
+  if (!token) throw new ApiError(401, 'no-token-in-url', 'The URL contains no token.');
   if (!/^[!-~]+$/.test(token)) throw new ApiError(401, 'invalid-token', 'The token contains invalid characters.');
   const url = new URL(path, location.origin);
   const global = /^\/v1\/(demos?|openapi\.json)(\/|$)/.test(url.pathname);

@@ -1,9 +1,15 @@
 // The console's entry point: mounts the panels and starts polling.
 import { takeTokenFromUrl } from './api.js';
 import { byId } from './dom.js';
+import { initPopovers } from './menus/popover.js';
 import { mountActions } from './panels/actions.js';
+import { mountClients } from './panels/clients.js';
+import { mountConnection } from './panels/connection.js';
 import { mountDemo } from './panels/demo.js';
+import { mountFaults } from './panels/faults.js';
+import { mountHeader } from './panels/header.js';
 import { mountTimeline } from './panels/timeline.js';
+import { mountStage } from './stage/stage.js';
 import { refresh, startPolling } from './store.js';
 import { initTheme } from './theme.js';
 
@@ -13,6 +19,12 @@ window.addEventListener('hashchange', () => {
   void refresh();
 });
 initTheme();
+initPopovers();
+mountConnection(byId('connection'));
+mountHeader(byId('header'));
+mountStage(byId('stage-panel'));
+mountFaults(byId('faults-panel'));
+mountClients(byId('clients-panel'));
 mountTimeline(byId('timeline-panel'));
 mountDemo(byId('demo-panel'));
 mountActions(byId('actions-panel'));

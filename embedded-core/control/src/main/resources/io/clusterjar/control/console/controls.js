@@ -1,0 +1,42 @@
+// Form controls shared by the panels and menus.
+import { h, setAttributes } from './dom.js';
+
+/**
+ * Creates a button that ignores clicks while it is unavailable or its action is running. It uses `aria-disabled`,
+ * because a disabled button would lose the keyboard focus.
+ * @param {string} label
+ * @param {() => unknown} action
+ * @param {import('./dom.js').Attributes} [attributes]
+ */
+export function actionButton(label, action, attributes = {}) {
+  const button = h('button', { type: 'button', ...attributes }, label);
+  button.addEventListener('click', async () => {
+    if (button.ariaDisabled === 'true' || button.ariaBusy === 'true') return;
+    setAttributes(button, { 'aria-busy': true });
+    try {
+      await action();
+    } finally {
+      setAttributes(button, { 'aria-busy': null });
+    }
+  });
+  return button;
+}
+
+/**
+ * @param {HTMLElement} button
+ * @param {boolean} available
+ */
+export function setAvailable(button, available) {
+  setAttributes(button, { 'aria-disabled': !available });
+}
+
+/**
+ * @param {string} name the accessible name
+ * @param {string[]} values
+ * @param {string} selected
+ * @param {(value: string) => string} [labelOf]
+ */
+export function select(name, values, selected, labelOf = value => value) {
+  return h('select', { 'aria-label': name },
+    ...values.map(value => h('option', { value, selected: value === selected }, labelOf(value))));
+}

@@ -1,0 +1,52 @@
+// A client's menu: its writer and the node that it is placed with.
+import { actionButton, select } from '../controls.js';
+import { h, setText } from '../dom.js';
+import { formatCount } from '../format.js';
+import { act, currentState } from '../store.js';
+import { closePopover, openPopover } from './popover.js';
+
+const BURST_WRITES = 10;
+
+/** @param {string} name */
+export function clientPath(name) {
+  return `/v1/clients/${encodeURIComponent(name)}`;
+}
+
+/**
+ * Starts or stops a client's continuous writer.
+ * @param {string} name
+ * @param {boolean} writing
+ */
+export function setWriting(name, writing) {
+  return writing ? act('PUT', `${clientPath(name)}/writer`, {}) : act('DELETE', `${clientPath(name)}/writer`);
+}
+
+/**
+ * @param {string} name
+ * @param {HTMLElement} card
+ */
+export function openClientMenu(name, card) {
+  const find = () => currentState()?.clients.find(client => client.name === name);
+  const toggle = actionButton('', () => setWriting(name, !find()?.writing));
+  const result = h('p', { class: 'muted', role: 'status' });
+  const burst = actionButton(`Write ${BURST_WRITES} keys`, async () => {
+    const reply = /** @type {{acknowledged: number, lastError: string | null} | null} */ (
+      await act('POST', `${clientPath(name)}/writes`, { count: BURST_WRITES }));
+    if (reply) setText(result, `${reply.acknowledged} of ${BURST_WRITES} acknowledged. ${reply.lastError ?? ''}`);
+  });
+  const nodes = select('Node', currentState()?.nodes.map(node => node.name) ?? [], find()?.placedWith ?? '');
+  const move = actionButton('Move', () => act('PUT', clientPath(name), { placeWith: nodes.value }));
+  const counts = h('p');
+  const update = () => {
+    const client = find();
+    if (!client) return closePopover();
+    setText(toggle, client.writing ? 'Stop writing' : 'Start writing');
+    setText(counts, `${formatCount(client.acknowledged)} acknowledged, ${formatCount(client.refused)} refused, `
+      + `${formatCount(client.unknown)} without a reply, ${formatCount(client.lost)} lost`);
+  };
+  openPopover({
+    title: name, subtitle: h('span', { class: 'muted' }, 'client'), anchor: card, update,
+    content: [counts, h('div', { class: 'row' }, toggle, burst), result,
+      h('div', { class: 'row' }, h('span', {}, 'Place beside'), nodes, move)],
+  });
+}

@@ -1,0 +1,96 @@
+// A node's menu: its details, process and network faults, failover, a writer and a command prompt.
+import { actionButton, setAvailable } from '../controls.js';
+import { h, setText } from '../dom.js';
+import { formatBytes, formatCount } from '../format.js';
+import { act, currentState } from '../store.js';
+import { endpointsOf, reportersOf } from '../topology.js';
+import { clientPath, setWriting } from './client.js';
+import { openLinkMenu } from './link.js';
+import { closePopover, openPopover } from './popover.js';
+import { createPrompt } from './prompt.js';
+
+/** @import { NodeInfo, State } from '../types.js' */
+
+const MAX_LISTED = 5;
+
+/**
+ * @param {string} name
+ * @param {HTMLElement} card
+ */
+export function openNodeMenu(name, card) {
+  const path = `/v1/nodes/${encodeURIComponent(name)}`;
+  const inject = (/** @type {object} */ fault) => act('POST', '/v1/faults', fault);
+  const crash = actionButton('Crash', () => inject({ kind: 'crash', node: name }), { class: 'danger' });
+  const pause = actionButton('Pause', () => inject({ kind: 'pause', node: name }));
+  const resume = actionButton('Resume', () => act('POST', `${path}/resume`, {}));
+  const restart = actionButton('Restart', () => act('POST', `${path}/restart`, {}));
+  const isolate = actionButton('Isolate', () => inject({ kind: 'isolate', a: [name] }), { class: 'danger' });
+  const slow = actionButton('Slow…', () => openLinkMenu(name, null, card), { title: 'Add latency to its links' });
+  const failover = actionButton('Fail over', () => act('POST', '/v1/failover', { node: name }));
+  const writer = actionButton('Add writer', () => startWriter(name), { title: 'Start a writer beside this node' });
+  const subtitle = h('span', { class: 'muted' });
+  const details = h('dl');
+  let shownDetails = '';
+
+  const update = (/** @type {State} */ state) => {
+    const node = state.nodes.find(candidate => candidate.name === name);
+    if (!node) return closePopover();
+    setText(subtitle, `${node.state} · ${node.address}`);
+    const rows = detailsOf(state, node);
+    if (JSON.stringify(rows) !== shownDetails) {
+      shownDetails = JSON.stringify(rows);
+      details.replaceChildren(...rows.flatMap(([term, value]) => [h('dt', {}, term), h('dd', {}, value)]));
+    }
+    const replicated = state.nodes.some(other => other.master === name && other.state === 'running');
+    setAvailable(crash, node.state !== 'down');
+    setAvailable(pause, node.state === 'running');
+    setAvailable(resume, node.state === 'paused');
+    setAvailable(isolate, !state.faults.some(fault => fault.kind === 'isolate' && fault.a.join() === name));
+    setAvailable(failover, node.role === 'replica' ? node.state === 'running' : replicated);
+  };
+  openPopover({
+    title: name, subtitle, anchor: card, update,
+    content: [details, h('div', { class: 'button-grid' }, crash, pause, resume, restart, isolate, slow, failover, writer),
+      createPrompt(name)],
+  });
+}
+
+/**
+ * @param {State} state
+ * @param {NodeInfo} node
+ * @returns {string[][]} the term and value of each detail that applies to the node
+ */
+function detailsOf(state, node) {
+  const replica = node.role === 'replica';
+  const lag = node.lagBytes === null ? '' : `, lag ${formatBytes(node.lagBytes)}`;
+  const role = replica ? `replica of ${node.master ?? 'an unknown master'}` : node.role ?? '';
+  return [
+    ['Role', [node.type === 'redis' ? role : node.type, node.epoch !== null && `epoch ${node.epoch}`]
+      .filter(Boolean).join(', ')],
+    ['Data', node.keys === null ? '' : `${formatCount(node.keys)} keys, offset ${node.offset}${replica ? lag : ''}`],
+    ['Slots', listOf((node.slots ?? []).map(([from, to]) => from === to ? `${from}` : `${from}–${to}`))],
+    ['cluster_state', state.kind !== 'cluster' || node.clusterOk === null ? '' : node.clusterOk ? 'ok' : 'fail'],
+    ['Suspects', listOf(node.suspects ?? [])],
+    ['Sees as failed', listOf(node.seesFailed ?? [])],
+    ['Suspected by', listOf(reportersOf(state, 'suspects').get(node.name) ?? [])],
+    ['Marked failed by', listOf(reportersOf(state, 'seesFailed').get(node.name) ?? [])],
+  ].filter(([, value]) => value !== '');
+}
+
+/** @param {string[]} items */
+function listOf(items) {
+  return items.slice(0, MAX_LISTED).join(', ') + (items.length > MAX_LISTED ? ` and ${items.length - MAX_LISTED} more` : '');
+}
+
+/**
+ * Places a new client with the node and starts its writer.
+ * @param {string} node
+ */
+async function startWriter(node) {
+  const state = currentState();
+  const taken = new Set(state ? endpointsOf(state) : []);
+  let number = 1;
+  while (taken.has(`writer-${number}`)) number++;
+  const name = `writer-${number}`;
+  if (await act('PUT', clientPath(name), { placeWith: node })) await setWriting(name, true);
+}

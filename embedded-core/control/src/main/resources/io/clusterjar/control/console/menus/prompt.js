@@ -1,0 +1,75 @@
+// The command prompt at a node. The history is shared by all nodes; each node keeps its own output.
+import { deployment, request } from '../api.js';
+import { h } from '../dom.js';
+import { currentState, refresh } from '../store.js';
+
+const MAX_HISTORY = 100;
+const MAX_OUTPUT_ENTRIES = 50;
+const MAX_REPLY_CHARACTERS = 20_000;
+
+/** @type {string[]} */
+const history = [];
+/** @type {Map<string, HTMLElement>} */
+const outputs = new Map();
+let outputsOwner = '';
+
+/** @param {string} node */
+export function createPrompt(node) {
+  const output = outputOf(node);
+  const input = h('input', {
+    'aria-label': `Command at ${node}`, 'placeholder': 'SET greeting hello', 'autocomplete': 'off',
+    'autocapitalize': 'off', 'spellcheck': 'false',
+  });
+  let position = history.length;
+  let draft = '';
+  input.addEventListener('keydown', event => {
+    if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
+    event.preventDefault();
+    if (position === history.length) draft = input.value;
+    position = Math.max(0, Math.min(history.length, position + (event.key === 'ArrowUp' ? -1 : 1)));
+    input.value = history[position] ?? draft;
+  });
+  const form = h('form', {}, h('span', { 'aria-hidden': true }, '>'), input, h('button', { class: 'small' }, 'Run'));
+  form.addEventListener('submit', event => {
+    event.preventDefault();
+    const line = input.value.trim();
+    if (line === '') return;
+    if (history.at(-1) !== line) history.push(line);
+    if (history.length > MAX_HISTORY) history.shift();
+    position = history.length;
+    input.value = '';
+    void run(node, line, output);
+  });
+  requestAnimationFrame(() => output.scrollTo(0, output.scrollHeight));
+  return h('div', { class: 'prompt' }, output, form);
+}
+
+/** @param {string} node */
+function outputOf(node) {
+  const owner = `${deployment()}/${currentState()?.name}/${currentState()?.generation}`;
+  if (owner !== outputsOwner) outputs.clear();
+  outputsOwner = owner;
+  const output = outputs.get(node) ?? h('div', { 'role': 'log', 'aria-label': `Replies of ${node}`, 'tabindex': 0 });
+  outputs.set(node, output);
+  return output;
+}
+
+/**
+ * @param {string} node
+ * @param {string} line
+ * @param {HTMLElement} output
+ */
+async function run(node, line, output) {
+  const reply = h('pre', { class: 'reply muted' }, 'waiting for the reply…');
+  output.append(h('div', {}, h('pre', { class: 'muted' }, `> ${line}`), reply));
+  if (output.children.length > MAX_OUTPUT_ENTRIES) output.firstElementChild?.remove();
+  output.scrollTo(0, output.scrollHeight);
+  const { text, error } = /** @type {{text: string, error: boolean}} */ (
+    await request('POST', `/v1/nodes/${encodeURIComponent(node)}/commands`, { line })
+      .catch(failure => ({ text: failure.message, error: true })));
+  const omitted = text.length - MAX_REPLY_CHARACTERS;
+  reply.textContent = omitted > 0 ? `${text.slice(0, MAX_REPLY_CHARACTERS)}\n… ${omitted} more characters` : text;
+  reply.className = error ? 'reply error' : 'reply';
+  output.scrollTo(0, output.scrollHeight);
+  await refresh();
+}

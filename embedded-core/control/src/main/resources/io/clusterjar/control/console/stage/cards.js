@@ -1,0 +1,137 @@
+// The elements of groups, nodes and clients on the stage.
+import { h, keyedList, setAttributes, setText } from '../dom.js';
+import { formatBytes, formatCount, plural } from '../format.js';
+import { mastersOf, reportersOf, rivalMasters } from '../topology.js';
+
+/** @import { Client, NodeInfo, State } from '../types.js' */
+/** @import { Group } from '../topology.js' */
+/** @import { Box, Layout } from './layout.js' */
+/** @typedef {{text: string, level: 'bad' | 'warn'}} Badge */
+/** @typedef {{node: NodeInfo, badges: Badge[], box: Box | undefined, cutOff: boolean}} NodeCard */
+/** @typedef {{client: Client, box: Box | undefined, cutOff: boolean}} ClientCard */
+/** @typedef {{group: Group, box: Box | undefined}} GroupFrame */
+
+/**
+ * Returns a function that renders a state into the three layers.
+ * @param {HTMLElement} groupLayer
+ * @param {HTMLElement} nodeLayer
+ * @param {HTMLElement} clientLayer
+ * @returns {(state: State, groups: Group[], layout: Layout, cutOff: Set<string>) => void}
+ */
+export function createCards(groupLayer, nodeLayer, clientLayer) {
+  const renderGroups = keyedList(groupLayer, (/** @type {GroupFrame} */ frame) => frame.group.key, groupFrame);
+  const renderNodes = keyedList(nodeLayer, (/** @type {NodeCard} */ card) => card.node.name, nodeCard);
+  const renderClients = keyedList(clientLayer, (/** @type {ClientCard} */ card) => card.client.name, clientCard);
+  return (state, groups, layout, cutOff) => {
+    const badgesOf = badgeFactory(state);
+    const placement = (/** @type {string} */ name) => ({ box: layout.endpoints.get(name), cutOff: cutOff.has(name) });
+    renderGroups(groups.map(group => ({ group, box: layout.groups.get(group.key) })));
+    renderNodes(groups.flatMap(group => group.nodes)
+      .map(node => ({ node, badges: badgesOf(node), ...placement(node.name) })));
+    renderClients(state.clients.map(client => ({ client, ...placement(client.name) })));
+  };
+}
+
+/**
+ * Returns a function that lists a node's problems, the most important first.
+ * @param {State} state
+ * @returns {(node: NodeInfo) => Badge[]}
+ */
+function badgeFactory(state) {
+  const suspected = reportersOf(state, 'suspects');
+  const failed = reportersOf(state, 'seesFailed');
+  const rivals = rivalMasters(state);
+  const [suspicion, failure] = state.kind === 'cluster' ? ['PFAIL', 'FAIL'] : ['SDOWN', 'ODOWN'];
+  return node => {
+    /** @type {[unknown, string, Badge['level']][]} */
+    const candidates = [
+      [failed.has(node.name), failure, 'bad'],
+      [!failed.has(node.name) && suspected.has(node.name), `${suspicion} ×${suspected.get(node.name)?.length}`, 'warn'],
+      [state.kind === 'cluster' && node.clusterOk === false, 'cluster down', 'bad'],
+      [rivals.has(node.name), 'contested', 'bad'],
+      [node.role === 'replica' && node.linkUp === false, 'link down', 'warn'],
+      [node.migrating?.length, 'migrating', 'warn'],
+      [node.suspects?.length, `suspects ${node.suspects?.length}`, 'warn'],
+    ];
+    return candidates.filter(([applies]) => applies).map(([, text, level]) => ({ text, level }));
+  };
+}
+
+/**
+ * @param {HTMLElement} element
+ * @param {Box | undefined} box
+ */
+function place(element, box) {
+  if (!box) return;
+  Object.assign(element.style,
+    { left: `${box.x}px`, top: `${box.y}px`, width: `${box.width}px`, height: `${box.height}px` });
+}
+
+function groupFrame() {
+  const [title, detail] = [h('b'), h('span')];
+  const element = h('div', { class: 'shard' }, title, detail);
+  const update = (/** @type {GroupFrame} */ { group, box }) => {
+    const slots = Math.max(0, ...mastersOf(group.nodes).map(slotCount));
+    setText(title, group.title);
+    setText(detail, slots > 0 ? plural(slots, 'slot') : '');
+    element.style.setProperty('--shard',
+      group.hue === null ? 'var(--muted)' : `hsl(${group.hue} 55% var(--shard-lightness))`);
+    place(element, box);
+  };
+  return { element, update };
+}
+
+/** @param {NodeInfo} node */
+function slotCount(node) {
+  return (node.slots ?? []).reduce((sum, [from, to]) => sum + to - from + 1, 0);
+}
+
+/** @param {NodeCard} first */
+function nodeCard(first) {
+  const [role, epoch, keys, detail] = [h('i'), h('span'), h('span'), h('span', { class: 'detail' })];
+  const badgeRow = h('span', { class: 'badges' });
+  const renderBadges = keyedList(badgeRow, (/** @type {Badge} */ badge) => badge.text, badge => {
+    const element = h('span', { class: 'badge' }, badge.text);
+    return { element, update: ({ level }) => setAttributes(element, { 'data-level': level }) };
+  });
+  const element = h('button', { 'class': 'node', 'data-endpoint': first.node.name, 'aria-haspopup': 'dialog' },
+    h('span', { class: 'title' }, h('b', {}, first.node.name), role),
+    h('span', { class: 'facts' }, epoch, keys),
+    h('span', { class: 'status' }, badgeRow, detail));
+  const update = (/** @type {NodeCard} */ { node, badges, box, cutOff }) => {
+    const kind = node.type === 'redis' ? node.role : node.type;
+    const lag = node.role === 'replica' && node.lagBytes !== null ? `lag ${formatBytes(node.lagBytes)}` : '';
+    setText(role, node.state === 'running' ? kind ?? '' : node.state);
+    setText(epoch, node.epoch === null ? node.address : `epoch ${node.epoch}`);
+    setText(keys, node.keys === null ? '' : plural(node.keys, 'key'));
+    setText(detail, lag ? `${lag}${badges.length === 0 && node.master ? ` · of ${node.master}` : ''}`
+      : badges.length === 0 && node.epoch !== null ? node.address : '');
+    renderBadges(badges);
+    const summary = [node.name, kind, node.state, epoch.textContent, keys.textContent, lag, cutOff && 'partitioned',
+      ...badges.map(badge => badge.text)].filter(Boolean).join(', ');
+    setAttributes(element, {
+      'data-role': kind, 'data-state': node.state, 'data-level': badges[0]?.level, 'data-cut-off': cutOff,
+      'aria-label': summary, 'title': summary,
+    });
+    place(element, box);
+  };
+  return { element, update };
+}
+
+/** @param {ClientCard} first */
+function clientCard(first) {
+  const [acknowledged, refused, lost] = ['acknowledged', 'refused', 'lost'].map(name => h('span', { class: name }));
+  const element = h('button', { 'class': 'client', 'data-endpoint': first.client.name, 'aria-haspopup': 'dialog' },
+    h('b', {}, first.client.name), acknowledged, refused, lost);
+  const update = (/** @type {ClientCard} */ { client, box, cutOff }) => {
+    setText(acknowledged, `✓${formatCount(client.acknowledged)}`);
+    setText(refused, client.refused > 0 && client.lost === 0 ? `✕${formatCount(client.refused)}` : '');
+    setText(lost, client.lost > 0 ? `${formatCount(client.lost)} lost` : '');
+    const summary = `${client.name}, client, ${client.acknowledged} acknowledged, ${client.refused} refused, `
+      + `${client.lost} lost`;
+    setAttributes(element,
+      { 'data-writing': client.writing, 'data-cut-off': cutOff, 'aria-label': summary, 'title': summary });
+    place(element, box);
+  };
+  return { element, update };
+}

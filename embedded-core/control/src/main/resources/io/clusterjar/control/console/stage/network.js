@@ -1,0 +1,102 @@
+// The links and partitions to draw for one state and layout. No DOM access.
+import { networkFaults, separates } from '../topology.js';
+import { crossing, curveBetween, separatingLine } from './geometry.js';
+
+/** @import { Plane, State } from '../types.js' */
+/** @import { Curve, Line } from './geometry.js' */
+/** @import { Layout } from './layout.js' */
+
+/**
+ * @typedef {object} Wire The drawn connection between two endpoints, for both directions and all planes.
+ * @property {string} from
+ * @property {string} to
+ * @property {Plane} plane
+ * @property {Curve} curve
+ * @property {number | null} cutAt where a fault blocks it, from 0 to 1
+ * @property {boolean} degraded
+ * @property {boolean} idle an end is down, or replication is not established
+ */
+
+/**
+ * @typedef {object} Network
+ * @property {Wire[]} wires
+ * @property {Line[]} partitions with the smaller side as side A
+ * @property {Set<string>} cutOff the endpoints on the smaller side of a partition
+ * @property {(from: string, to: string, plane: Plane) => Wire | null} wireBetween
+ */
+
+/** With more nodes than this, only the bus links of the highlighted node are drawn. */
+const MAX_MESH_NODES = 12;
+const MAX_WIRES = 400;
+const MAX_PARTITION_LINES = 8;
+
+/**
+ * @param {State} state
+ * @param {Layout} layout
+ * @param {string | null} highlighted
+ * @returns {Network}
+ */
+export function networkOf(state, layout, highlighted) {
+  const boxesOf = (/** @type {Set<string>} */ names) => [...names].flatMap(name => layout.endpoints.get(name) ?? []);
+  const faults = networkFaults(state);
+  const cuts = faults.filter(fault => fault.cuts).map((fault, i) => {
+    const [smaller, larger] = fault.a.size <= fault.b.size ? [fault.a, fault.b] : [fault.b, fault.a];
+    // A line would mislead if the fault leaves a node connected to both sides.
+    const complete = state.nodes.every(node => fault.a.has(node.name) || fault.b.has(node.name));
+    const line = complete && i < MAX_PARTITION_LINES ? separatingLine(boxesOf(smaller), boxesOf(larger)) : null;
+    return { fault, smaller, line, complete };
+  });
+  const down = new Set(state.nodes.filter(node => node.state === 'down').map(node => node.name));
+
+  /** @type {Network['wireBetween']} */
+  const wireBetween = (from, to, plane) => {
+    const [a, b] = [layout.endpoints.get(from), layout.endpoints.get(to)];
+    if (!a || !b || a === b) return null;
+    const curve = curveBetween(layout, a, b);
+    const cut = cuts.find(({ fault }) => separates(fault, from, to));
+    const nearSmallerSide = cut?.smaller.has(from) ? 0.3 : 0.7;
+    return {
+      from, to, plane, curve,
+      cutAt: cut ? (cut.line && crossing(curve, cut.line)) ?? nearSmallerSide : null,
+      degraded: faults.some(fault => !fault.cuts && separates(fault, from, to)),
+      idle: down.has(from) || down.has(to),
+    };
+  };
+
+  /** @type {Map<string, Wire>} */
+  const wires = new Map();
+  const add = (/** @type {string} */ from, /** @type {string} */ to, /** @type {Plane} */ plane, idle = false) => {
+    const key = JSON.stringify(from < to ? [from, to] : [to, from]);
+    const wire = wires.has(key) || wires.size >= MAX_WIRES ? null : wireBetween(from, to, plane);
+    if (wire) wires.set(key, { ...wire, idle: wire.idle || idle });
+  };
+  for (const node of state.nodes) {
+    if (node.role === 'replica' && node.master) add(node.master, node.name, 'replication', node.linkUp === false);
+  }
+  for (const client of state.clients) {
+    if (client.placedWith) add(client.name, client.placedWith, 'client');
+  }
+  for (const { a, b } of faults) {
+    if (a.size === 1 && b.size === 1) add([...a][0], [...b][0], 'bus');
+  }
+  const mesh = layout.density !== 'compact' && state.nodes.length <= MAX_MESH_NODES;
+  for (const node of state.nodes.filter(candidate => mesh || candidate.name === highlighted)) {
+    for (const peer of state.nodes) {
+      const types = [node.type, peer.type];
+      if (!types.includes('proxy') && (state.kind === 'cluster' || types.includes('sentinel'))) {
+        add(node.name, peer.name, 'bus');
+      }
+    }
+  }
+  const placed = new Set(state.clients.filter(client => client.placedWith).map(client => client.name));
+  for (const { from, to, plane } of state.links) {
+    const wanted = from === highlighted || to === highlighted || (mesh && !placed.has(from) && !placed.has(to));
+    if (plane === 'client' && wanted) add(from, to, plane);
+  }
+  return {
+    wires: [...wires.values()],
+    partitions: cuts.flatMap(cut => cut.line ?? []),
+    cutOff: new Set(cuts.flatMap(cut => cut.complete ? [...cut.smaller] : [])),
+    wireBetween,
+  };
+}
