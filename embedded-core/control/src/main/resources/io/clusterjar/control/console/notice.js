@@ -10,6 +10,7 @@ const VISIBLE_MS = 12_000;
  */
 export function showNotice(message) {
   const notices = byId('notices');
+  /** @type {HTMLElement} */
   const notice = h('div', { class: 'notice' }, h('span', {}, message),
     h('button', { class: 'small', onclick: () => notice.remove() }, 'Dismiss'));
   for (const earlier of [...notices.children]) {

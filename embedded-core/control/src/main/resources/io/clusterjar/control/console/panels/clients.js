@@ -69,7 +69,7 @@ async function showLostWrites() {
   if (!report) return;
   const writes = report.writes.slice(0, MAX_LISTED_WRITES);
   const reasons = [...new Set(writes.map(write => write.reason))];
-  const dialog = h('dialog', { 'id': 'lost-dialog', 'aria-label': 'Lost writes', 'onclose': () => dialog.remove() },
+  const dialog = h('dialog', { 'id': 'lost-dialog', 'aria-label': 'Lost writes' },
     h('form', { method: 'dialog' }, h('h2', {}, `${plural(report.count, 'acknowledged write')} lost`),
       h('button', {}, 'Close')),
     reasons.length === 1 && h('p', {}, reasons[0]),
@@ -82,6 +82,7 @@ async function showLostWrites() {
         h('td', {}, h('code', {}, write.request)), h('td', {}, write.client), h('td', {}, write.node),
         h('td', {}, formatTime(write.acknowledgedAtMs)), h('td', {}, formatTime(write.discardedAtMs)),
         h('td', { title: write.reason }, write.cause)))))));
+  dialog.addEventListener('close', () => dialog.remove());
   document.body.append(dialog);
   dialog.showModal();
 }

@@ -11,8 +11,10 @@ export function createFooter() {
     h('b', {}, 'Nodes'), entry('master', 'master'), entry('replica', 'replica'), entry('paused', 'paused'),
     entry('down', 'down'), h('b', {}, 'Messages'), bus, entry('replication', 'replication'), entry('client', 'client'),
     entry('blocked', 'blocked'), h('b', {}, 'Links'), entry('slow', 'slowed'), entry('cut', 'cut'));
-  const dismiss = h('button', { class: 'small', onclick: () => toggle(true, help) }, 'Got it');
-  const help = h('button', { class: 'small', onclick: () => toggle(false, dismiss) }, 'Help');
+  const dismiss = h('button', { class: 'small' }, 'Got it');
+  const help = h('button', { class: 'small' }, 'Help');
+  dismiss.addEventListener('click', () => toggle(true, help));
+  help.addEventListener('click', () => toggle(false, dismiss));
   const hint = h('div', { id: 'hint' }, h('span', {},
     h('b', {}, 'Drag a line'), ' across the stage to partition. ',
     h('b', {}, 'Click a node'), ' to crash it, start a writer or run commands. ',
