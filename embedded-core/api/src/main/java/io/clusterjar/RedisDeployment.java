@@ -704,6 +704,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         }
     }
 
+    /**
+     * Returns true once {@link #close} has begun.
+     *
+     * @since 0.1.0
+     */
+    public boolean isClosed() {
+        return launcher.isClosed();
+    }
+
     void checkOpen() {
         if (launcher.isClosed()) {
             throw new DeploymentClosedException(launcher.name() + " is closed");

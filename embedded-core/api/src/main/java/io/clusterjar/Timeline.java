@@ -98,7 +98,7 @@ public final class Timeline {
     }
 
     /**
-     * Returns how often the timeline has been cleared. Each {@link RedisDeployment#reset} adds one.
+     * Returns a number that increases whenever the timeline is cleared, as by {@link RedisDeployment#reset}.
      *
      * @since 0.1.0
      */

@@ -1,0 +1,50 @@
+package io.clusterjar.control.state;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.session.ApiException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes that hold a key. */
+record KeyOwner(
+        @JsonPropertyDescription("The key.") String key,
+
+        @JsonPropertyDescription("The key's slot. Null without cluster mode.") @Nullable
+        Integer slot,
+
+        @JsonPropertyDescription("The running master that serves the key, or null if there is none.") @Nullable
+        String master,
+
+        @JsonPropertyDescription("The running replicas of that master.")
+        List<String> replicas) {
+    static KeyOwner of(RedisDeployment deployment, String key) {
+        String selector = deployment instanceof EmbeddedSentinel group ? masterName(group, key) : key;
+        return deployment.atOneMoment(() -> {
+            Optional<ClusterNode> master = deployment.findMasterOf(selector);
+            return new KeyOwner(
+                    key,
+                    deployment instanceof EmbeddedCluster ? EmbeddedCluster.slotOf(key) : null,
+                    master.map(ClusterNode::name).orElse(null),
+                    master.map(deployment::replicasOf).orElse(List.of()).stream()
+                            .map(ClusterNode::name)
+                            .toList());
+        });
+    }
+
+    private static String masterName(EmbeddedSentinel group, String key) {
+        List<String> names = group.masterNames();
+        if (names.size() == 1) {
+            return names.get(0);
+        }
+        if (!names.contains(key)) {
+            throw ApiException.invalid(
+                    "key", "key=" + ApiException.quote(key) + " must be one of the master names " + names);
+        }
+        return key;
+    }
+}

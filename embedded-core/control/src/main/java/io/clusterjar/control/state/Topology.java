@@ -1,0 +1,51 @@
+package io.clusterjar.control.state;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The servers of a deployment at one moment. */
+record Topology(
+        @JsonPropertyDescription("The name of the deployment.")
+        String name,
+
+        @JsonPropertyDescription("The kind of deployment.") Kind kind,
+
+        @JsonPropertyDescription("The server version of the first node for which it is known.") @Nullable
+        String version,
+
+        @JsonPropertyDescription("The addresses of the Redis nodes, for configuring a client.")
+        List<String> addresses,
+
+        @JsonPropertyDescription("Whether a node is running, and all running nodes report cluster_state:ok.")
+        boolean clusterOk,
+
+        @JsonPropertyDescription("Whether all nodes agree on the topology and all replicas have caught up.")
+        boolean converged,
+
+        @JsonPropertyDescription("The cluster clock.") ClockReading clock,
+
+        @JsonPropertyDescription("The Redis nodes in start order, then sentinels and proxies.")
+        List<NodeInfo> nodes,
+
+        @JsonPropertyDescription("The master names that the sentinels monitor.")
+        List<String> masterNames) {
+    enum Kind {
+        CLUSTER,
+        SENTINEL,
+        STANDALONE
+    }
+
+    record ClockReading(
+            @JsonPropertyDescription("The cluster time.") Instant now,
+
+            @JsonPropertyDescription("The cluster time since the start or the last reset.")
+            long timeMs,
+
+            @JsonPropertyDescription("Whether the clock is frozen.")
+            boolean frozen,
+
+            @JsonPropertyDescription("Cluster seconds per real second, ignoring a freeze.")
+            double speed) {}
+}
