@@ -23,7 +23,7 @@ final class ServeCommand {
                 RedisDeployment deployment = new DeploymentLauncher(options, builder -> {}).start()) {
             out.print(describe(deployment, options));
             out.flush();
-            Integer restartSeconds = options.restartSeconds();
+            Integer restartSeconds = options.getRestartSeconds();
             if (restartSeconds != null) {
                 new Supervisor(deployment, restartSeconds, out).watch(interrupted);
             }
@@ -38,7 +38,7 @@ final class ServeCommand {
         for (ServerNode server : AddressListing.servers(deployment)) {
             text.append(server.address() + "  " + AddressListing.role(server) + "\n");
         }
-        return text + "\nConnect with:  " + AddressListing.redisCli(deployment, options.password() != null)
+        return text + "\nConnect with:  " + AddressListing.redisCli(deployment, options.getPassword() != null)
                 + "\nPress Ctrl-C to stop.\n";
     }
 }

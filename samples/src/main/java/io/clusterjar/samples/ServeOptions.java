@@ -44,27 +44,27 @@ final class ServeOptions {
         while (args.hasNext()) {
             String option = args.next();
             switch (option) {
-                case "--port" -> options.port(number(option, args, 1));
-                case "--masters" -> options.masters(number(option, args, 1));
-                case "--replicas" -> options.replicas(number(option, args, 0));
-                case "--standalone" -> options.standalone(true);
-                case "--sentinel" -> options.sentinel(names(args));
-                case "--sentinels" -> options.sentinels(number(option, args, 1));
-                case "--sentinel-port" -> options.sentinelPort(number(option, args, 1));
-                case "--twemproxy" -> options.twemproxy(Path.of(value(option, args)));
-                case "--predixy" -> options.predixy(Path.of(value(option, args)));
-                case "--tls" -> options.tls(true);
+                case "--port" -> options.setPort(number(option, args, 1));
+                case "--masters" -> options.setMasters(number(option, args, 1));
+                case "--replicas" -> options.setReplicas(number(option, args, 0));
+                case "--standalone" -> options.setStandalone(true);
+                case "--sentinel" -> options.setSentinel(names(args));
+                case "--sentinels" -> options.setSentinels(number(option, args, 1));
+                case "--sentinel-port" -> options.setSentinelPort(number(option, args, 1));
+                case "--twemproxy" -> options.setTwemproxy(Path.of(value(option, args)));
+                case "--predixy" -> options.setPredixy(Path.of(value(option, args)));
+                case "--tls" -> options.setTls(true);
                 case "--config" -> parameters.add(value(option, args));
-                case "--password" -> options.password(value(option, args));
-                case "--directory" -> options.directory(Path.of(value(option, args)));
-                case "--restart" -> options.restartSeconds(number(option, args, 1));
-                case VERSION_OPTION -> options.version(value(option, args));
+                case "--password" -> options.setPassword(value(option, args));
+                case "--directory" -> options.setDirectory(Path.of(value(option, args)));
+                case "--restart" -> options.setRestartSeconds(number(option, args, 1));
+                case VERSION_OPTION -> options.setVersion(value(option, args));
                 default ->
                     throw new UsageException(
                             "serve has no option " + option + "; valid options: " + String.join(", ", OPTIONS));
             }
         }
-        options.config(parameters);
+        options.setConfig(parameters);
         options.validate();
         return options;
     }

@@ -1,6 +1,7 @@
 package io.clusterjar.cli;
 
 import io.clusterjar.cli.demo.DemoCommand;
+import io.clusterjar.cli.remote.RemoteCommands;
 import io.clusterjar.cli.simulate.SimulateCommand;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.up.DownCommand;
@@ -17,7 +18,14 @@ final class Commands {
      */
     record Group(String heading, List<String> names) {}
 
-    static final List<Group> GROUPS = List.of(new Group("Run", List.of("up", "down", "demo", "simulate")));
+    static final List<Group> GROUPS = List.of(
+            new Group("Run", List.of("up", "down", "demo", "simulate", "server")),
+            new Group("Inspect", List.of("status", "faults", "events", "timeline", "lost-writes", "export-test")),
+            new Group("Inject faults", List.of("partition", "isolate", "latency", "crash", "pause", "heal")),
+            new Group("Operate", List.of("restart", "resume", "failover", "reshard", "reset")),
+            new Group("Control time", List.of("clock", "advance", "await")),
+            new Group("Act as a client", List.of("client", "write", "exec")),
+            new Group("Other", List.of("api", "completion", "help")));
 
     private Commands() {}
 
@@ -31,7 +39,10 @@ final class Commands {
             case "down" -> new DownCommand(context);
             case "demo" -> new DemoCommand(context);
             case "simulate" -> new SimulateCommand(context);
-            default -> throw new IllegalArgumentException("name=" + name + " is not a command");
+            case "server" -> new ServerCommand();
+            case "completion" -> new CompletionCommand();
+            case "help" -> new HelpCommand();
+            default -> RemoteCommands.create(name, context);
         };
     }
 }

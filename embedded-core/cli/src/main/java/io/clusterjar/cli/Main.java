@@ -39,7 +39,7 @@ public final class Main {
         requireNonNull(context, "context");
         requireNonNull(args, "args");
         try {
-            return commandLine(context, args).execute(args);
+            return commandLine(context, args).execute(ServerCommand.protectArguments(args));
         } finally {
             context.out().flush();
             context.err().flush();
@@ -49,7 +49,9 @@ public final class Main {
     private static CommandLine commandLine(Context context, String[] args) {
         CommandLine root = new CommandLine(new RootCommand());
         for (String name : neededCommands(args)) {
-            root.addSubcommand(name, Commands.create(name, context));
+            CommandLine command = new CommandLine(Commands.create(name, context));
+            command.getCommandSpec().usageMessage().sortOptions(false).abbreviateSynopsis(true);
+            root.addSubcommand(name, command);
         }
         root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, RootCommand::commandList);
         // These settings apply to the subcommands that have been added so far.

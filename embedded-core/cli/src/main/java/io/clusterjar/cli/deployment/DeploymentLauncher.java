@@ -37,7 +37,7 @@ public final class DeploymentLauncher {
 
     /** Starts on the ports of the options, or on their defaults. */
     public RedisDeployment start() {
-        return withProxy(startNodes(options.port(), options.sentinelPort()));
+        return withProxy(startNodes(options.getPort(), options.getSentinelPort()));
     }
 
     /**
@@ -49,7 +49,7 @@ public final class DeploymentLauncher {
     public RedisDeployment startPreferring(int port, int sentinelPort, Consumer<String> warnings) {
         requireNonNull(warnings, "warnings");
         boolean hasFallback = options.portOr(port) != options.portOr(FREE_PORTS)
-                || (!options.sentinel().isEmpty()
+                || (!options.getSentinel().isEmpty()
                         && options.sentinelPortOr(sentinelPort) != options.sentinelPortOr(FREE_PORTS));
         RedisDeployment deployment;
         try {
@@ -83,42 +83,42 @@ public final class DeploymentLauncher {
     }
 
     private DeploymentBuilder<?> builder(int sentinelPort) {
-        Path twemproxy = options.twemproxy();
+        Path twemproxy = options.getTwemproxy();
         if (twemproxy != null) {
             return EmbeddedRedis.builder()
                     .masters(Twemproxy.config(twemproxy).servers())
-                    .replicas(options.replicas());
+                    .replicas(options.getReplicas());
         }
-        if (options.standalone()) {
-            return EmbeddedRedis.builder().replicas(options.replicas());
+        if (options.isStandalone()) {
+            return EmbeddedRedis.builder().replicas(options.getReplicas());
         }
-        if (!options.sentinel().isEmpty()) {
+        if (!options.getSentinel().isEmpty()) {
             EmbeddedSentinelBuilder builder = EmbeddedSentinel.builder()
-                    .masters(options.sentinel().toArray(new String[0]))
-                    .replicas(options.replicas())
-                    .sentinels(options.sentinels());
+                    .masters(options.getSentinel().toArray(new String[0]))
+                    .replicas(options.getReplicas())
+                    .sentinels(options.getSentinels());
             return sentinelPort == FREE_PORTS ? builder : builder.sentinelPort(sentinelPort);
         }
-        return EmbeddedCluster.builder().masters(options.masters()).replicas(options.replicas());
+        return EmbeddedCluster.builder().masters(options.getMasters()).replicas(options.getReplicas());
     }
 
     private void configure(DeploymentBuilder<?> builder, int port) {
         if (port != FREE_PORTS) {
             builder.port(port);
         }
-        builder.config(options.config());
-        Optional.ofNullable(options.version()).ifPresent(builder::version);
-        if (options.tls()) {
+        builder.config(options.getConfig());
+        Optional.ofNullable(options.getVersion()).ifPresent(builder::version);
+        if (options.isTls()) {
             builder.tls();
         }
-        Optional.ofNullable(options.directory()).ifPresent(builder::directory);
-        Optional.ofNullable(options.password()).ifPresent(builder::password);
+        Optional.ofNullable(options.getDirectory()).ifPresent(builder::directory);
+        Optional.ofNullable(options.getPassword()).ifPresent(builder::password);
         customizer.accept(builder);
     }
 
     private RedisDeployment withProxy(RedisDeployment deployment) {
-        Path twemproxy = options.twemproxy();
-        Path predixy = options.predixy();
+        Path twemproxy = options.getTwemproxy();
+        Path predixy = options.getPredixy();
         try {
             if (twemproxy != null) {
                 deployment.proxy(Twemproxy.config(twemproxy));

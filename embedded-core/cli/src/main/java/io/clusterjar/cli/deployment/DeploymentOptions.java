@@ -65,12 +65,12 @@ public final class DeploymentOptions {
 
     /** Sets the number of masters. */
     @Option(names = "--masters", paramLabel = "N", order = 10, description = "Number of masters (default: 3).")
-    public void masters(int count) {
+    public void setMasters(int count) {
         masters = count;
     }
 
     /** Returns the number of masters. */
-    public int masters() {
+    public int getMasters() {
         return !sentinel.isEmpty() ? sentinel.size() : requireNonNullElse(masters, standalone ? 1 : DEFAULT_MASTERS);
     }
 
@@ -80,23 +80,23 @@ public final class DeploymentOptions {
             paramLabel = "N",
             order = 11,
             description = "Replicas per master (default: 1, or 0 with --standalone or --twemproxy).")
-    public void replicas(int count) {
+    public void setReplicas(int count) {
         replicas = count;
     }
 
     /** Returns the number of replicas per master. */
-    public int replicas() {
+    public int getReplicas() {
         return requireNonNullElse(replicas, standalone || twemproxy != null ? 0 : 1);
     }
 
     /** Selects one master with cluster mode off. */
     @Option(names = "--standalone", order = 12, description = "Run one master with cluster mode off.")
-    public void standalone(boolean enabled) {
+    public void setStandalone(boolean enabled) {
         standalone = enabled;
     }
 
     /** Returns whether {@code --standalone} was given. */
-    public boolean standalone() {
+    public boolean isStandalone() {
         return standalone;
     }
 
@@ -108,23 +108,23 @@ public final class DeploymentOptions {
             fallbackValue = DEFAULT_MASTER_NAME,
             order = 13,
             description = "Use Sentinel, with one master per comma-separated name (default: mymaster).")
-    public void sentinel(String names) {
+    public void setSentinel(String names) {
         sentinel = List.of(requireNonNull(names, "names").split(","));
     }
 
     /** Returns the names of the monitored masters, or an empty list without Sentinel. */
-    public List<String> sentinel() {
+    public List<String> getSentinel() {
         return sentinel;
     }
 
     /** Sets the number of sentinels. */
     @Option(names = "--sentinels", paramLabel = "N", order = 14, description = "Number of sentinels (default: 3).")
-    public void sentinels(int count) {
+    public void setSentinels(int count) {
         sentinels = count;
     }
 
     /** Returns the number of sentinels. */
-    public int sentinels() {
+    public int getSentinels() {
         return requireNonNullElse(sentinels, DEFAULT_SENTINELS);
     }
 
@@ -134,12 +134,12 @@ public final class DeploymentOptions {
             paramLabel = "FILE",
             order = 15,
             description = "Run twemproxy from this nutcracker.yml, with one standalone master per server.")
-    public void twemproxy(Path file) {
+    public void setTwemproxy(Path file) {
         twemproxy = requireNonNull(file, "file");
     }
 
     /** Returns the {@code nutcracker.yml}, or null. */
-    public @Nullable Path twemproxy() {
+    public @Nullable Path getTwemproxy() {
         return twemproxy;
     }
 
@@ -149,12 +149,12 @@ public final class DeploymentOptions {
             paramLabel = "FILE",
             order = 16,
             description = "Run predixy from this predixy.conf in front of the nodes.")
-    public void predixy(Path file) {
+    public void setPredixy(Path file) {
         predixy = requireNonNull(file, "file");
     }
 
     /** Returns the {@code predixy.conf}, or null. */
-    public @Nullable Path predixy() {
+    public @Nullable Path getPredixy() {
         return predixy;
     }
 
@@ -165,12 +165,12 @@ public final class DeploymentOptions {
             order = 17,
             description = "First of the consecutive node ports, or 0 for free ports (default: 7000 if that range is"
                     + " free, otherwise free ports).")
-    public void port(int first) {
+    public void setPort(int first) {
         port = first;
     }
 
     /** Returns the port of the first node. */
-    public int port() {
+    public int getPort() {
         return portOr(DEFAULT_PORT);
     }
 
@@ -184,17 +184,17 @@ public final class DeploymentOptions {
             paramLabel = "N",
             order = 18,
             description = "The same for the sentinels (default: 26379, or free ports with --port 0).")
-    public void sentinelPort(int first) {
+    public void setSentinelPort(int first) {
         sentinelPort = first;
     }
 
     /** Returns the port of the first sentinel. */
-    public int sentinelPort() {
+    public int getSentinelPort() {
         return sentinelPortOr(DEFAULT_SENTINEL_PORT);
     }
 
     int sentinelPortOr(int fallback) {
-        return requireNonNullElse(sentinelPort, port() == FREE_PORTS ? FREE_PORTS : fallback);
+        return requireNonNullElse(sentinelPort, getPort() == FREE_PORTS ? FREE_PORTS : fallback);
     }
 
     /** Returns whether an option was given that has an effect only with Sentinel. */
@@ -208,12 +208,12 @@ public final class DeploymentOptions {
             paramLabel = "V",
             order = 20,
             description = "Emulate redis-7.2 (default), redis-7.4, redis-8.8, valkey-8.1 or valkey-9.1.")
-    public void version(String name) {
+    public void setVersion(String name) {
         version = requireNonNull(name, "name");
     }
 
     /** Returns the server version, or null for the default. */
-    public @Nullable ServerVersion version() {
+    public @Nullable ServerVersion getVersion() {
         return version == null ? null : parseVersion(version);
     }
 
@@ -223,12 +223,12 @@ public final class DeploymentOptions {
             paramLabel = "NAME=VALUE",
             order = 21,
             description = "Set a redis.conf parameter on every node; repeatable.")
-    public void config(List<String> namesAndValues) {
+    public void setConfig(List<String> namesAndValues) {
         parameters = List.copyOf(requireNonNull(namesAndValues, "namesAndValues"));
     }
 
     /** Returns the Redis parameters for every node. */
-    public Map<String, String> config() {
+    public Map<String, String> getConfig() {
         Map<String, String> config = new LinkedHashMap<>();
         parameters.forEach(parameter -> putParameter(config, parameter));
         return Collections.unmodifiableMap(config);
@@ -240,23 +240,23 @@ public final class DeploymentOptions {
             paramLabel = "P",
             order = 30,
             description = "Set requirepass and masterauth on every node.")
-    public void password(String value) {
+    public void setPassword(String value) {
         password = requireNonNull(value, "value");
     }
 
     /** Returns the password, or null. */
-    public @Nullable String password() {
+    public @Nullable String getPassword() {
         return password;
     }
 
     /** Requires TLS from clients. */
     @Option(names = "--tls", order = 31, description = "Require TLS, with generated certificates.")
-    public void tls(boolean enabled) {
+    public void setTls(boolean enabled) {
         tls = enabled;
     }
 
     /** Returns whether clients must use TLS. */
-    public boolean tls() {
+    public boolean isTls() {
         return tls;
     }
 
@@ -266,12 +266,12 @@ public final class DeploymentOptions {
             paramLabel = "DIR",
             order = 32,
             description = "Store the nodes' files in DIR and reload them at start (default: in memory).")
-    public void directory(Path path) {
+    public void setDirectory(Path path) {
         directory = requireNonNull(path, "path");
     }
 
     /** Returns the data directory, or null to keep files in memory. */
-    public @Nullable Path directory() {
+    public @Nullable Path getDirectory() {
         return directory;
     }
 
@@ -281,12 +281,12 @@ public final class DeploymentOptions {
             paramLabel = "SECONDS",
             order = 33,
             description = "Restart a node that has been down for this long (default: never).")
-    public void restartSeconds(int seconds) {
+    public void setRestartSeconds(int seconds) {
         restartSeconds = seconds;
     }
 
     /** Returns the delay before a crashed node is restarted, or null to leave it down. */
-    public @Nullable Integer restartSeconds() {
+    public @Nullable Integer getRestartSeconds() {
         return restartSeconds;
     }
 
@@ -307,8 +307,8 @@ public final class DeploymentOptions {
         requireAtLeast("--replicas", replicas, 0);
         requireAtLeast("--sentinels", sentinels, 1);
         requireAtLeast("--restart", restartSeconds, 1);
-        config();
-        version();
+        getConfig();
+        getVersion();
         if (standalone && masters != null) {
             throw new UsageException("--standalone runs one master; remove --masters");
         }

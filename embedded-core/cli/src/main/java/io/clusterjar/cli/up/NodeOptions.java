@@ -48,10 +48,10 @@ final class NodeOptions {
 
     /** Rejects options that would have no effect on this kind of deployment. */
     void validate(DeploymentOptions shape) {
-        if (shape.sentinel().isEmpty() && shape.hasSentinelOptions()) {
+        if (shape.getSentinel().isEmpty() && shape.hasSentinelOptions()) {
             throw new UsageException("--sentinels and --sentinel-port require --sentinel");
         }
-        if (nodeTimeout != null && !shape.isCluster() && shape.sentinel().isEmpty()) {
+        if (nodeTimeout != null && !shape.isCluster() && shape.getSentinel().isEmpty()) {
             throw new UsageException("--node-timeout requires a cluster or --sentinel");
         }
     }

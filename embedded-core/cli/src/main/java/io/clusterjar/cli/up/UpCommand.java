@@ -137,7 +137,7 @@ public final class UpCommand implements Callable<Integer> {
                 Browser browser = console && !noOpen ? Browser.open(context, server.consoleUri()) : null) {
             watchers.logEvents(api, log);
             watchers.stopOnRequest(state);
-            Integer restartSeconds = shape.restartSeconds();
+            Integer restartSeconds = shape.getRestartSeconds();
             if (restartSeconds != null) {
                 new Supervisor(deployment, restartSeconds, log).watch(context.stop());
             }

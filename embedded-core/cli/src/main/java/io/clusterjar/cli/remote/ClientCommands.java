@@ -1,0 +1,172 @@
+package io.clusterjar.cli.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterjar.cli.api.ApiClient;
+import io.clusterjar.cli.api.Json;
+import io.clusterjar.cli.support.Text;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that act as clients of the deployment. */
+final class ClientCommands {
+    private ClientCommands() {}
+
+    @Command(
+            name = "client",
+            description = {
+                "Create a named client with its own addresses.",
+                "An application that connects to these addresses can be named in 'partition', 'isolate' and 'latency'."
+            },
+            footer = {"", "Examples:", "  clusterjar client shop", "  clusterjar client shop --with node-1"})
+    static final class Client extends JsonCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "CLIENT",
+                description = "The name of the client. It is created if it is new.")
+        private String client = "";
+
+        @Option(
+                names = "--with",
+                paramLabel = "NODE",
+                description = "Place the client on this node's side of every partition.")
+        private @Nullable String with;
+
+        @Override
+        JsonNode request(ApiClient api) {
+            ObjectNode body = Json.object();
+            putIfGiven(body, "placeWith", with);
+            return api.put(clientPath(client), body);
+        }
+
+        @Override
+        String summary(JsonNode response) {
+            List<String> sentinels = Json.strings(response.path("sentinelAddresses"));
+            return super.summary(response) + "; addresses: "
+                    + String.join(",", Json.strings(response.path("addresses")))
+                    + (sentinels.isEmpty() ? "" : "; sentinels: " + String.join(",", sentinels));
+        }
+    }
+
+    @Command(
+            name = "write",
+            description = {"Send writes from a named client, once or continuously."},
+            footer = {
+                "",
+                "Examples:",
+                "  clusterjar write shop --count 100",
+                "  clusterjar write shop --start --key cart",
+                "  clusterjar write shop --stop"
+            })
+    static final class Write extends JsonCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "CLIENT",
+                description = "The name of the client. It is created if it is new.")
+        private String client = "";
+
+        @Option(names = "--count", paramLabel = "N", order = 1, description = "Send this many writes now.")
+        private @Nullable Integer count;
+
+        @Option(names = "--start", order = 2, description = "Start writing in the background.")
+        private boolean start;
+
+        @Option(names = "--stop", order = 3, description = "Stop writing in the background.")
+        private boolean stop;
+
+        @Option(
+                names = "--key",
+                paramLabel = "KEY",
+                order = 4,
+                description = "The hash tag that selects the slot (default: a slot of the client's node).")
+        private @Nullable String key;
+
+        @Option(
+                names = "--interval",
+                paramLabel = "DURATION",
+                order = 5,
+                description = "With --start: the time between writes.")
+        private @Nullable String interval;
+
+        @Override
+        void validate() {
+            require(
+                    (count == null ? 0 : 1) + (start ? 1 : 0) + (stop ? 1 : 0) == 1,
+                    "write requires exactly one of --count, --start and --stop");
+            require(interval == null || start, "--interval requires --start");
+            require(key == null || !stop, "--stop takes no --key");
+        }
+
+        @Override
+        JsonNode request(ApiClient api) {
+            if (stop) {
+                return api.delete(clientPath(client) + "/writer");
+            }
+            ObjectNode body = Json.object();
+            putIfGiven(body, "key", key);
+            putIfGiven(body, "interval", interval);
+            return count == null
+                    ? api.put(clientPath(client) + "/writer", body)
+                    : api.post(clientPath(client) + "/writes", body.put("count", count));
+        }
+
+        @Override
+        String summary(JsonNode response) {
+            if (count == null) {
+                return super.summary(response);
+            }
+            return client + ": " + response.path("acknowledged").asLong() + " acknowledged, "
+                    + response.path("refused").asLong() + " refused, "
+                    + response.path("unknown").asLong() + " unknown"
+                    + (response.hasNonNull("lastError")
+                            ? "; last error: " + response.path("lastError").asText()
+                            : "");
+        }
+    }
+
+    @Command(
+            name = "exec",
+            description = {
+                "Run a Redis command on a node and print the reply.",
+                "Redirects are not followed. The exit code is 1 after an error reply."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  clusterjar exec node-1 -- CLUSTER INFO",
+                "  clusterjar exec node-2 -- LRANGE queue 0 -1"
+            })
+    static final class Exec extends JsonCommand {
+        @Parameters(index = "0", paramLabel = "NODE", description = "The name, ID or address of a node.")
+        private String node = "";
+
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "ARG", description = "The command and its arguments.")
+        private List<String> args = new ArrayList<>();
+
+        @Override
+        JsonNode request(ApiClient api) {
+            return api.post(
+                    NodeCommands.nodePath(node, "commands"), Json.object().set("args", Json.array(args)));
+        }
+
+        @Override
+        void print(JsonNode response, PrintStream out) {
+            out.println(Text.lines(response.path("text").asText()));
+        }
+
+        @Override
+        int exitCode(JsonNode response) {
+            return response.path("error").asBoolean() ? ExitCode.SOFTWARE : ExitCode.OK;
+        }
+    }
+
+    private static String clientPath(String client) {
+        return "/v1/clients/" + ApiClient.encode(client);
+    }
+}

@@ -1,0 +1,209 @@
+package io.clusterjar.cli.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterjar.cli.api.ApiClient;
+import io.clusterjar.cli.api.Json;
+import io.clusterjar.cli.support.Table;
+import io.clusterjar.cli.support.Text;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that inject and remove faults. */
+final class FaultCommands {
+    private FaultCommands() {}
+
+    private static final String FAULTS = "/v1/faults";
+    private static final String MODES =
+            "hold: deliver the data after healing (default); blackhole: discard it; reset: close connections.";
+
+    @Command(
+            name = "partition",
+            description = {
+                "Cut the links between two groups of nodes and clients.",
+                "Endpoints in neither group still reach both."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  clusterjar partition node-1,node-4 node-2,node-3,node-5,node-6",
+                "  clusterjar partition node-1 node-4 --planes replication"
+            })
+    static final class Partition extends JsonCommand {
+        @Parameters(index = "0", paramLabel = "A,B", description = "The nodes and clients on one side.")
+        private String a = "";
+
+        @Parameters(index = "1", paramLabel = "C,D", description = "The nodes and clients on the other side.")
+        private String b = "";
+
+        @Option(names = "--mode", paramLabel = "MODE", description = MODES)
+        private @Nullable String mode;
+
+        @Mixin
+        private LinkOptions links = new LinkOptions();
+
+        @Override
+        JsonNode request(ApiClient api) {
+            ObjectNode body = links.fault("partition", endpoints(a), endpoints(b));
+            putIfGiven(body, "mode", mode);
+            return api.post(FAULTS, body);
+        }
+    }
+
+    @Command(
+            name = "isolate",
+            description = {"Cut off nodes and clients from all others.", "They still reach each other."},
+            footer = {"", "Examples:", "  clusterjar isolate node-1", "  clusterjar isolate node-1 shop"})
+    static final class Isolate extends JsonCommand {
+        @Parameters(arity = "1..*", paramLabel = "ENDPOINT", description = "A node or client.")
+        private List<String> names = new ArrayList<>();
+
+        @Option(names = "--mode", paramLabel = "MODE", description = MODES)
+        private @Nullable String mode;
+
+        @Mixin
+        private LinkOptions links = new LinkOptions();
+
+        @Override
+        JsonNode request(ApiClient api) {
+            ObjectNode body = links.fault("isolate", endpoints(String.join(",", names)), List.of());
+            putIfGiven(body, "mode", mode);
+            return api.post(FAULTS, body);
+        }
+    }
+
+    @Command(
+            name = "latency",
+            description = {"Delay the traffic of nodes and clients."},
+            footer = {
+                "",
+                "Examples:",
+                "  clusterjar latency 200ms node-1",
+                "  clusterjar latency 50ms node-1 node-4 --jitter 10ms"
+            })
+    static final class Latency extends JsonCommand {
+        @Parameters(index = "0", paramLabel = "DURATION", description = "The delay in each direction.")
+        private String latency = "";
+
+        @Parameters(index = "1", paramLabel = "A,B", description = "The nodes and clients whose links are slow.")
+        private String a = "";
+
+        @Parameters(
+                index = "2",
+                arity = "0..1",
+                paramLabel = "C,D",
+                description = "The other ends of those links (default: all).")
+        private @Nullable String b;
+
+        @Option(names = "--jitter", paramLabel = "DURATION", description = "Vary the delay by up to this much.")
+        private @Nullable String jitter;
+
+        @Mixin
+        private LinkOptions links = new LinkOptions();
+
+        @Override
+        JsonNode request(ApiClient api) {
+            ObjectNode body = links.fault("latency", endpoints(a), b == null ? List.of() : endpoints(b))
+                    .put("latency", latency);
+            putIfGiven(body, "jitter", jitter);
+            return api.post(FAULTS, body);
+        }
+    }
+
+    @Command(
+            name = "crash",
+            description = {"Crash a node, like kill -9.", "'restart' or 'heal' starts it again."},
+            footer = {"", "Examples:", "  clusterjar crash node-1", "  clusterjar crash node-1 --power-loss"})
+    static final class Crash extends JsonCommand {
+        @Parameters(index = "0", paramLabel = "NODE", description = "The name, ID or address of a node.")
+        private String node = "";
+
+        @Option(
+                names = "--power-loss",
+                description = "Simulate a power loss: data that was not synced is lost, and peers get no reset.")
+        private boolean powerLoss;
+
+        @Override
+        JsonNode request(ApiClient api) {
+            ObjectNode body = Json.object().put("kind", "crash").put("node", node);
+            putIfGiven(body, "powerLoss", powerLoss);
+            return api.post(FAULTS, body);
+        }
+    }
+
+    @Command(
+            name = "pause",
+            description = {"Pause a node, like kill -STOP.", "'resume' or 'heal' continues it."},
+            footer = {"", "Examples:", "  clusterjar pause node-1", "  clusterjar pause node-1 --for 20s"})
+    static final class Pause extends JsonCommand {
+        @Parameters(index = "0", paramLabel = "NODE", description = "The name, ID or address of a node.")
+        private String node = "";
+
+        @Option(names = "--for", paramLabel = "DURATION", description = "Resume after this much cluster time.")
+        private @Nullable String duration;
+
+        @Override
+        JsonNode request(ApiClient api) {
+            ObjectNode body = Json.object().put("kind", "pause").put("node", node);
+            putIfGiven(body, "duration", duration);
+            return api.post(FAULTS, body);
+        }
+    }
+
+    @Command(
+            name = "heal",
+            description = {"Remove one fault, or all of them.", "Crashed nodes restart, and paused nodes resume."},
+            footer = {"", "Examples:", "  clusterjar heal", "  clusterjar heal 3"})
+    static final class Heal extends JsonCommand {
+        @Parameters(arity = "0..1", paramLabel = "ID", description = "An ID from 'faults' (default: all faults).")
+        private @Nullable Long id;
+
+        @Override
+        JsonNode request(ApiClient api) {
+            return api.delete(id == null ? FAULTS : FAULTS + "/" + id);
+        }
+    }
+
+    @Command(
+            name = "faults",
+            description = {"List the active faults."},
+            footer = {"", "Examples:", "  clusterjar faults", "  clusterjar faults --json"})
+    static final class Faults extends JsonCommand {
+        @Override
+        JsonNode request(ApiClient api) {
+            return api.get(FAULTS);
+        }
+
+        @Override
+        void print(JsonNode response, PrintStream out) {
+            if (response.path("faults").isEmpty()) {
+                out.println("No active faults");
+            } else {
+                printFaults(response.path("faults"), out);
+            }
+        }
+    }
+
+    static void printFaults(JsonNode faults, PrintStream out) {
+        Table table = new Table().row("FAULT", "KIND", "SINCE", "DESCRIPTION");
+        for (JsonNode fault : faults) {
+            table.row(
+                    fault.path("id").asText(),
+                    fault.path("kind").asText(),
+                    Text.seconds(fault.path("sinceMs").asDouble()),
+                    fault.path("description").asText());
+        }
+        table.print(out);
+    }
+
+    /** Splits a comma-separated list. Empty names are kept, so that a typo cannot widen a fault to all links. */
+    private static List<String> endpoints(String names) {
+        return List.of(names.split(",", -1));
+    }
+}

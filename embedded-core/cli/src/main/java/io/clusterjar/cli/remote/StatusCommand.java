@@ -1,0 +1,129 @@
+package io.clusterjar.cli.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterjar.cli.api.ApiClient;
+import io.clusterjar.cli.api.Json;
+import io.clusterjar.cli.support.Table;
+import io.clusterjar.cli.support.Text;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** The {@code status} command: a table of the nodes, followed by the active faults. */
+@Command(
+        name = "status",
+        description = {"Show the nodes with their roles, slots and keys, and the active faults."},
+        footer = {"", "Examples:", "  clusterjar status", "  clusterjar status --json"})
+final class StatusCommand extends JsonCommand {
+    private static final String UNKNOWN = "-";
+    private static final int MAX_LISTED_RANGES = 4;
+    private static final int MAX_LISTED_PEERS = 2;
+
+    @Override
+    JsonNode request(ApiClient api) {
+        JsonNode topology = api.get("/v1/topology");
+        if (topology instanceof ObjectNode fields) {
+            fields.set("faults", api.get("/v1/faults").path("faults"));
+        }
+        return topology;
+    }
+
+    @Override
+    void print(JsonNode topology, PrintStream out) {
+        boolean cluster = topology.path("kind").asText().equals("cluster");
+        out.println(Text.line(
+                topology.path("version").asText() + " " + topology.path("kind").asText() + ": "
+                        + (cluster ? (topology.path("clusterOk").asBoolean() ? "ok, " : "not ok, ") : "")
+                        + (topology.path("converged").asBoolean() ? "converged, " : "not converged, ")
+                        + TimeCommands.describe(topology.path("clock"))));
+        out.println();
+        Table table = new Table().row(header(cluster));
+        topology.path("nodes").forEach(node -> table.row(row(node, cluster)));
+        table.print(out);
+        if (!topology.path("faults").isEmpty()) {
+            out.println();
+            FaultCommands.printFaults(topology.path("faults"), out);
+        }
+    }
+
+    private static String[] header(boolean cluster) {
+        List<String> cells = new ArrayList<>(List.of("NODE", "ADDRESS", "STATE", "ROLE", "KEYS", "LAG"));
+        if (cluster) {
+            cells.addAll(List.of("EPOCH", "SLOTS"));
+        }
+        cells.add("NOTES");
+        return cells.toArray(String[]::new);
+    }
+
+    private static String[] row(JsonNode node, boolean cluster) {
+        List<String> cells = new ArrayList<>(List.of(
+                node.path("name").asText(),
+                node.path("address").asText(),
+                node.path("state").asText(),
+                role(node),
+                node.path("keys").asText(UNKNOWN),
+                isReplica(node) && node.hasNonNull("lagBytes")
+                        ? node.path("lagBytes").asText() + " B"
+                        : UNKNOWN));
+        if (cluster) {
+            cells.addAll(List.of(node.path("epoch").asText(UNKNOWN), slots(node.path("slots"))));
+        }
+        cells.add(notes(node, cluster));
+        return cells.toArray(String[]::new);
+    }
+
+    private static boolean isReplica(JsonNode node) {
+        return node.path("role").asText().equals("replica");
+    }
+
+    private static String role(JsonNode node) {
+        if (!node.path("type").asText().equals("redis")) {
+            return node.path("type").asText();
+        }
+        return isReplica(node) && node.hasNonNull("master")
+                ? "replica of " + node.path("master").asText()
+                : node.path("role").asText(UNKNOWN);
+    }
+
+    private static String slots(JsonNode ranges) {
+        List<String> texts = new ArrayList<>();
+        int count = 0;
+        for (JsonNode range : ranges) {
+            int first = range.path(0).asInt();
+            int last = range.path(1).asInt();
+            count += last - first + 1;
+            texts.add(first == last ? Integer.toString(first) : first + "-" + last);
+        }
+        if (texts.size() > MAX_LISTED_RANGES) {
+            return count + " in " + texts.size() + " ranges";
+        }
+        return texts.isEmpty() ? UNKNOWN : String.join(",", texts);
+    }
+
+    private static String notes(JsonNode node, boolean cluster) {
+        List<String> notes = new ArrayList<>();
+        if (cluster && !node.path("clusterOk").asBoolean(true)) {
+            notes.add("cluster_state:fail");
+        }
+        if (isReplica(node) && !node.path("linkUp").asBoolean(true)) {
+            notes.add("link down");
+        }
+        if (!node.path("migrating").isEmpty()) {
+            notes.add("migrating " + Text.count(node.path("migrating").size(), "slot"));
+        }
+        addPeers(notes, "suspects ", node.path("suspects"));
+        addPeers(notes, "sees failed ", node.path("seesFailed"));
+        return String.join("; ", notes);
+    }
+
+    private static void addPeers(List<String> notes, String relation, JsonNode peers) {
+        if (!peers.isEmpty()) {
+            notes.add(relation
+                    + (peers.size() > MAX_LISTED_PEERS
+                            ? Text.count(peers.size(), "node")
+                            : String.join(",", Json.strings(peers))));
+        }
+    }
+}
