@@ -1,0 +1,114 @@
+package io.clusterjar.cli.simulate;
+
+import io.clusterjar.cli.support.Text;
+import io.clusterjar.simulation.SeedResult;
+import io.clusterjar.simulation.Shrunk;
+import io.clusterjar.simulation.plan.FaultStep;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+
+/** Prints the result of a sweep for a person. */
+final class TextReport {
+    private static final int MAX_MESSAGE_LINES = 12;
+    private static final int MAX_MESSAGE_LINE_CHARS = 300;
+    private static final int MAX_PLAN_STEPS = 20;
+    private static final int MAX_SEEDS_LISTED = 20;
+
+    private final PrintStream out;
+    private final UnaryOperator<String> replayCommand;
+
+    /** @param replayCommand returns the command line that replays a replay line */
+    TextReport(PrintStream out, UnaryOperator<String> replayCommand) {
+        this.out = out;
+        this.replayCommand = replayCommand;
+    }
+
+    /** Prints the first {@code detailed} failures in full, one line each for the next ones, and the totals. */
+    void print(Outcome outcome, int detailed) {
+        List<Failure> failures = outcome.failures();
+        failures.stream().limit(detailed).forEach(this::printFailure);
+        if (failures.size() > detailed) {
+            List<Failure> rest = failures.subList(detailed, failures.size());
+            out.println();
+            out.println("Other failing seeds (select one with --seeds N):");
+            rest.stream().limit(MAX_SEEDS_LISTED).forEach(failure -> out.println("  " + headline(failure)));
+            printOmitted("  ", rest.size() - MAX_SEEDS_LISTED, "seed");
+        }
+        out.println();
+        if (outcome.remark() != null) {
+            out.println(Text.lines(outcome.remark()));
+        }
+        out.println((failures.isEmpty() ? "PASSED: " : "FAILED: " + failures.size() + " of ")
+                + Text.count(outcome.runs(), "seed") + ", " + time(outcome.simulated()) + " of virtual time in "
+                + time(outcome.elapsed()));
+    }
+
+    private void printFailure(Failure failure) {
+        out.println();
+        out.println(headline(failure));
+        printMessage(failure.run());
+        out.println("  Replay: " + replayCommand.apply(failure.run().replayLine()));
+        Shrunk shrunk = failure.shrunk();
+        if (shrunk == null) {
+            out.println("  Plan of " + faults(failure.run()) + ":");
+            printPlan(failure.run());
+        } else {
+            out.println("  Shrunk from " + faults(shrunk.before()) + " to " + faults(shrunk.after()) + " in "
+                    + Text.count(shrunk.runs(), "run") + ":");
+            printPlan(shrunk.after());
+            printMessage(shrunk.after());
+            out.println("  Replay: " + replayCommand.apply(shrunk.after().replayLine()));
+        }
+        if (failure.timeline() != null) {
+            out.println("  Timeline: " + Text.line(failure.timeline().toString()));
+        }
+    }
+
+    private static String headline(Failure failure) {
+        return "Seed " + failure.run().seed() + " violates "
+                + failure.violation().invariant() + " after "
+                + time(failure.run().violatedAt());
+    }
+
+    private void printMessage(SeedResult run) {
+        List<String> lines = String.valueOf(run.violation().orElseThrow().getMessage())
+                .lines()
+                .toList();
+        for (String line : lines.subList(0, Math.min(lines.size(), MAX_MESSAGE_LINES))) {
+            boolean isLong = line.length() > MAX_MESSAGE_LINE_CHARS;
+            out.println("    " + Text.line(isLong ? line.substring(0, MAX_MESSAGE_LINE_CHARS) + "..." : line));
+        }
+        printOmitted("    ", lines.size() - MAX_MESSAGE_LINES, "line");
+    }
+
+    private void printPlan(SeedResult run) {
+        List<FaultStep> steps = run.plan().steps();
+        steps.stream().limit(MAX_PLAN_STEPS).forEach(step -> out.println("    " + Text.line(step.toString())));
+        printOmitted("    ", steps.size() - MAX_PLAN_STEPS, "fault");
+    }
+
+    private void printOmitted(String indent, int count, String noun) {
+        if (count > 0) {
+            out.println(indent + "... and " + Text.count(count, "more " + noun) + "; --json prints all");
+        }
+    }
+
+    private static String faults(SeedResult run) {
+        return Text.count(run.plan().steps().size(), "fault");
+    }
+
+    /** Formats a duration as {@code 250ms}, {@code 2.5s}, {@code 1m} or {@code 21m 5s}. */
+    static String time(Duration duration) {
+        if (duration.toSeconds() < 1) {
+            return duration.toMillis() + "ms";
+        }
+        if (duration.toMinutes() < 1) {
+            return String.format(Locale.ROOT, "%.1fs", duration.toMillis() / 1000.0)
+                    .replace(".0s", "s");
+        }
+        return duration.toMinutes() + "m" + (duration.toSecondsPart() == 0 ? "" : " " + duration.toSecondsPart() + "s");
+    }
+}
