@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Option;
         })
 public final class UpCommand implements Callable<Integer> {
     private final Context context;
+    private final Consumer<ApiClient> onStart;
 
     @Option(names = "--console", order = 1, description = "Print the URL of the live console and open it in a browser.")
     private boolean console;
@@ -93,7 +95,13 @@ public final class UpCommand implements Callable<Integer> {
 
     /** Creates the command. */
     public UpCommand(Context context) {
+        this(context, api -> {});
+    }
+
+    /** Creates the command with an action that runs once the API is up, before the addresses are printed. */
+    public UpCommand(Context context, Consumer<ApiClient> onStart) {
         this.context = requireNonNull(context, "context");
+        this.onStart = requireNonNull(onStart, "onStart");
     }
 
     @Override
@@ -127,6 +135,7 @@ public final class UpCommand implements Callable<Integer> {
     private void run(RedisDeployment deployment, ControlServer server, StateFile state, ShutdownGuard guard) {
         PrintStream log = json ? context.err() : context.out();
         ApiClient api = new ApiClient(server.uri(), server.token());
+        onStart.accept(api);
         Announcement announcement = new Announcement(deployment, server, state);
         announcement.print(log, console);
         if (json) {

@@ -1,0 +1,85 @@
+package io.clusterjar.control.demo;
+
+import io.clusterjar.LostWrite;
+import java.util.List;
+import java.util.Map;
+
+/** A master acknowledges a write and crashes before the write reaches its replica. */
+final class LostWriteStory implements Story {
+    private static final String MASTER = "node-2";
+    private static final String REPLICA = "node-5";
+    private static final String CLIENT = "client-a";
+
+    private long stall;
+
+    @Override
+    public List<Step> steps() {
+        return List.of(
+                new Step("client-a writes to the master node-2, which replicates to node-5.", this::fill),
+                new Step("The replication link from node-2 to node-5 stalls.", this::stall),
+                new Step(
+                        "node-2 acknowledges one more write, because a master does not wait for its replicas.",
+                        this::write),
+                new Step("node-2 crashes before the write reaches node-5.", this::crash),
+                new Step("After the node timeout, the other masters mark node-2 as failed.", this::fail),
+                new Step("node-5 is elected, although it never received the last write.", this::elect),
+                new Step("node-2 restarts, becomes a replica of node-5, and copies its data.", this::rejoin));
+    }
+
+    private String fill(Stage stage) {
+        Stage.Writes writes = stage.writeAll(CLIENT, 10);
+        stage.await("replicated");
+        stage.advance(1);
+        return writes + "; " + stage.keys(REPLICA) + ".";
+    }
+
+    private String stall(Stage stage) {
+        stall = stage.inject(Map.of(
+                "kind", "partition", "a", List.of(MASTER), "b", List.of(REPLICA), "planes", List.of("replication")));
+        stage.advance(1);
+        boolean linked = stage.node(REPLICA).isLinkedTo(stage.node(MASTER));
+        return "node-5 reports master_link_status:" + (linked ? "up." : "down.");
+    }
+
+    private String write(Stage stage) {
+        return stage.writeAll(CLIENT, 1) + "; " + stage.keys(MASTER) + ", " + stage.keys(REPLICA) + ".";
+    }
+
+    private String crash(Stage stage) {
+        stage.crash(MASTER);
+        stage.mark();
+        return stage.role(MASTER) + "; " + stage.keys(REPLICA) + ".";
+    }
+
+    private String fail(Stage stage) {
+        stage.await("sees-failed", REPLICA, MASTER);
+        return "Marked as failed by " + stage.nodesThat(node -> node.seesFailed(stage.node(MASTER))) + " after "
+                + stage.sinceMark() + ".";
+    }
+
+    private String elect(Stage stage) {
+        stage.await("master", REPLICA);
+        return "After " + stage.sinceMark() + ", " + stage.role(REPLICA) + "; " + stage.keys(REPLICA) + ".";
+    }
+
+    private String rejoin(Stage stage) {
+        stage.heal(stall);
+        stage.restart(MASTER);
+        stage.await("replica-of", MASTER, REPLICA);
+        return stage.role(MASTER) + "; " + stage.keys(MASTER) + ".";
+    }
+
+    @Override
+    public String outcome(Stage stage) {
+        List<LostWrite> lost = stage.lostWrites();
+        stage.expect(lost.size() == 1, "exactly one lost write");
+        stage.expect(stage.node(REPLICA).keyCount() == stage.acknowledged() - 1, "node-5 to lack exactly one key");
+        return Stage.count(lost.size(), "acknowledged write") + " lost"
+                + (lost.size() == 1 ? ": " + lost.get(0).request() : "") + ".";
+    }
+
+    @Override
+    public String conclusion() {
+        return "OK means that the master has the write; WAIT reports whether a replica has it too.";
+    }
+}

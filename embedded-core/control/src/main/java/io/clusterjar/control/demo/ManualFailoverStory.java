@@ -1,0 +1,85 @@
+package io.clusterjar.control.demo;
+
+import java.util.List;
+import java.util.Map;
+
+/** {@code CLUSTER FAILOVER} waits for a lagging replica, so that no write is lost. */
+final class ManualFailoverStory implements Story {
+    private static final String MASTER = "node-2";
+    private static final String REPLICA = "node-5";
+    private static final String CLIENT = "client-a";
+
+    private long latency;
+    private long keysBehind;
+    private String took = "";
+
+    @Override
+    public List<Step> steps() {
+        return List.of(
+                new Step("client-a writes to the master node-2, which replicates to node-5.", this::fill),
+                new Step("The replication link gets 2s of latency, so node-5 lags behind new writes.", this::lag),
+                new Step(
+                        "CLUSTER FAILOVER on node-5 makes node-2 pause writes, while node-5 waits for the rest of the"
+                                + " replication stream.",
+                        this::request),
+                new Step("node-5 reaches the offset of node-2, and only then asks the masters for votes.", this::elect),
+                new Step("node-2 becomes a replica of node-5, and the link recovers.", this::demote),
+                new Step("node-2 redirects client-a to the new master with MOVED.", this::redirect));
+    }
+
+    private String fill(Stage stage) {
+        Stage.Writes writes = stage.writeAll(CLIENT, 10);
+        stage.await("replicated");
+        stage.advance(1);
+        return writes + "; " + stage.keys(REPLICA) + ".";
+    }
+
+    private String lag(Stage stage) {
+        latency = stage.inject(Map.of(
+                "kind", "latency",
+                "a", List.of(MASTER),
+                "b", List.of(REPLICA),
+                "latency", "2s",
+                "planes", List.of("replication")));
+        return stage.writeAll(CLIENT, 10) + "; " + stage.keys(MASTER) + ", " + stage.keys(REPLICA) + ".";
+    }
+
+    private String request(Stage stage) {
+        keysBehind = stage.node(MASTER).keyCount() - stage.node(REPLICA).keyCount();
+        stage.mark();
+        String reply = stage.command(REPLICA, "CLUSTER", "FAILOVER");
+        stage.advance(1);
+        stage.expect(keysBehind > 0 && !stage.node(REPLICA).isMaster(), "node-5 to wait while it lags");
+        return "The reply is " + reply + "; 1s later, " + stage.role(REPLICA) + "; " + stage.keys(REPLICA) + ".";
+    }
+
+    private String elect(Stage stage) {
+        stage.await("master", REPLICA);
+        took = stage.sinceMark();
+        return "After " + took + ", " + stage.role(REPLICA) + "; " + stage.keys(REPLICA) + ".";
+    }
+
+    private String demote(Stage stage) {
+        stage.heal(latency);
+        stage.await("replica-of", MASTER, REPLICA);
+        stage.await("converged");
+        return stage.role(MASTER) + "; " + stage.keys(MASTER) + ".";
+    }
+
+    private String redirect(Stage stage) {
+        Stage.Writes writes = stage.writeAll(CLIENT, 10);
+        stage.expect(writes.moved() > 0, "a MOVED redirect");
+        return writes + " after " + Stage.count(writes.moved(), "MOVED redirect") + "; " + stage.keys(REPLICA) + ".";
+    }
+
+    @Override
+    public String outcome(Stage stage) {
+        return stage.expectNoLoss(REPLICA) + ". node-5 was " + Stage.count(keysBehind, "write")
+                + " behind, and the failover took " + took + ".";
+    }
+
+    @Override
+    public String conclusion() {
+        return "A manual failover pauses writes until the replica has caught up.";
+    }
+}

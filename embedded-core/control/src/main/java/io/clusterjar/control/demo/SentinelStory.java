@@ -1,0 +1,101 @@
+package io.clusterjar.control.demo;
+
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.SentinelNode;
+import java.util.List;
+import java.util.Map;
+
+/** Sentinels detect a crashed master, promote a replica and reconfigure the other nodes. */
+final class SentinelStory implements Story {
+    private static final String MASTER = "node-1";
+    private static final String MASTER_NAME = "mymaster";
+    private static final String CLIENT = "client-a";
+
+    private String promoted = "";
+    private String took = "";
+
+    @Override
+    public List<Step> steps() {
+        return List.of(
+                new Step(
+                        "client-a asks the sentinels for the master, and writes to node-1, which has two replicas.",
+                        this::fill),
+                new Step("node-1 crashes.", this::crash),
+                new Step(
+                        "After 20s the sentinels still name node-1, because down-after-milliseconds is 30s.",
+                        this::waitInVain),
+                new Step(
+                        "A quorum of sentinels finds node-1 down and elects a leader, which promotes a replica.",
+                        this::promote),
+                new Step("The leader points the other replica at the new master.", this::repoint),
+                new Step("client-a asks the sentinels again, and writes to the new master.", this::write),
+                new Step("node-1 restarts as a master, and the sentinels turn it into a replica.", this::rejoin));
+    }
+
+    private String fill(Stage stage) {
+        Stage.Writes writes = stage.writeAll(CLIENT, 10);
+        stage.await("replicated");
+        stage.advance(1);
+        return writes + "; " + stage.keys("node-2") + ", " + stage.keys("node-3") + ".";
+    }
+
+    private String crash(Stage stage) {
+        stage.crash(MASTER);
+        stage.mark();
+        return stage.role(MASTER) + "; " + stage.role("node-2") + ".";
+    }
+
+    private String waitInVain(Stage stage) {
+        stage.advance(20);
+        stage.expect(!stage.node("node-2").isMaster() && !stage.node("node-3").isMaster(), "no failover within 20s");
+        return sentinelsNaming(stage, MASTER) + ".";
+    }
+
+    private String promote(Stage stage) {
+        promoted = stage.await("master-changed", Map.of("masterName", MASTER_NAME, "node", MASTER))
+                .path("master")
+                .asText();
+        took = stage.sinceMark();
+        return "After " + took + ", " + stage.role(promoted) + "; " + sentinelsNaming(stage, promoted) + ".";
+    }
+
+    private String repoint(Stage stage) {
+        String other = promoted.equals("node-2") ? "node-3" : "node-2";
+        stage.await("replica-of", other, promoted);
+        // Sentinels announce a new configuration every 2s.
+        stage.advance(3);
+        return stage.role(other) + "; " + sentinelsNaming(stage, promoted) + ".";
+    }
+
+    private String write(Stage stage) {
+        return stage.writeAll(CLIENT, 10) + "; " + stage.keys(promoted) + ".";
+    }
+
+    private String rejoin(Stage stage) {
+        stage.restart(MASTER);
+        stage.mark();
+        stage.await("replica-of", MASTER, promoted);
+        return "After " + stage.sinceMark() + ", " + stage.role(MASTER) + "; " + stage.keys(MASTER) + ".";
+    }
+
+    private static String sentinelsNaming(Stage stage, String node) {
+        List<SentinelNode> sentinels = ((EmbeddedSentinel) stage.deployment()).sentinels();
+        List<String> address = List.of(
+                stage.node(node).host(), Integer.toString(stage.node(node).port()));
+        long count = sentinels.stream()
+                .filter(sentinel -> sentinel.isRunning()
+                        && address.equals(sentinel.execute("SENTINEL", "GET-MASTER-ADDR-BY-NAME", MASTER_NAME)))
+                .count();
+        return count + " of " + sentinels.size() + " sentinels name " + node + " as the master";
+    }
+
+    @Override
+    public String outcome(Stage stage) {
+        return stage.expectNoLoss(promoted) + ". " + promoted + " replaced node-1 " + took + " after the crash.";
+    }
+
+    @Override
+    public String conclusion() {
+        return "Most of a Sentinel failover is the wait for down-after-milliseconds.";
+    }
+}

@@ -1,0 +1,184 @@
+package io.clusterjar.control.demo;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.LostWrite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** A master is isolated together with a client. Both variants send the same writes at the same times. */
+final class SplitBrainStory implements Story {
+    private static final String MASTER = "node-2";
+    private static final String REPLICA = "node-5";
+    private static final String MINORITY_CLIENT = "client-a";
+    private static final String MAJORITY_CLIENT = "client-b";
+    private static final int BATCH = 10;
+
+    private final boolean minReplicas;
+    private long partition;
+    private int acknowledgedInIsolation;
+    private int refusedEarly;
+
+    SplitBrainStory(boolean minReplicas) {
+        this.minReplicas = minReplicas;
+    }
+
+    @Override
+    public List<Step> steps() {
+        List<Step> steps = new ArrayList<>();
+        if (minReplicas) {
+            steps.add(new Step(
+                    "With min-replicas-to-write 1, a master accepts writes only while a replica has reported to it"
+                            + " within min-replicas-max-lag, 10s by default.",
+                    this::configure));
+        }
+        steps.addAll(List.of(
+                new Step("client-a writes to node-2, one of three masters, which replicates to node-5.", this::fill),
+                new Step("A partition cuts node-2 and client-a off from the other nodes and client-b.", this::isolate),
+                new Step(
+                        minReplicas
+                                ? "5s later, node-5 still counts as a good replica, so node-2 acknowledges writes that it cannot replicate."
+                                : "5s later, node-2 has not noticed, and acknowledges writes that it cannot replicate.",
+                        stage -> writeInIsolation(stage, 5, true)),
+                new Step(
+                        minReplicas
+                                ? "After 13s, node-5 has been silent for longer than the maximum lag, so node-2 refuses writes."
+                                : "After 13s, node-2 still accepts writes, because the node timeout of 15s has not passed.",
+                        stage -> writeInIsolation(stage, 8, !minReplicas)),
+                new Step(
+                        "When a ping stays unanswered for the node timeout, the sender suspects node-2 (PFAIL).",
+                        this::suspect),
+                new Step("Once a majority of the masters suspects node-2, they mark it as failed (FAIL).", this::fail),
+                new Step(
+                        "node-5 wins an election with a higher epoch, so two masters now claim the same slots.",
+                        this::elect),
+                new Step(
+                        minReplicas
+                                ? "Both masters refuse writes: node-2 is in the minority, and node-5 has no replica yet."
+                                : "node-2 has noticed that it is in the minority and refuses writes, while node-5 serves client-b.",
+                        this::writeOnBothSides),
+                new Step("The partition heals, but node-2 still holds writes that no other node has.", this::heal),
+                new Step(
+                        "node-2 sees the higher epoch, becomes a replica of node-5, and replaces its data with a copy.",
+                        this::rejoin)));
+        return steps;
+    }
+
+    private String configure(Stage stage) {
+        List<String> replies = new ArrayList<>();
+        for (String node : List.of(MASTER, REPLICA)) {
+            replies.add(node + " replies " + stage.command(node, "CONFIG", "SET", "min-replicas-to-write", "1"));
+        }
+        return "CONFIG SET min-replicas-to-write 1: " + String.join(", ", replies) + ".";
+    }
+
+    private String fill(Stage stage) {
+        stage.placeClient(MINORITY_CLIENT, MASTER);
+        stage.placeClient(MAJORITY_CLIENT, "node-1");
+        stage.advance(1);
+        Stage.Writes writes = stage.writeAll(MINORITY_CLIENT, BATCH);
+        stage.await("replicated");
+        stage.advance(1);
+        return writes + "; " + stage.keys(REPLICA) + ".";
+    }
+
+    private String isolate(Stage stage) {
+        partition = stage.inject(Map.of("kind", "isolate", "a", List.of(MASTER, MINORITY_CLIENT)));
+        stage.mark();
+        return stage.role(MASTER) + " and reports " + clusterState(stage.node(MASTER)) + ".";
+    }
+
+    private String writeInIsolation(Stage stage, int afterSeconds, boolean accepted) {
+        stage.advance(afterSeconds);
+        Stage.Writes writes = stage.write(MINORITY_CLIENT, BATCH);
+        acknowledgedInIsolation += writes.acknowledged();
+        if (accepted) {
+            stage.expect(writes.allAcknowledged(), "the isolated node-2 to accept writes");
+        } else {
+            refusedEarly = BATCH - writes.acknowledged();
+            stage.expect(writes.allRefusedWith("NOREPLICAS"), "node-2 to reply NOREPLICAS");
+        }
+        return writes + "; " + stage.keys(MASTER) + ", " + stage.keys(REPLICA) + ".";
+    }
+
+    private String suspect(Stage stage) {
+        stage.await("suspected", MASTER);
+        ClusterNode master = stage.node(MASTER);
+        return "Suspected by " + stage.nodesThat(node -> node.suspects(master) || node.seesFailed(master)) + ", "
+                + stage.sinceMark() + " into the partition.";
+    }
+
+    private String fail(Stage stage) {
+        stage.await("sees-failed", REPLICA, MASTER);
+        return "Marked as failed by " + stage.nodesThat(node -> node.seesFailed(stage.node(MASTER))) + " after "
+                + stage.sinceMark() + ".";
+    }
+
+    private String elect(Stage stage) {
+        stage.await("master", REPLICA);
+        int slot = EmbeddedCluster.slotOf(Stage.TAG);
+        stage.expect(stage.node(MASTER).owns(slot) && stage.node(REPLICA).owns(slot), "two masters for one slot");
+        return "After " + stage.sinceMark() + ", " + claim(stage, MASTER) + ", and " + claim(stage, REPLICA) + ".";
+    }
+
+    private static String claim(Stage stage, String name) {
+        ClusterNode node = stage.node(name);
+        return node.slots().isEmpty()
+                ? stage.role(name)
+                : name + " claims " + node.slots().get(0) + " in epoch " + node.configEpoch();
+    }
+
+    private String writeOnBothSides(Stage stage) {
+        stage.await("cluster-down", MASTER);
+        stage.await("node-cluster-ok", REPLICA);
+        Stage.Writes minority = stage.write(MINORITY_CLIENT, BATCH);
+        Stage.Writes majority = stage.write(MAJORITY_CLIENT, BATCH);
+        acknowledgedInIsolation += minority.acknowledged();
+        stage.expect(minority.allRefusedWith("CLUSTERDOWN"), "node-2 to reply CLUSTERDOWN");
+        if (minReplicas) {
+            stage.expect(majority.allRefusedWith("NOREPLICAS"), "node-5 to reply NOREPLICAS");
+        } else {
+            stage.expect(majority.allAcknowledged(), "node-5 to accept writes");
+        }
+        return "client-a: " + minority + "; client-b: " + majority + ".";
+    }
+
+    private String heal(Stage stage) {
+        String before = stage.keys(MASTER) + ", of which " + acknowledgedInIsolation + " were written in isolation.";
+        stage.heal(partition);
+        return before;
+    }
+
+    private String rejoin(Stage stage) {
+        stage.await("replica-of", MASTER, REPLICA);
+        stage.await("converged");
+        return stage.role(MASTER) + "; " + Stage.count(stage.lostWrites().size(), "write") + " discarded.";
+    }
+
+    private static String clusterState(ClusterNode node) {
+        return node.isClusterOk() ? "cluster_state:ok" : "cluster_state:fail";
+    }
+
+    @Override
+    public String outcome(Stage stage) {
+        List<LostWrite> lost = stage.lostWrites();
+        stage.expect(
+                lost.size() == acknowledgedInIsolation
+                        && lost.stream().allMatch(write -> write.node().equals(MASTER)),
+                "exactly the writes to the isolated node-2 to be lost");
+        stage.expect(
+                stage.node(REPLICA).keyCount() == stage.acknowledged() - acknowledgedInIsolation,
+                "node-5 to have all other writes and nothing else");
+        return lost.size() + " acknowledged writes lost. node-2 acknowledged " + acknowledgedInIsolation
+                + " while it was isolated"
+                + (minReplicas ? ", and refused " + refusedEarly + " before the node timeout." : ".");
+    }
+
+    @Override
+    public String conclusion() {
+        return minReplicas
+                ? "min-replicas-to-write bounds the loss to about min-replicas-max-lag, but does not prevent it."
+                : "A master in a minority accepts writes until the node timeout, and a failover discards them.";
+    }
+}
