@@ -3,12 +3,15 @@ package io.clusterjar.control;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.http.Guard;
 import io.clusterjar.control.http.HttpFrontend;
+import io.clusterjar.control.http.Limits;
 import io.clusterjar.control.http.Router;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -19,7 +22,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the HTTP control API and the live console of a running deployment. Thread-safe.
+ * Serves the HTTP control API and the live console of a running deployment. Thread-safe. Its threads
+ * are daemons, so a server that is not closed does not keep the JVM alive.
  *
  * <pre>{@code
  * try (ControlServer server = ControlServer.start(cluster)) {
@@ -28,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ControlServer implements AutoCloseable {
+    private static final String LOOPBACK = "127.0.0.1";
     private static final int TOKEN_BYTES = 24;
 
     private final Session session;
@@ -38,14 +43,22 @@ public final class ControlServer implements AutoCloseable {
     private ControlServer(Builder builder) {
         token = builder.token != null ? builder.token : randomToken();
         session = new Session(builder.deployment);
-        InetSocketAddress address = new InetSocketAddress(builder.host, builder.port);
         try {
-            frontend = new HttpFrontend(address, token, new Router(Routes.all()), session);
+            InetAddress address = InetAddress.getByName(builder.host);
+            List<String> hosts = new ArrayList<>(builder.allowedHosts);
+            hosts.add(builder.host);
+            frontend = new HttpFrontend(
+                    new InetSocketAddress(address, builder.port),
+                    new Guard(token, hosts, !address.isLoopbackAddress()),
+                    Limits.DEFAULT,
+                    new Router(Routes.all()),
+                    session);
+            uri = URI.create(
+                    "http://" + (address.isAnyLocalAddress() ? LOOPBACK : builder.host) + ":" + frontend.port());
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "The control API cannot listen on " + builder.host + ":" + builder.port + ": " + e.getMessage(), e);
         }
-        uri = URI.create("http://" + builder.host + ":" + frontend.port());
     }
 
     /** Starts a server on a free loopback port, with a random token. */
@@ -96,12 +109,12 @@ public final class ControlServer implements AutoCloseable {
     /** The options of a {@link ControlServer}. */
     public static final class Builder {
         private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~-]{1,256}");
-        private static final Pattern HOST =
-                Pattern.compile("[A-Za-z0-9._-]{1,253}|\\[?[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*]?");
+        private static final String IPV6 = "[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*";
+        private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]{1,253}|" + IPV6 + "|\\[" + IPV6 + "]");
 
         private final RedisDeployment deployment;
         private final List<String> allowedHosts = new ArrayList<>();
-        private String host = "127.0.0.1";
+        private String host = LOOPBACK;
         private int port;
         private @Nullable String token;
 
@@ -109,7 +122,10 @@ public final class ControlServer implements AutoCloseable {
             this.deployment = deployment;
         }
 
-        /** Sets the host name or IP address to listen on. The default is {@code 127.0.0.1}. */
+        /**
+         * Sets the host name or IP address to listen on. The default is {@code 127.0.0.1}. The server does not encrypt,
+         * so use another address only on a trusted network.
+         */
         public Builder host(String host) {
             this.host = checkHost(host);
             return this;
@@ -153,7 +169,7 @@ public final class ControlServer implements AutoCloseable {
                 throw new IllegalArgumentException(
                         "host=" + ApiException.quote(host) + " is not a host name or IP address without a port");
             }
-            return host;
+            return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
         }
     }
 }

@@ -4,6 +4,7 @@ import io.clusterjar.control.client.ClientRoutes;
 import io.clusterjar.control.demo.DemoRoutes;
 import io.clusterjar.control.export.ExportRoutes;
 import io.clusterjar.control.fault.FaultRoutes;
+import io.clusterjar.control.http.OpenApi;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.operation.OperationRoutes;
 import io.clusterjar.control.state.StateRoutes;
@@ -21,7 +22,8 @@ final class Routes {
                         OperationRoutes.routes(),
                         ClientRoutes.routes(),
                         ExportRoutes.routes(),
-                        DemoRoutes.routes())
+                        DemoRoutes.routes(),
+                        List.of(OpenApi.route()))
                 .flatMap(List::stream)
                 .toList();
     }

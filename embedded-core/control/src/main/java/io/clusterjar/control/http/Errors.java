@@ -32,7 +32,7 @@ final class Errors {
     private Errors() {}
 
     /** Returns the error for an exception. One that the core does not document is a bug, and has the status 500. */
-    static ApiException translate(RuntimeException e) {
+    static ApiException translate(Throwable e) {
         if (e instanceof ApiException refusal) {
             return refusal;
         }
@@ -51,7 +51,7 @@ final class Errors {
         return e instanceof IllegalStateException ? error(409, "wrong-state", e) : error(500, "internal-error", e);
     }
 
-    private static ApiException error(int status, String code, RuntimeException cause) {
+    private static ApiException error(int status, String code, Throwable cause) {
         String message = status == 500 || cause.getMessage() == null ? cause.toString() : cause.getMessage();
         ApiException error = new ApiException(status, code, message, null);
         error.initCause(cause);

@@ -3,6 +3,7 @@ package io.clusterjar.control.http;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.clusterjar.control.session.ApiException;
@@ -39,7 +40,6 @@ final class JsonBinder {
             .build();
 
     private final JsonParser parser;
-    private String current = "";
 
     private JsonBinder(JsonParser parser) {
         this.parser = parser;
@@ -74,7 +74,6 @@ final class JsonBinder {
         try {
             parser.nextToken();
             Object value = value(type, "");
-            current = "";
             if (parser.nextToken() != null) {
                 throw malformed("unexpected content after the JSON object");
             }
@@ -88,11 +87,22 @@ final class JsonBinder {
     private ApiException malformed(String reason) {
         String message = "Malformed JSON at line " + parser.currentLocation().getLineNr() + ", column "
                 + parser.currentLocation().getColumnNr() + ": " + reason;
-        return new ApiException(400, "malformed-json", message, current.isEmpty() ? null : current);
+        String field = pathOf(parser.getParsingContext());
+        return new ApiException(400, "malformed-json", message, field.isEmpty() ? null : field);
+    }
+
+    private static String pathOf(JsonStreamContext context) {
+        if (context.inRoot()) {
+            return "";
+        }
+        String parent = pathOf(context.getParent());
+        if (context.inArray()) {
+            return parent + "[" + context.getCurrentIndex() + "]";
+        }
+        return context.hasCurrentName() ? child(parent, context.getCurrentName()) : parent;
     }
 
     private Object value(Type type, String path) throws IOException {
-        current = path;
         if (type instanceof ParameterizedType generic) {
             Type[] arguments = generic.getActualTypeArguments();
             return generic.getRawType() == Map.class ? map(arguments[1], path) : list(arguments[0], path);
@@ -182,10 +192,10 @@ final class JsonBinder {
     private @Nullable String nextField(Map<String, ?> seen, String path) throws IOException {
         String name = parser.nextFieldName();
         if (name != null) {
-            current = child(path, name);
             if (seen.containsKey(name)) {
+                String field = child(path, name);
                 throw new ApiException(
-                        400, "duplicate-field", "Field " + ApiException.quote(current) + " occurs twice", current);
+                        400, "duplicate-field", "Field " + ApiException.quote(field) + " occurs twice", field);
             }
             parser.nextToken();
         }

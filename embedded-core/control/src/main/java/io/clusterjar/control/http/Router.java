@@ -57,13 +57,20 @@ public final class Router {
                 return route;
             }
         }
-        String path = ApiException.quote(String.join("/", target.segments()));
+        String path = String.join("/", target.segments());
         List<String> allowed = methods(target);
-        if (allowed.isEmpty()) {
-            throw ApiException.notFound("There is no route " + path + "; GET /v1/openapi.json lists the routes");
+        if (!allowed.isEmpty()) {
+            checkMethod(method, path, allowed);
         }
-        throw new ApiException(
-                405, "method-not-allowed", path + " allows " + allowed + ", not " + ApiException.quote(method), null);
+        throw ApiException.notFound(
+                "There is no route " + ApiException.quote(path) + "; GET /v1/openapi.json lists the routes");
+    }
+
+    static void checkMethod(String method, String path, List<String> allowed) {
+        if (!allowed.contains(method)) {
+            String message = ApiException.quote(path) + " allows " + allowed + ", not " + ApiException.quote(method);
+            throw new ApiException(405, "method-not-allowed", message, null);
+        }
     }
 
     List<String> methods(Target target) {

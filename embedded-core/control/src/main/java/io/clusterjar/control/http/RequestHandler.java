@@ -1,0 +1,113 @@
+package io.clusterjar.control.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Session;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+
+/** Takes a request through the guard, the limits and the router, and turns every refusal into an error response. */
+final class RequestHandler implements HttpHandler {
+    static final int MAX_URL_CHARS = 8192;
+
+    private record Quota(String what, int limit, Semaphore free) {
+        Quota(String what, int limit) {
+            this(what, limit, new Semaphore(limit));
+        }
+    }
+
+    private final Guard guard;
+    private final Router router;
+    private final Session session;
+    private final Workers workers;
+    private final Quota requests;
+    private final Quota waits;
+    private final Quota streams;
+
+    RequestHandler(Guard guard, Router router, Session session, Workers workers, Limits limits) {
+        this.guard = guard;
+        this.router = router;
+        this.session = session;
+        this.workers = workers;
+        requests = new Quota("requests", limits.requests());
+        waits = new Quota("waits and other long operations", limits.waits());
+        streams = new Quota("event streams", limits.streams());
+    }
+
+    @Override
+    public void handle(HttpExchange http) throws IOException {
+        Exchange exchange = new Exchange(http, workers);
+        try {
+            serve(http, exchange);
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+            // JDK 17 would leave the connection open after an Error, and the client would hang.
+            fail(http, exchange, Errors.translate(e));
+        }
+    }
+
+    private void serve(HttpExchange http, Exchange exchange) throws IOException {
+        guard.checkSite(http.getRequestHeaders());
+        URI uri = http.getRequestURI();
+        if (uri.toString().length() > MAX_URL_CHARS) {
+            throw new ApiException(414, "too-large", "The URL exceeds " + MAX_URL_CHARS + " characters", null);
+        }
+        String path = uri.getRawPath();
+        String method = http.getRequestMethod();
+        if (!path.equals("/v1") && !path.startsWith("/v1/")) {
+            workers.endIo();
+            Reply file = ConsoleFiles.read(path);
+            Router.checkMethod(method, path, allow(http, List.of("GET", "HEAD")));
+            exchange.send(200, file);
+            return;
+        }
+        guard.checkToken(http.getRequestHeaders());
+        Target target = Target.parse(uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery());
+        allow(http, router.methods(target));
+        Route route = router.find(method, target);
+        String body = exchange.readBody();
+        Quota quota = route.streams() ? streams : route.slow() ? waits : requests;
+        if (!quota.free().tryAcquire()) {
+            throw ApiException.tooMany("At most " + quota.limit() + " " + quota.what() + " can run at one time");
+        }
+        Reply reply;
+        try {
+            reply = router.run(route, session, target, exchange::header, body);
+            if (route.streams()) {
+                exchange.send(route.status(), reply);
+                return;
+            }
+        } finally {
+            quota.free().release();
+        }
+        exchange.send(route.status(), reply);
+    }
+
+    private static List<String> allow(HttpExchange http, List<String> methods) {
+        if (!methods.isEmpty() && !methods.contains(http.getRequestMethod())) {
+            http.getResponseHeaders().set("Allow", String.join(", ", methods));
+        }
+        return methods;
+    }
+
+    private static void fail(HttpExchange http, Exchange exchange, ApiException error) throws IOException {
+        // An interrupt means that the server is closing, which can fail a handler in any way.
+        if (error.status() == 500 && !Thread.currentThread().isInterrupted()) {
+            String path = ApiException.quote(http.getRequestURI().getRawPath());
+            System.getLogger(RequestHandler.class.getName())
+                    .log(Level.ERROR, "Control API request for " + path + " failed", error.getCause());
+        }
+        if (exchange.hasResponded()) {
+            throw new IOException("The response failed after its headers were sent", error);
+        }
+        if (error.status() == 401) {
+            http.getResponseHeaders().set("WWW-Authenticate", "Bearer");
+        } else if (error.status() == 429) {
+            http.getResponseHeaders().set("Retry-After", "1");
+        }
+        exchange.send(error.status(), new Reply.Value(Errors.ErrorResponse.of(error)));
+    }
+}

@@ -1,0 +1,124 @@
+package io.clusterjar.control.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ServerNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SessionTest {
+    private record Hooks(List<String> calls) implements SessionState {
+        @Override
+        public void beforeReset() {
+            calls.add("before");
+        }
+
+        @Override
+        public void afterReset() {
+            calls.add("after");
+        }
+
+        @Override
+        public void close() {
+            calls.add("close");
+        }
+    }
+
+    @Test
+    void shouldFindEndpointsWhenGivenNameIdOrAddress() {
+        try (EmbeddedSentinel redis = EmbeddedSentinel.builder().start();
+                Session session = new Session(redis)) {
+            var sentinel = redis.sentinel(1);
+            for (String name : List.of(sentinel.name(), sentinel.id(), sentinel.address())) {
+                assertThat(session.server("node", name)).isSameAs(sentinel);
+            }
+            assertThat(session.java(sentinel)).isEqualTo("redis.sentinel(1)");
+            assertThatThrownBy(() -> session.node("to", sentinel.name())).hasMessageContaining("not a Redis node");
+            assertThatThrownBy(() -> session.endpoint("a", "app")).hasMessageContaining("a=\"app\" is not one of");
+            assertThat(session.clientView("app")).isSameAs(session.endpoint("a", "app"));
+        }
+    }
+
+    @Test
+    void shouldRunHooksAndCloseDemoWhenResetAndClosed() {
+        List<String> calls = new ArrayList<>();
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
+                EmbeddedRedis demo = EmbeddedRedis.builder().start()) {
+            Session session = new Session(redis);
+            session.state(Hooks.class, unused -> new Hooks(calls));
+            session.demo().replace(new Session(demo));
+            session.actions().add("", "", "");
+
+            session.reset();
+            assertThat(session.actions().all()).isEmpty();
+            session.close();
+
+            assertThat(calls).containsExactly("before", "after", "close");
+            assertThat(demo.servers()).noneMatch(ServerNode::isRunning);
+            assertThat(redis.servers()).allMatch(ServerNode::isRunning);
+        }
+    }
+
+    @Test
+    void shouldRefuseClientViewWhenLimitIsReached() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
+                Session session = new Session(redis)) {
+            for (int i = 0; i < Session.MAX_CLIENT_VIEWS; i++) {
+                session.clientView("app" + i);
+            }
+            assertThatThrownBy(() -> session.clientView("more")).hasMessageContaining("at most 64");
+            assertThat(session.clientView("app0").name()).isEqualTo("app0");
+        }
+    }
+
+    @Test
+    void shouldDropOldestActionsWhenLogIsFull() {
+        ActionLog log = new ActionLog(() -> 0);
+        for (int i = 0; i <= ActionLog.MAX_ACTIONS; i++) {
+            log.add("a", "", "");
+        }
+        assertThat(log.dropped()).isEqualTo(1);
+        assertThat(log.all().get(0).id()).isEqualTo(2);
+
+        Action large = log.add("x".repeat(ActionLog.MAX_CHARS), "", "");
+        assertThat(log.all()).containsExactly(large);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "250ms, 250ms, Duration.ofMillis(250)",
+        "120s, 2m, Duration.ofMinutes(2)",
+        "PT48H, 2d, Duration.ofDays(2)",
+        "0h, 0s, Duration.ZERO",
+        "-15s, -15s, Duration.ofSeconds(-15)",
+        "3000000001ms, 3000000001ms, Duration.ofMillis(3000000001L)",
+        "PT0.0005S, PT0.0005S, Duration.parse(\"PT0.0005S\")"
+    })
+    void shouldPrintDurationWhenParsed(String text, String cli, String java) {
+        Duration duration = Durations.parseSigned("delay", text);
+
+        assertThat(Durations.cli(duration)).isEqualTo(cli);
+        assertThat(Durations.java(duration)).isEqualTo(java);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "5", "1.5s", "-1s", "3651d", "999999999999999999d", "-PT-9223372036854775808S"})
+    void shouldRefuseDurationWhenInvalid(String text) {
+        assertThatThrownBy(() -> Durations.parse("delay", text)).hasMessageStartingWith("delay=\"" + text);
+    }
+
+    @Test
+    void shouldKeepTextInertWhenQuoted() {
+        assertThat(Quoting.java("\"\\u0022\n\033\u00e9")).isEqualTo("\"\\\"\\\\u0022\\n\\u001b\\u00e9\"");
+        assertThat(Quoting.cli("exec", "node-1", "", "it's $HOME", "=a", "a'\033\n"))
+                .isEqualTo("clusterjar exec node-1 '' 'it'\\''s $HOME' '=a' $'a\\x27\\x1b\\x0a'");
+    }
+}
