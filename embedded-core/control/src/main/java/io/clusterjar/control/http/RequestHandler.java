@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /** Takes a request through the guard, the limits and the router, and turns every refusal into an error response. */
@@ -24,6 +25,7 @@ final class RequestHandler implements HttpHandler {
     private final Router router;
     private final Session session;
     private final Workers workers;
+    private final TimelineFrame timelineFrame;
     private final Quota requests;
     private final Quota waits;
     private final Quota streams;
@@ -33,6 +35,7 @@ final class RequestHandler implements HttpHandler {
         this.router = router;
         this.session = session;
         this.workers = workers;
+        timelineFrame = new TimelineFrame(() -> session.deployment().timeline().html());
         requests = new Quota("requests", limits.requests());
         waits = new Quota("waits and other long operations", limits.waits());
         streams = new Quota("event streams", limits.streams());
@@ -59,7 +62,8 @@ final class RequestHandler implements HttpHandler {
         String method = http.getRequestMethod();
         if (!path.equals("/v1") && !path.startsWith("/v1/")) {
             workers.endIo();
-            Reply file = ConsoleFiles.read(path);
+            Optional<Reply.Text> framePart = timelineFrame.read(path);
+            Reply file = framePart.isPresent() ? framePart.get() : ConsoleFiles.read(path);
             Router.checkMethod(method, path, allow(http, List.of("GET", "HEAD")));
             exchange.send(200, file);
             return;

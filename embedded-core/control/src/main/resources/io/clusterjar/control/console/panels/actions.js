@@ -8,6 +8,7 @@ import { download } from './actions-download.js';
 
 /** @import { Action } from '../types.js' */
 
+const MAX_ROWS = 200;
 const COPIED_VISIBLE_MS = 1500;
 /** A full action log keeps its length, so the panel also asks for new actions at this interval. */
 const RECHECK_INTERVAL_MS = 2000;
@@ -25,7 +26,8 @@ export function mountActions(panel) {
   }, 'Download test');
   const empty = h('p', { class: 'empty' }, 'Each action appears here as a line of Java and as a command line.');
   const list = h('ol', { class: 'actions', reversed: true });
-  const body = h('div', { class: 'panel-body', tabindex: -1 }, empty, list);
+  const more = h('p', { class: 'empty' }, `These are the latest ${MAX_ROWS} actions. The test also has the earlier ones.`);
+  const body = h('div', { class: 'panel-body', tabindex: -1 }, empty, list, more);
   panel.append(h('div', { class: 'panel-head' }, heading, clear, save), body);
   const renderRows = keyedList(list, (/** @type {Action} */ action) => action.id, actionRow);
 
@@ -39,7 +41,8 @@ export function mountActions(panel) {
   function show(next) {
     const added = next.at(-1)?.id !== actions.at(-1)?.id;
     actions = next;
-    renderRows(actions.toReversed());
+    renderRows(actions.slice(-MAX_ROWS).reverse());
+    more.hidden = actions.length <= MAX_ROWS;
     setText(heading, actions.length > 0 ? `Actions ${actions.length}` : 'Actions');
     empty.hidden = actions.length > 0;
     for (const button of [clear, save]) setAttributes(button, { 'aria-disabled': actions.length === 0 });
@@ -51,9 +54,9 @@ export function mountActions(panel) {
     const restartsBefore = restarts;
     const last = actions.at(-1);
     let next = last ? [...actions, ...await fetchActions(`?after=${last.id}`)] : [];
-    // Any other length means that the log was cleared or trimmed, or has grown again.
-    if (next.length !== count) next = await fetchActions('');
-    if (restarts === restartsBefore) show(next);
+    if (next.length < count) next = await fetchActions('');
+    // The server drops actions only from the start of its log, so the last `count` ones are still in it.
+    if (restarts === restartsBefore) show(next.slice(Math.max(0, next.length - count)));
   }
 
   show([]);
