@@ -17,15 +17,19 @@ import java.util.function.Predicate;
  * reports the same failure, so only the first report passes. The filter has state and is not thread-safe.
  */
 public final class EventSummary implements Predicate<JsonNode> {
-    private static final List<String> SENTINEL_EVENTS =
-            List.of("+sdown", "-sdown", "+odown", "-odown", "+elected-leader", "+switch-master", "-failover-abort");
+    /** The last report per topic. A report that repeats it is dropped. */
+    private final Map<String, String> reports = new HashMap<>();
 
-    /** The last report per topic, such as a node's role. A report that repeats it is dropped. */
-    private final Map<String, String> reported = new HashMap<>();
+    /** The master of each node, or the node itself if it is a master. */
+    private final Map<String, String> masters = new HashMap<>();
 
-    private final Set<String> suspected = new HashSet<>();
+    /** The suspicions that passed, by suspecting node. An isolated node suspects all others, but only one passes. */
+    private final Map<String, String> suspicions = new HashMap<>();
+
     private final Set<String> failed = new HashSet<>();
     private final Set<String> reportingClusterDown = new HashSet<>();
+    private final Set<String> awaitingLink = new HashSet<>();
+    private final Set<String> justElected = new HashSet<>();
 
     /** Creates a filter that has seen no event. */
     public EventSummary() {}
@@ -42,7 +46,116 @@ public final class EventSummary implements Predicate<JsonNode> {
 
     @Override
     public boolean test(JsonNode event) {
-        String kind = requireNonNull(event, "event").path("kind").asText();
+        String node = requireNonNull(event, "event").path("lane").asText("");
+        String other = event.path("other").asText("");
+        String text = event.path("text").asText();
+        JsonNode fields = event.path("fields");
+        return switch (event.path("kind").asText()) {
+            case "paused",
+                    "resumed",
+                    "fault-begun",
+                    "fault-ended",
+                    "election-asked",
+                    "manual-failover",
+                    "clock-advanced",
+                    "clock-skewed",
+                    "clock-drifts",
+                    "note",
+                    "violation",
+                    "gap" -> true;
+            case "deployment" -> onDeployment(text);
+            case "started" -> !masters.isEmpty(); // the first start precedes all roles
+            case "stopped", "crashed", "failed" -> onDown(node);
+            case "role" -> onRole(node, fields.path("master").asInt() == 1 ? node : other);
+            case "suspected" -> !isSuspected(other) && suspicions.putIfAbsent(node, other) == null;
+            case "fail" -> failed.add(other);
+            case "recovered" -> onRecovered(node, other);
+            case "state" -> onClusterState(node, fields.path("ok").asInt() == 1);
+            case "election-barred" -> isNew("barred " + node, text);
+            case "vote-refused" -> !fields.path("why").asText().equals("NOT_A_VOTER") && isNew("denied " + other, text);
+            case "elected" -> {
+                justElected.add(node);
+                yield true;
+            }
+            case "slots" -> justElected.contains(node); // a resharding reports every single slot
+            case "link-down" -> !justElected.contains(node) && awaitingLink.add(node);
+            case "link-up" -> awaitingLink.remove(node);
+            case "sentinel" -> onSentinel(text);
+            case "lost-write" -> isNew("lost " + node, fields.path("discarded").asText());
+            default -> false;
+        };
+    }
+
+    private boolean onDeployment(String what) {
+        if (what.equals("reset")) {
+            List.of(reports, masters, suspicions).forEach(Map::clear);
+            List.of(failed, reportingClusterDown, awaitingLink, justElected).forEach(Set::clear);
+        }
         return true;
+    }
+
+    private boolean onDown(String node) {
+        suspicions.remove(node);
+        reportingClusterDown.remove(node);
+        return true;
+    }
+
+    private boolean onRole(String node, String master) {
+        justElected.remove(node);
+        String before = masters.put(node, master);
+        if (before == null || before.equals(master)) {
+            return false;
+        }
+        reports.remove("barred " + node);
+        if (master.equals(node)) {
+            awaitingLink.remove(node);
+        } else {
+            awaitingLink.add(node);
+        }
+        return true;
+    }
+
+    private boolean onRecovered(String node, String other) {
+        if (failed.remove(other)) {
+            suspicions.values().removeIf(other::equals);
+            return true;
+        }
+        return suspicions.remove(node, other);
+    }
+
+    /** Passes one report of the majority, and that of each suspected node, which may be in the minority. */
+    private boolean onClusterState(String node, boolean ok) {
+        if (ok) {
+            return reportingClusterDown.remove(node);
+        }
+        boolean isFirst = isSuspected(node) || reportingClusterDown.stream().allMatch(this::isSuspected);
+        return isFirst && reportingClusterDown.add(node);
+    }
+
+    private boolean isSuspected(String node) {
+        return failed.contains(node) || suspicions.containsValue(node);
+    }
+
+    /** Takes an event in Redis' format, such as {@code +odown master mymaster 127.0.0.1 7000 #quorum 2/2}. */
+    private boolean onSentinel(String text) {
+        String type = text.split(" ", 2)[0];
+        return switch (type) {
+            case "+sdown", "-sdown", "+odown", "-odown" ->
+                isNew(text.substring(1).split(" #", 2)[0], type);
+            case "+switch-master" -> {
+                String name = text.split(" ", 3)[1];
+                boolean isFirst = isNew("switch " + name, text);
+                if (isFirst) {
+                    // The old master is now a replica, so no event ends its down states.
+                    reports.keySet().removeIf(topic -> topic.contains("down master " + name + " "));
+                }
+                yield isFirst;
+            }
+            default -> type.equals("+elected-leader") || type.startsWith("-failover-abort");
+        };
+    }
+
+    private boolean isNew(String topic, String report) {
+        return !report.equals(reports.put(topic, report));
     }
 }

@@ -21,7 +21,7 @@ final class FaultCommands {
 
     private static final String FAULTS = "/v1/faults";
     private static final String MODES =
-            "hold: deliver the data after healing (default); blackhole: discard it; reset: close connections.";
+            "blackhole: drop packets (default); hold: buffer them; reset: reset connections.";
 
     @Command(
             name = "partition",
