@@ -96,6 +96,16 @@ public final class EmbeddedRedis extends RedisDeployment {
     }
 
     /**
+     * Returns whether the builder enabled {@link EmbeddedRedisBuilder#managedFailover}.
+     *
+     * @since 0.1.0
+     */
+    public boolean hasManagedFailover() {
+        ControlPlane control = managed().control();
+        return control != null && control.managesFailover();
+    }
+
+    /**
      * Runs a planned failover to the replica with the most data. The master pauses writes until the replica has caught
      * up, so none are lost, and then becomes a replica. Its clients stay connected. The endpoints follow after their
      * lag.

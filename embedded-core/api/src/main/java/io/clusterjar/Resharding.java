@@ -5,6 +5,7 @@ import io.clusterjar.internal.fault.FaultScope;
 import io.clusterjar.internal.reshard.SlotMover;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,16 @@ public final class Resharding implements Fault {
     /** Returns the current step. */
     public ReshardStep step() {
         return Objects.requireNonNull(step);
+    }
+
+    /**
+     * Returns the current step, or empty while the migration has yet to reach its first one. Other threads can see
+     * such a migration in {@link RedisDeployment#activeFaults}. Thread-safe.
+     *
+     * @since 0.1.0
+     */
+    public Optional<ReshardStep> findStep() {
+        return Optional.ofNullable(step);
     }
 
     /**

@@ -53,6 +53,11 @@ public final class ActionLog {
         return actions.stream().filter(action -> action.id() > id).toList();
     }
 
+    /** Returns true if the log still contains an action, so that later Java can use the variables that it declares. */
+    public synchronized boolean contains(long id) {
+        return !actions.isEmpty() && id >= actions.getFirst().id() && id <= lastId;
+    }
+
     /** Returns the number of actions in the log. */
     public synchronized int size() {
         return actions.size();

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
@@ -23,7 +24,10 @@ public final class Session implements AutoCloseable {
     /** The number of client views that the API creates for one deployment. */
     public static final int MAX_CLIENT_VIEWS = 64;
 
+    private record Declaration(String variable, long actionId) {}
+
     private final RedisDeployment deployment;
+    private final Map<Endpoint, Declaration> declarations = new ConcurrentHashMap<>();
     private final ActionLog actions = new ActionLog(this::timeMs);
     private final AtomicLong generation = new AtomicLong();
     private final Map<String, ClientView> views = new LinkedHashMap<>();
@@ -144,8 +148,21 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    /**
+     * Makes {@link #java} return the variable that an action declares for an added node, while the log contains that
+     * action. Node names are not reused after a reset, so the node can have another name in a replay.
+     */
+    public void declare(ClusterNode node, String variable, Action action) {
+        declarations.keySet().retainAll(deployment.nodes());
+        declarations.put(node, new Declaration(variable, action.id()));
+    }
+
     /** Returns the Java expression for an endpoint, such as {@code cluster.node("node-1")}. */
     public String java(Endpoint endpoint) {
+        Declaration declaration = declarations.get(endpoint);
+        if (declaration != null && actions.contains(declaration.actionId())) {
+            return declaration.variable();
+        }
         String name = Quoting.java(endpoint.name());
         if (endpoint instanceof ClusterNode) {
             return variable() + ".node(" + name + ")";

@@ -1,0 +1,156 @@
+package io.clusterjar.control.operation;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterjar.ClusterClock;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.fault.Actions;
+import io.clusterjar.control.fault.Expression;
+import io.clusterjar.control.fault.Fields;
+import io.clusterjar.control.http.Json;
+import io.clusterjar.control.http.Route;
+import io.clusterjar.control.session.Action;
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Durations;
+import io.clusterjar.control.session.Quoting;
+import io.clusterjar.control.session.Session;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Routes that read, freeze, accelerate and advance the cluster clock. */
+final class ClockRoutes {
+    static final int MAX_SPEED = 10_000;
+    static final Duration MAX_ADVANCE = Duration.ofDays(365);
+
+    /** The real time after which a long advance stops. Its cost grows with the number of nodes and events. */
+    static final Duration MAX_ADVANCE_REAL_TIME = Duration.ofSeconds(60);
+
+    /** An advance up to this length always completes. */
+    private static final Duration SHORT_ADVANCE = Duration.ofMinutes(10);
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record ClockResult(
+            @JsonPropertyDescription("The cluster's wall-clock time.")
+            Instant now,
+
+            @JsonPropertyDescription("Cluster time since the start or the last reset.")
+            long timeMs,
+
+            @JsonPropertyDescription("True if the clock moves only when it is advanced.")
+            boolean frozen,
+
+            @JsonPropertyDescription("Cluster seconds per real second while the clock is not frozen.")
+            double speed,
+
+            @JsonPropertyDescription("The recorded action, if the request changed the clock.") @Nullable
+            Action action) {}
+
+    record ChangeClock(
+            @JsonPropertyDescription("Freezes or unfreezes the clock.") @Nullable
+            Boolean frozen,
+
+            @JsonPropertyDescription("Cluster seconds per real second, above 0 and at most 10000.") @Nullable
+            Double speed) {}
+
+    record AdvanceClock(
+            @JsonPropertyDescription("The cluster time to skip, at most 365d.")
+            Duration duration) {}
+
+    private ClockRoutes() {}
+
+    static List<Route> routes() {
+        return List.of(
+                Route.get("/v1/clock", "Returns the cluster clock")
+                        .json(ClockResult.class, request -> result(request.session(), null)),
+                Route.put("/v1/clock", "Freezes or unfreezes the clock, or sets its speed")
+                        .json(ChangeClock.class, ClockResult.class, (request, body) -> change(request.session(), body)),
+                Route.post("/v1/clock/advance", "Advances the clock and runs all events that become due")
+                        .slow()
+                        .json(
+                                AdvanceClock.class,
+                                ClockResult.class,
+                                (request, body) -> advance(request.session(), body.duration(), MAX_ADVANCE_REAL_TIME)));
+    }
+
+    private static ClockResult change(Session session, ChangeClock body) {
+        if (body.frozen() == null && body.speed() == null) {
+            throw new ApiException(400, "missing-field", "frozen or speed is required", "frozen");
+        }
+        Double speed = body.speed() == null ? null : Fields.factor("speed", body.speed(), MAX_SPEED);
+        Expression<ClusterClock> clock = clock(session);
+        List<String> java = new ArrayList<>();
+        List<String> changes = new ArrayList<>();
+        String cli = "";
+        // Freezes first and unfreezes last, so that no time passes at an unwanted speed.
+        if (Fields.isTrue(body.frozen())) {
+            java.add(clock.call(ClusterClock::freeze, "freeze").java() + ";");
+            changes.add("Freeze the clock");
+            cli = Quoting.cli("clock", "freeze");
+        }
+        if (speed != null) {
+            String factor = BigDecimal.valueOf(speed).stripTrailingZeros().toPlainString();
+            java.add(clock.call(time -> time.speed(speed), "speed", speed).java() + ";");
+            changes.add("Set the clock's speed to " + factor + "x");
+            cli = Quoting.cli("clock", "speed", factor);
+        }
+        if (body.frozen() != null && !body.frozen()) {
+            clock.value().unfreeze();
+            java.add(clock.source("unfreeze") + ";");
+            changes.add("Unfreeze the clock");
+            cli = Quoting.cli("clock", "unfreeze");
+        }
+        return result(
+                session,
+                Actions.add(
+                        session,
+                        String.join(". ", changes),
+                        String.join("\n", java),
+                        changes.size() == 1 ? cli : Json.cli("PUT", "/v1/clock", body)));
+    }
+
+    static ClockResult advance(Session session, Duration duration, Duration maxRealTime) {
+        Durations.atMost("duration", duration, MAX_ADVANCE);
+        ClusterClock clock = session.deployment().clock();
+        if (duration.compareTo(SHORT_ADVANCE) <= 0) {
+            clock.advance(duration);
+            return result(session, logAdvance(session, duration));
+        }
+        Instant start = clock.now();
+        long endNs = System.nanoTime() + maxRealTime.toNanos();
+        boolean stopped = clock.advanceUntil(() -> System.nanoTime() - endNs > 0, duration);
+        Duration passed = stopped ? Duration.between(start, clock.now()) : duration;
+        session.deployment().timeline().note("clock advanced by " + Durations.cli(passed));
+        Action action = logAdvance(session, passed);
+        if (stopped) {
+            throw new ApiException(
+                    409,
+                    "timeout",
+                    "The clock advanced by only " + Durations.cli(passed) + " of duration=" + Durations.cli(duration)
+                            + " within the limit of " + Durations.cli(maxRealTime) + " of real time",
+                    "duration");
+        }
+        return result(session, action);
+    }
+
+    /** Logs that the clock has advanced. A request that fails after moving the clock also does, for the replay. */
+    static Action logAdvance(Session session, Duration duration) {
+        return Actions.add(
+                session,
+                "Advance the clock by " + Durations.cli(duration),
+                clock(session).source("advance", duration) + ";",
+                Quoting.cli("advance", Durations.cli(duration)));
+    }
+
+    private static Expression<ClusterClock> clock(Session session) {
+        return Expression.deployment(session).call(RedisDeployment::clock, "clock");
+    }
+
+    private static ClockResult result(Session session, @Nullable Action action) {
+        ClusterClock clock = session.deployment().clock();
+        return new ClockResult(clock.now(), session.timeMs(), clock.isFrozen(), clock.speed(), action);
+    }
+}

@@ -1,0 +1,215 @@
+package io.clusterjar.control.operation;
+
+import io.clusterjar.ClusterClock;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.SentinelNode;
+import io.clusterjar.control.fault.Expression;
+import io.clusterjar.control.http.Json;
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Durations;
+import io.clusterjar.control.session.Quoting;
+import io.clusterjar.control.session.Session;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Runs one manual failover with the commands of an operator, and collects the equivalent Java statements. */
+final class ManualFailover {
+    /** The cluster time that a promotion may take. A cluster abandons a manual failover after 5 seconds. */
+    static final Duration LIMIT = Duration.ofSeconds(15);
+
+    /** The cluster time within which a sentinel reads a replica's priority from {@code INFO}. */
+    private static final Duration SENTINEL_INFO_PERIOD = Duration.ofSeconds(11);
+
+    /** The time for which a standalone master pauses writes until its replica has caught up. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Session session;
+    private final RedisDeployment deployment;
+    private final ClusterNode old;
+    private final ClusterNode replica;
+    private final FailoverRoutes.Mode mode;
+    private final List<String> statements = new ArrayList<>();
+
+    ManualFailover(Session session, ClusterNode old, ClusterNode replica, FailoverRoutes.Mode mode) {
+        this.session = session;
+        this.deployment = session.deployment();
+        this.old = old;
+        this.replica = replica;
+        this.mode = mode;
+    }
+
+    String java() {
+        return String.join("\n", statements);
+    }
+
+    void inCluster() {
+        if (mode == FailoverRoutes.Mode.DEFAULT) {
+            requireRunningMaster();
+            execute(replica, "CLUSTER", "FAILOVER");
+            awaitSwap("It needs a link to its master and the votes of a majority of masters, which it cannot request"
+                    + " again for up to four node timeouts after an election. mode=takeover needs neither.");
+        } else {
+            execute(replica, "CLUSTER", "FAILOVER", mode.name());
+            await(
+                    replica::isMaster,
+                    "It needs the votes of a majority of masters, which it cannot request again for up"
+                            + " to four node timeouts after an election. mode=takeover needs no votes.");
+            addWait(".node(" + session.java(replica) + ").isMaster()");
+        }
+    }
+
+    void standalone(EmbeddedRedis redis) {
+        if (redis.hasManagedFailover()) {
+            requireDefaultMode("a deployment with managed failover");
+            statements.add(new Expression<>(redis, session.variable())
+                            .call(managed -> managed.failover(replica), "failover", Expression.of(session, replica))
+                            .java()
+                    + ";");
+            return;
+        }
+        List<ClusterNode> followers = new ArrayList<>(deployment.replicasOf(old));
+        followers.remove(replica);
+        switch (mode) {
+            case DEFAULT -> {
+                requireRunningMaster();
+                execute(old, "FAILOVER", "TO", host(), port(), "TIMEOUT", Long.toString(CATCH_UP_TIMEOUT.toMillis()));
+                awaitSwap("It needs a link to its master to catch up. mode=force does not.");
+            }
+            case FORCE -> {
+                execute(replica, "REPLICAOF", "NO", "ONE");
+                if (old.isRunning()) {
+                    followers.add(old);
+                }
+            }
+            case TAKEOVER -> throw ApiException.unsupported("mode=takeover requires a cluster; use mode=force");
+        }
+        followers.forEach(follower -> execute(follower, "REPLICAOF", host(), port()));
+    }
+
+    /**
+     * Asks a sentinel to fail over, and returns the new master.
+     *
+     * @param preferReplica false to leave the choice of the replica to the sentinel
+     */
+    ClusterNode withSentinels(EmbeddedSentinel redis, boolean preferReplica) {
+        requireDefaultMode("a Sentinel deployment");
+        SentinelNode sentinel = redis.sentinels().stream()
+                .filter(SentinelNode::isRunning)
+                .findFirst()
+                .orElseThrow(() -> ApiException.conflict("No sentinel is running"));
+        String name = Shard.masterNameOf(redis, replica)
+                .orElseThrow(() -> ApiException.conflict("The sentinels do not report " + old.name() + " as a master"));
+        if (!preferReplica || deployment.replicasOf(old).size() == 1) {
+            return promote(redis, sentinel, name);
+        }
+        // SENTINEL FAILOVER cannot name a replica, so this one gets the best priority for the time being.
+        String priority = priority();
+        execute(replica, "CONFIG", "SET", "replica-priority", "1");
+        try {
+            deployment.clock().advance(SENTINEL_INFO_PERIOD);
+            statements.add(session.variable() + ".clock().advance(" + Durations.java(SENTINEL_INFO_PERIOD) + ");");
+            ClusterNode promoted = promote(redis, sentinel, name);
+            if (promoted != replica) {
+                throw ApiException.conflict(
+                        sentinel.name() + " promoted " + promoted.name() + " instead of " + replica.name());
+            }
+            return promoted;
+        } finally {
+            if (replica.isRunning()) {
+                execute(replica, "CONFIG", "SET", "replica-priority", priority);
+            }
+        }
+    }
+
+    private ClusterNode promote(EmbeddedSentinel redis, SentinelNode sentinel, String name) {
+        statements.add(Expression.of(session, sentinel)
+                        .call(
+                                server -> server.execute("SENTINEL", "FAILOVER", name),
+                                "execute",
+                                "SENTINEL",
+                                "FAILOVER",
+                                name)
+                        .java()
+                + ";");
+        await(
+                () -> redis.findMasterOf(name).filter(master -> master != old).isPresent(),
+                sentinel.name() + " needs a link to it.");
+        addWait(".masterNamed(" + Quoting.java(name) + ").isNot(" + session.java(old) + ")");
+        return redis.masterNamed(name);
+    }
+
+    private String priority() {
+        Object reply = Objects.requireNonNull(replica.execute("CONFIG", "GET", "replica-priority"));
+        return String.valueOf(
+                reply instanceof Map<?, ?> values ? values.get("replica-priority") : ((List<?>) reply).get(1));
+    }
+
+    private void requireDefaultMode(String deploymentKind) {
+        if (mode != FailoverRoutes.Mode.DEFAULT) {
+            throw ApiException.unsupported("mode=" + Json.name(mode) + " is not supported by " + deploymentKind);
+        }
+    }
+
+    private void requireRunningMaster() {
+        if (!old.isRunning()) {
+            throw ApiException.conflict(
+                    "The master " + old.name() + " is " + Json.name(old.state()) + "; use mode=force");
+        }
+    }
+
+    private Expression<String> host() {
+        return Expression.of(session, replica).call(ClusterNode::host, "host");
+    }
+
+    private Expression<String> port() {
+        return new Expression<>(
+                Integer.toString(replica.port()), "String.valueOf(" + session.java(replica) + ".port())");
+    }
+
+    /** Runs a command whose arguments are strings or {@link Expression}s. */
+    private void execute(ClusterNode node, Object... arguments) {
+        String[] values = Stream.of(arguments)
+                .map(argument -> argument instanceof Expression<?> expression ? expression.value() : argument)
+                .toArray(String[]::new);
+        node.execute(values);
+        statements.add(Expression.of(session, node).source("execute", arguments) + ";");
+    }
+
+    private void awaitSwap(String hint) {
+        await(() -> replica.isMaster() && old.isLinkedTo(replica), hint);
+        addWait(".node(" + session.java(old) + ").isReplicaOf(" + session.java(replica) + ")");
+    }
+
+    private void addWait(String condition) {
+        statements.add(session.variable() + ".await().fastForward()" + condition + ";");
+    }
+
+    /** Waits for up to {@link #LIMIT} of cluster time. A clock that is frozen or slow is advanced. */
+    private void await(BooleanSupplier done, String hint) {
+        ClusterClock clock = deployment.clock();
+        Instant end = clock.now().plus(LIMIT);
+        BooleanSupplier isSlow = () -> clock.isFrozen() || clock.speed() < 1;
+        deployment
+                .await()
+                .until(
+                        replica.name() + " is promoted",
+                        () -> done.getAsBoolean()
+                                || isSlow.getAsBoolean()
+                                || !clock.now().isBefore(end));
+        Duration left = Duration.between(clock.now(), end);
+        if (!done.getAsBoolean() && (left.isNegative() || !clock.advanceUntil(done, left))) {
+            String message = replica.name() + " did not replace " + old.name() + " within " + Durations.cli(LIMIT)
+                    + " of cluster time. " + hint;
+            throw new ApiException(409, "timeout", message, null);
+        }
+    }
+}
