@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.net.Socket;
@@ -95,6 +96,17 @@ public final class ClientView implements Endpoint, AutoCloseable {
     public int portOf(ServerNode node) {
         Objects.requireNonNull(node, "node");
         return viewAddress(node).port();
+    }
+
+    /**
+     * Returns true if the node is running and no partition separates it from this client in either direction. Latency,
+     * packet loss and flaky links do not count, because they only delay a reply.
+     *
+     * @since 0.1.0
+     */
+    public boolean canReach(ServerNode node) {
+        ServerNode.requireIn(deployment, "node", node);
+        return deployment.query(() -> Internals.isReachable(node, this));
     }
 
     private Address viewAddress(ServerNode node) {

@@ -25,6 +25,7 @@ final class Routes {
                         DemoRoutes.routes(),
                         List.of(OpenApi.route()))
                 .flatMap(List::stream)
+                .map(ExportRoutes::observed)
                 .toList();
     }
 }

@@ -1,14 +1,335 @@
 package io.clusterjar.control.client;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.clusterjar.ClientView;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ServerNode;
+import io.clusterjar.control.export.JavaSource;
+import io.clusterjar.control.export.WriteRun;
+import io.clusterjar.control.export.WriteRun.Outcome;
+import io.clusterjar.control.http.Json;
+import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
+import io.clusterjar.control.session.Action;
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Durations;
+import io.clusterjar.control.session.Quoting;
+import io.clusterjar.control.session.Session;
+import io.clusterjar.control.state.WriterActivity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Routes for client views, writers and commands. */
 public final class ClientRoutes {
+    static final int MAX_NAME_CHARS = 64;
+    static final int MAX_KEY_CHARS = 128;
+    static final int MAX_ARGS = 1000;
+
+    /** Fits into a socket's send buffer, so sending never blocks, and into a Java string literal. */
+    static final int MAX_COMMAND_BYTES = 16 << 10;
+
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMillis(100);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
+    private static final String KEY_DESCRIPTION = "The hash tag of the keys, which are {KEY}:NAME:N. With sentinels, a"
+            + " master name selects that master. The default selects the shard that the client is placed with.";
+
+    record Client(
+            @JsonPropertyDescription("The name, which faults accept as an endpoint.")
+            String name,
+
+            @JsonPropertyDescription("The node on whose side of a partition the client is.") @Nullable
+            String placedWith,
+
+            @JsonPropertyDescription("Whether the built-in writer writes continuously.")
+            boolean writing,
+
+            @JsonPropertyDescription("The addresses of the Redis nodes in this view.")
+            List<String> addresses,
+
+            @JsonPropertyDescription("The addresses of the sentinels in this view.")
+            List<String> sentinelAddresses,
+
+            @JsonPropertyDescription("The address of every server in this view, by name.")
+            Map<String, String> nodes) {}
+
+    record ClientList(
+            @JsonPropertyDescription("The client views, oldest first.")
+            List<Client> clients) {}
+
+    record PlaceClient(
+            @JsonPropertyDescription("The node on whose side of a partition the client is. By default there is none.")
+            @Nullable
+            String placeWith) {}
+
+    record ClientChanged(
+            @JsonUnwrapped @JsonPropertyDescription("The client view.")
+            Client client,
+
+            @JsonPropertyDescription("The recorded action.") Action action) {}
+
+    record SendWrites(
+            @JsonPropertyDescription("The number of writes, 1 to 10000.")
+            int count,
+
+            @JsonPropertyDescription(KEY_DESCRIPTION) @Nullable
+            String key) {}
+
+    record Redirects(
+            @JsonPropertyDescription("The MOVED replies that the writer followed.")
+            int moved,
+
+            @JsonPropertyDescription("The ASK replies that the writer followed.")
+            int ask) {}
+
+    record WritesSent(
+            @JsonPropertyDescription("Writes that a node answered with OK.")
+            int acknowledged,
+
+            @JsonPropertyDescription("Writes that a node answered with an error.")
+            int refused,
+
+            @JsonPropertyDescription("Writes without a reply, including those that could not be sent.")
+            int unknown,
+
+            @JsonPropertyDescription("Why the last unsuccessful write failed.") @Nullable
+            String lastError,
+
+            @JsonPropertyDescription("The redirects that the writer followed.")
+            Redirects redirects,
+
+            @JsonPropertyDescription("The hash tag of the keys.")
+            String key,
+
+            @JsonPropertyDescription("The recorded action.") Action action) {}
+
+    record StartWriter(
+            @JsonPropertyDescription(KEY_DESCRIPTION) @Nullable
+            String key,
+
+            @JsonPropertyDescription("The cluster time between writes, at least 10ms. The default is 100ms.") @Nullable
+            Duration interval) {}
+
+    record RunCommand(
+            @JsonPropertyDescription("The command and its arguments. Give either this or line.") @Nullable
+            List<String> args,
+
+            @JsonPropertyDescription("The command as typed in redis-cli, with its quoting.") @Nullable
+            String line) {}
+
+    record CommandReply(
+            @JsonPropertyDescription("The reply as redis-cli prints it.")
+            String text,
+
+            @JsonPropertyDescription("Whether the reply is an error, missing or too large.")
+            boolean error,
+
+            @JsonPropertyDescription("The recorded action.") Action action) {}
+
     private ClientRoutes() {}
 
     /** Returns the route declarations. */
     public static List<Route> routes() {
-        return List.of();
+        return List.of(
+                Route.get("/v1/clients", "Lists the client views").json(ClientList.class, ClientRoutes::list),
+                Route.put("/v1/clients/{name}", "Creates or places a client view")
+                        .json(PlaceClient.class, ClientChanged.class, ClientRoutes::place),
+                Route.post("/v1/clients/{name}/writes", "Sends writes through a client view")
+                        .slow()
+                        .json(SendWrites.class, WritesSent.class, ClientRoutes::write),
+                Route.put("/v1/clients/{name}/writer", "Starts writing continuously")
+                        .slow()
+                        .json(StartWriter.class, ClientChanged.class, ClientRoutes::start),
+                Route.delete("/v1/clients/{name}/writer", "Stops writing continuously")
+                        .slow()
+                        .json(ClientChanged.class, ClientRoutes::stop),
+                Route.post("/v1/nodes/{node}/commands", "Runs a command at a node")
+                        .slow()
+                        .json(RunCommand.class, CommandReply.class, ClientRoutes::run));
+    }
+
+    private static ClientList list(Request request) {
+        Session session = request.session();
+        return new ClientList(session.deployment().clientViews().stream()
+                .filter(view -> !view.name().equals(WriterActivity.COMMAND_VIEW))
+                .map(view -> describe(session, view))
+                .toList());
+    }
+
+    private static Client describe(Session session, ClientView view) {
+        Map<String, String> nodes = new LinkedHashMap<>();
+        session.deployment().servers().forEach(server -> nodes.put(server.name(), view.addressOf(server)));
+        return new Client(
+                view.name(),
+                view.placedWith().map(ServerNode::name).orElse(null),
+                Writers.of(session).isWriting(view.name()),
+                view.addresses(),
+                session.deployment() instanceof EmbeddedSentinel deployment
+                        ? deployment.sentinels().stream().map(view::addressOf).toList()
+                        : List.of(),
+                nodes);
+    }
+
+    private static ClientView view(Request request) {
+        String name = request.path("name");
+        if (name.length() > MAX_NAME_CHARS || !name.matches("[A-Za-z0-9_][A-Za-z0-9_-]*")) {
+            throw ApiException.invalid(
+                    "name",
+                    "name=" + ApiException.quote(name) + " must be 1 to " + MAX_NAME_CHARS
+                            + " letters, digits, _ and -, and not start with -");
+        }
+        if (name.equals(WriterActivity.COMMAND_VIEW) || name.matches("node-[0-9]+")) {
+            throw ApiException.invalid("name", "name=" + ApiException.quote(name) + " is reserved");
+        }
+        return request.session().clientView(name);
+    }
+
+    private static ClientChanged place(Request request, PlaceClient body) {
+        Session session = request.session();
+        ServerNode node = body.placeWith() == null ? null : session.server("placeWith", body.placeWith());
+        ClientView view = view(request);
+        Action action;
+        if (node == null) {
+            view.placeAlone();
+            action = session.actions()
+                    .add(
+                            "Place client " + view.name() + " on its own",
+                            session.java(view) + ".placeAlone();",
+                            Quoting.cli("client", view.name()));
+        } else {
+            view.placeWith(node);
+            Writers.of(session).writer(view).target(null); // chooses the shard while the node is still in it
+            action = session.actions()
+                    .add(
+                            "Place client " + view.name() + " with " + node.name(),
+                            session.java(view) + ".placeWith(" + session.java(node) + ");",
+                            Quoting.cli("client", view.name(), "--with", node.name()));
+        }
+        return new ClientChanged(describe(session, view), action);
+    }
+
+    private static WritesSent write(Request request, SendWrites body) {
+        if (body.count() < 1 || body.count() > Writer.MAX_KEYS) {
+            throw ApiException.invalid("count", "count=" + body.count() + " must be 1 to " + Writer.MAX_KEYS);
+        }
+        checkKey(body.key());
+        Session session = request.session();
+        ClientView view = view(request);
+        Writers writers = Writers.of(session);
+        Writer writer = writers.writer(view);
+        WriteTarget target = writer.target(body.key());
+        Writer.Batch batch = writer.write(target, body.count());
+        writers.record(batch);
+        int acknowledged = batch.count(Outcome.ACKNOWLEDGED);
+        Action action = session.actions()
+                .add(
+                        "Write " + body.count() + (body.count() == 1 ? " key" : " keys") + " as " + view.name() + ": "
+                                + acknowledged + " acknowledged",
+                        batch.runs().stream().map(run -> run.java(session)).collect(Collectors.joining("\n")),
+                        cli(body.key(), "write", view.name(), "--count", String.valueOf(body.count())),
+                        WriteRun.imports(session),
+                        List.of(WriteRun.helper(session)));
+        return new WritesSent(
+                acknowledged,
+                batch.count(Outcome.REFUSED),
+                batch.count(Outcome.UNKNOWN),
+                batch.lastError().orElse(null),
+                new Redirects(batch.moved(), batch.ask()),
+                target.tag(),
+                action);
+    }
+
+    private static ClientChanged start(Request request, StartWriter body) {
+        checkKey(body.key());
+        Duration interval = Objects.requireNonNullElse(body.interval(), DEFAULT_INTERVAL);
+        if (interval.compareTo(MIN_INTERVAL) < 0) {
+            throw ApiException.invalid(
+                    "interval",
+                    "interval=" + Durations.cli(interval) + " must be at least " + Durations.cli(MIN_INTERVAL));
+        }
+        Session session = request.session();
+        ClientView view = view(request);
+        Writers writers = Writers.of(session);
+        writers.start(view, writers.writer(view).target(body.key()), interval);
+        Action action = session.actions()
+                .add(
+                        "Start writing as " + view.name() + " every " + Durations.cli(interval),
+                        JavaSource.comment("The exported test has a write(..) call for each stretch of these writes."),
+                        interval.equals(DEFAULT_INTERVAL)
+                                ? cli(body.key(), "write", view.name(), "--start")
+                                : Json.cli("PUT", "/v1/clients/" + view.name() + "/writer", body));
+        return new ClientChanged(describe(session, view), action);
+    }
+
+    private static ClientChanged stop(Request request) {
+        Session session = request.session();
+        String name = request.path("name");
+        ClientView view = session.clientViews().stream()
+                .filter(known -> known.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> ApiException.notFound("There is no client " + ApiException.quote(name)));
+        Writers.of(session).stop(view);
+        Action action = session.actions()
+                .add(
+                        "Stop writing as " + name,
+                        JavaSource.comment("No further write(..) calls follow for " + name + "."),
+                        Quoting.cli("write", name, "--stop"));
+        return new ClientChanged(describe(session, view), action);
+    }
+
+    private static void checkKey(@Nullable String key) {
+        if (key != null && (key.isEmpty() || key.length() > MAX_KEY_CHARS || key.contains("}"))) {
+            throw ApiException.invalid(
+                    "key",
+                    "key=" + ApiException.quote(key) + " must be a hash tag of 1 to " + MAX_KEY_CHARS
+                            + " characters without }");
+        }
+    }
+
+    private static String cli(@Nullable String key, String... args) {
+        List<String> words = new ArrayList<>(List.of(args));
+        if (key != null) {
+            words.addAll(key.startsWith("-") ? List.of("--key=" + key) : List.of("--key", key));
+        }
+        return Quoting.cli(words);
+    }
+
+    private static CommandReply run(Request request, RunCommand body) {
+        Session session = request.session();
+        ServerNode node = session.server("node", request.path("node"));
+        String field = body.line() == null ? "args" : "line";
+        List<String> args = arguments(body);
+        if (args.isEmpty() || args.size() > MAX_ARGS) {
+            throw ApiException.invalid(field, field + " has " + args.size() + " words, but must have 1 to " + MAX_ARGS);
+        }
+        int bytes = args.stream().mapToInt(String::length).sum();
+        if (bytes > MAX_COMMAND_BYTES) {
+            throw ApiException.invalid(
+                    field, field + " has " + bytes + " bytes, but the limit is " + MAX_COMMAND_BYTES);
+        }
+        CommandRunner.Result result = CommandRunner.of(session).run(node, args, field);
+        return new CommandReply(result.text(), result.error(), CommandAction.record(session, node, args, result));
+    }
+
+    private static List<String> arguments(RunCommand body) {
+        if (body.line() == null) {
+            return ApiException.require(body.args(), "args").stream()
+                    .map(NodeConnection::bytesOf)
+                    .toList();
+        }
+        if (body.args() != null) {
+            throw ApiException.invalid("line", "Give either args or line, not both");
+        }
+        try {
+            return RedisCli.split(body.line());
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid("line", "line is invalid: " + e.getMessage());
+        }
     }
 }

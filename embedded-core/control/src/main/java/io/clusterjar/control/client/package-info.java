@@ -1,4 +1,4 @@
-/** Routes for client views, writers and commands. */
+/** Client views, the built-in writer, and commands that users type at a node. */
 @NullMarked
 package io.clusterjar.control.client;
 

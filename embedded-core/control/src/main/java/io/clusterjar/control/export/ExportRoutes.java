@@ -1,14 +1,61 @@
 package io.clusterjar.control.export;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterjar.control.http.Reply;
+import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
+import io.clusterjar.control.session.Action;
 import java.util.List;
 
 /** Routes for the action log and its export as a JUnit test. */
 public final class ExportRoutes {
+    record ActionList(
+            @JsonPropertyDescription("The actions, oldest first.")
+            List<Action> actions) {}
+
     private ExportRoutes() {}
 
     /** Returns the route declarations. */
     public static List<Route> routes() {
-        return List.of();
+        return List.of(
+                Route.get("/v1/actions", "Lists the recorded actions")
+                        .query("after", Long.class, "Lists only the actions with a greater ID.")
+                        .json(
+                                ActionList.class,
+                                request -> new ActionList(request.session()
+                                        .actions()
+                                        .after(request.query("after", Long.class)
+                                                .orElse(0L)))),
+                Route.delete("/v1/actions", "Clears the recorded actions").json(ActionList.class, request -> {
+                    Recording.of(request.session()).restart();
+                    return new ActionList(List.of());
+                }));
+    }
+
+    /** Returns a route that records the deployment's state before and after each request that can be an action. */
+    public static Route observed(Route route) {
+        if (route.method().equals("GET") || route.serverWide()) {
+            return route;
+        }
+        return new Route(
+                route.method(),
+                route.path(),
+                route.summary(),
+                route.query(),
+                route.status(),
+                route.requestType(),
+                route.responseType(),
+                route.mediaTypes(),
+                route.serverWide(),
+                route.slow(),
+                request -> handleObserved(route, request));
+    }
+
+    private static Reply handleObserved(Route route, Request request) {
+        Recording recording = Recording.of(request.session());
+        recording.begin();
+        Reply reply = route.handler().apply(request);
+        recording.observe(true);
+        return reply;
     }
 }

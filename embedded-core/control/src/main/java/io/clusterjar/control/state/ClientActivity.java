@@ -46,7 +46,9 @@ record ClientActivity(
                 writes.values().stream().mapToLong(WriteCounts::acknowledged).sum());
         List<ClientActivity> clients = new ArrayList<>();
         for (ClientView view : deployment.clientViews()) {
-            clients.add(of(view.name(), view, writes.remove(view.name()), lost, writers));
+            if (!view.name().equals(WriterActivity.COMMAND_VIEW)) {
+                clients.add(of(view.name(), view, writes.remove(view.name()), lost, writers));
+            }
         }
         writes.forEach((name, counts) -> clients.add(of(name, null, counts, lost, writers)));
         return clients;

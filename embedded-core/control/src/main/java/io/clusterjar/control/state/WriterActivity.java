@@ -9,6 +9,9 @@ import java.util.Set;
 
 /** What the built-in writers know about their clients beyond what the nodes record. Cleared on reset. Thread-safe. */
 public final class WriterActivity implements SessionState {
+    /** The client view through which commands reach a node during network faults. It is not listed as a view. */
+    public static final String COMMAND_VIEW = "control-api";
+
     private final Set<String> writing = new HashSet<>();
     private final Map<String, Long> unknown = new HashMap<>();
 

@@ -1,0 +1,102 @@
+package io.clusterjar.control.client;
+
+import io.clusterjar.ClusterClock;
+import io.clusterjar.DeploymentClosedException;
+import io.clusterjar.control.export.WriteRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Sends one write per interval of cluster time, on a thread of its own. Missed writes are skipped. Thread-safe. */
+final class ContinuousWriter {
+    /** The real time between two looks at the clock. It caps the thread at 100 writes per second. */
+    private static final Duration POLL = Duration.ofMillis(10);
+
+    /** The timeline shows every change of outcome, and otherwise one write in this much cluster time. */
+    private static final Duration TIMELINE_INTERVAL = Duration.ofSeconds(1);
+
+    private final Writer writer;
+    private final WriteTarget target;
+    private final Duration interval;
+    private final ClusterClock clock;
+    private final Consumer<WriteRun> listener;
+    private final Thread thread;
+    private volatile boolean stopped;
+    private Instant due;
+    private Instant shownAt = Instant.EPOCH;
+    private @Nullable WriteRun previous;
+
+    ContinuousWriter(
+            String name,
+            Writer writer,
+            WriteTarget target,
+            Duration interval,
+            ClusterClock clock,
+            Consumer<WriteRun> listener) {
+        this.writer = writer;
+        this.target = target;
+        this.interval = interval;
+        this.clock = clock;
+        this.listener = listener;
+        due = clock.now().plus(interval);
+        thread = new Thread(this::run, "clusterjar-writer-" + name);
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    Duration interval() {
+        return interval;
+    }
+
+    boolean isRunning() {
+        return thread.isAlive() && !stopped;
+    }
+
+    private void run() {
+        try {
+            while (!stopped) {
+                writeIfDue();
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        } catch (DeploymentClosedException closed) {
+            writer.close();
+        }
+    }
+
+    synchronized void writeIfDue() {
+        Instant now = clock.now();
+        if (stopped || now.isBefore(due)) {
+            return;
+        }
+        due = now.isBefore(due.plus(interval)) ? due.plus(interval) : now.plus(interval);
+        WriteRun write = writer.write(target, 1).runs().get(0);
+        if (previous == null || !previous.isContinuedBy(write) || !now.isBefore(shownAt.plus(TIMELINE_INTERVAL))) {
+            Writer.showInTimeline(write);
+            shownAt = now;
+        }
+        previous = write;
+        listener.accept(write);
+    }
+
+    /** Waits for the current write, which has a timeout, and for the end of the thread. */
+    void stop() {
+        stopped = true;
+        LockSupport.unpark(thread);
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
