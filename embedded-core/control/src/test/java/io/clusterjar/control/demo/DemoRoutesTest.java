@@ -201,10 +201,8 @@ class DemoRoutesTest {
 
     @Test
     void shouldLeaveNoDeploymentWhenRequestsRace() throws Exception {
-        api.delete("/v1/demo").ok();
-        List<Thread> before = eventLoops();
         start("majority");
-        assertThat(eventLoops()).hasSizeGreaterThan(before.size());
+        assertThat(demoThreads()).isNotEmpty();
         Callable<Integer> next = () -> api.post("/v1/demo/next", "{}").status();
         Callable<Integer> replace =
                 () -> api.put("/v1/demo", "{'name':'majority'}").status();
@@ -213,7 +211,7 @@ class DemoRoutesTest {
         assertThat(concurrently(List.of(next, replace, replace, delete))).isSubsetOf(200, 404, 409);
         api.delete("/v1/demo").ok();
 
-        assertThat(eventLoops()).isSubsetOf(before);
+        assertThat(demoThreads()).isEmpty();
         assertThat(api.get("/v1/demos").ok().get("running").isNull()).isTrue();
         api.get("/v1/demo").error(404);
         api.post("/v1/demo/next", "{}").error(404);
@@ -241,9 +239,9 @@ class DemoRoutesTest {
         assertThat(api.get("/v1/demos").ok().get("running").asText()).isEqualTo("majority");
     }
 
-    private static List<Thread> eventLoops() {
+    private static List<Thread> demoThreads() {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().contains("loop"))
+                .filter(thread -> thread.getName().startsWith("clusterjar-majority-"))
                 .toList();
     }
 
