@@ -59,14 +59,14 @@ final class LostWriteStory implements Story {
 
     private String elect(Stage stage) {
         stage.await("master", REPLICA);
-        return "After " + stage.sinceMark() + ", " + stage.role(REPLICA) + "; " + stage.keys(REPLICA) + ".";
+        return "After " + stage.sinceMark() + ", " + stage.roleAndKeys(REPLICA) + ".";
     }
 
     private String rejoin(Stage stage) {
         stage.heal(stall);
         stage.restart(MASTER);
         stage.await("replica-of", MASTER, REPLICA);
-        return stage.role(MASTER) + "; " + stage.keys(MASTER) + ".";
+        return stage.roleAndKeys(MASTER) + ".";
     }
 
     @Override

@@ -50,20 +50,20 @@ final class ManualFailoverStory implements Story {
         String reply = stage.command(REPLICA, "CLUSTER", "FAILOVER");
         stage.advance(1);
         stage.expect(keysBehind > 0 && !stage.node(REPLICA).isMaster(), "node-5 to wait while it lags");
-        return "The reply is " + reply + "; 1s later, " + stage.role(REPLICA) + "; " + stage.keys(REPLICA) + ".";
+        return "The reply is " + reply + "; 1s later, " + stage.roleAndKeys(REPLICA) + ".";
     }
 
     private String elect(Stage stage) {
         stage.await("master", REPLICA);
         took = stage.sinceMark();
-        return "After " + took + ", " + stage.role(REPLICA) + "; " + stage.keys(REPLICA) + ".";
+        return "After " + took + ", " + stage.roleAndKeys(REPLICA) + ".";
     }
 
     private String demote(Stage stage) {
         stage.heal(latency);
         stage.await("replica-of", MASTER, REPLICA);
         stage.await("converged");
-        return stage.role(MASTER) + "; " + stage.keys(MASTER) + ".";
+        return stage.roleAndKeys(MASTER) + ".";
     }
 
     private String redirect(Stage stage) {

@@ -73,7 +73,7 @@ final class ReplicaMigrationStory implements Story {
     private String crashMaster(Stage stage) {
         stage.crash(MASTER);
         stage.mark();
-        return stage.role(MASTER) + "; " + replicas(stage);
+        return stage.role(MASTER) + "; " + stage.roleAndKeys(migrant) + ".";
     }
 
     private String elect(Stage stage) {

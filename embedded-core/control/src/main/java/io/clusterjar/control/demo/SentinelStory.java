@@ -75,7 +75,7 @@ final class SentinelStory implements Story {
         stage.restart(MASTER);
         stage.mark();
         stage.await("replica-of", MASTER, promoted);
-        return "After " + stage.sinceMark() + ", " + stage.role(MASTER) + "; " + stage.keys(MASTER) + ".";
+        return "After " + stage.sinceMark() + ", " + stage.roleAndKeys(MASTER) + ".";
     }
 
     private static String sentinelsNaming(Stage stage, String node) {

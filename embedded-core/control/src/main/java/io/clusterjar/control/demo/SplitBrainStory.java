@@ -103,10 +103,13 @@ final class SplitBrainStory implements Story {
     }
 
     private String suspect(Stage stage) {
+        if (!stage.isActive(partition)) {
+            throw new IllegalStateException("The partition has been healed, so no node will suspect node-2");
+        }
         stage.await("suspected", MASTER);
         ClusterNode master = stage.node(MASTER);
-        return "Suspected by " + stage.nodesThat(node -> node.suspects(master) || node.seesFailed(master)) + ", "
-                + stage.sinceMark() + " into the partition.";
+        return "Suspected by " + stage.nodesThat(node -> node.suspects(master)) + ", " + stage.sinceMark()
+                + " into the partition.";
     }
 
     private String fail(Stage stage) {
@@ -179,6 +182,6 @@ final class SplitBrainStory implements Story {
     public String conclusion() {
         return minReplicas
                 ? "min-replicas-to-write bounds the loss to about min-replicas-max-lag, but does not prevent it."
-                : "A master in a minority accepts writes until the node timeout, and a failover discards them.";
+                : "An isolated master accepts writes for at least the node timeout, and a failover discards them.";
     }
 }

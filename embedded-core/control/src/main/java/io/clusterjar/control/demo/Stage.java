@@ -109,7 +109,7 @@ final class Stage {
 
     /** Heals a fault, unless the viewer has already done so. */
     void heal(long fault) {
-        if (deployment().activeFaults().stream().anyMatch(active -> active.id() == fault)) {
+        if (isActive(fault)) {
             call("DELETE", "/v1/faults/" + fault, null);
         }
     }
@@ -151,6 +151,10 @@ final class Stage {
 
     // ---- observations
 
+    boolean isActive(long fault) {
+        return deployment().activeFaults().stream().anyMatch(active -> active.id() == fault);
+    }
+
     RedisDeployment deployment() {
         return session.deployment();
     }
@@ -177,6 +181,12 @@ final class Stage {
         return name
                 + (node.isMaster() ? " is a master" : " is a replica")
                 + node.master().map(master -> " of " + master.name()).orElse("");
+    }
+
+    /** Returns a phrase such as {@code node-5 is a master and has 10 keys}. */
+    String roleAndKeys(String name) {
+        return role(name)
+                + (node(name).isRunning() ? " and has " + count(node(name).keyCount(), "key") : "");
     }
 
     /** Returns a phrase such as {@code node-5 has 10 keys}. */

@@ -19,6 +19,7 @@ enum WaitCondition {
     REPLICA_OF(Subject.TWO_NODES, "{node} is a replica of {other}"),
     NODE_CLUSTER_OK(Subject.NODE, "{node} reports cluster_state:ok"),
     CLUSTER_DOWN(Subject.NODE, "{node} reports cluster_state:fail"),
+    SUSPECTED(Subject.NODE, "a running node marks {node} as PFAIL or FAIL"),
     SEES_FAILED(Subject.TWO_NODES, "{node} marks {other} as FAIL");
 
     private enum Subject {

@@ -139,8 +139,20 @@ final class WaitRoutes {
             case REPLICA_OF -> onNode(session, nodes, "isReplicaOf", node -> node.isReplicaOf(nodes.get(1)));
             case NODE_CLUSTER_OK -> onNode(session, nodes, "isClusterOk", Await.NodeAwait::isClusterOk);
             case CLUSTER_DOWN -> onNode(session, nodes, "isClusterDown", Await.NodeAwait::isClusterDown);
+            case SUSPECTED -> suspected(session, nodes.get(0));
             case SEES_FAILED -> onNode(session, nodes, "seesFailed", node -> node.seesFailed(nodes.get(1)));
         };
+    }
+
+    private static Wait suspected(Session session, ClusterNode suspect) {
+        List<ClusterNode> peers = session.cluster("condition=suspected").nodes();
+        String description = suspect.name() + " is suspected";
+        return Wait.of(
+                ".until(" + Quoting.java(description) + ", () -> " + session.variable()
+                        + ".nodes().stream().anyMatch(peer -> peer.isRunning() && peer.suspects("
+                        + session.java(suspect) + ")))",
+                await -> await.until(description, () -> peers.stream()
+                        .anyMatch(peer -> peer.isRunning() && peer.suspects(suspect))));
     }
 
     private static Wait onNode(

@@ -113,7 +113,7 @@ class DemoRoutesTest {
         assertThat(cluster.node("node-5").isMaster()).isFalse();
 
         finishAsExpected();
-        assertThat(cluster.masterOf("user").name()).isEqualTo("node-5");
+        assertThat(cluster.findMasterOf("user").orElseThrow().name()).isEqualTo("node-5");
     }
 
     @Test
@@ -144,7 +144,7 @@ class DemoRoutesTest {
         finishAsExpected();
 
         assertThat(shard).hasSize(3).allMatch(node -> node.state() == NodeState.DOWN);
-        assertThat(cluster.masterOf("user").keyCount()).isEqualTo(20);
+        assertThat(cluster.findMasterOf("user").orElseThrow().keyCount()).isEqualTo(20);
     }
 
     @Test
