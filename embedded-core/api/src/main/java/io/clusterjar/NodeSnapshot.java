@@ -41,12 +41,11 @@ public final class NodeSnapshot {
         master = status.masterAddress().flatMap(deployment::nodeAt).orElse(null);
         failed = peersAt(node, status.failed(), Set.of());
         suspected = peersAt(node, status.suspected(), status.failed());
+        shardId = managed.shardId();
         if (state == NodeState.DOWN || managed.kind() != NodeDefinition.Kind.REDIS) {
-            shardId = "";
             return;
         }
         NodeInspector inspector = managed.redisNode().inspector();
-        shardId = inspector.shardId();
         Map<String, Optional<ClusterNode>> targets = new HashMap<>();
         inspector.migratingSlots().forEach((slot, id) -> targets.computeIfAbsent(
                         id, unused -> deployment.nodes().stream()
@@ -78,8 +77,8 @@ public final class NodeSnapshot {
     }
 
     /**
-     * Returns the ID of the node's shard, which a failover does not change. It is empty without cluster mode, while
-     * the node is down, and for a real server.
+     * Returns the ID of the node's shard, which a failover does not change. It is empty without cluster mode and
+     * for a real server.
      */
     public Optional<String> shardId() {
         return Optional.of(shardId).filter(id -> !id.isEmpty());

@@ -91,6 +91,7 @@ public final class ManagedNode {
 
     private StateMonitor monitor = StateMonitor.NONE;
     private NodeStatus lastStatus = NodeStatus.NONE;
+    private String lastShardId = "";
     private @Nullable Throwable failure;
     /** In-process connections, including some that have closed. */
     private final List<InProcessStream> localStreams = new ArrayList<>();
@@ -519,6 +520,7 @@ public final class ManagedNode {
         try {
             if (redisInstance != null) {
                 lastStatus = redisInstance.status();
+                lastShardId = shardId();
                 collectFailedRequests();
             }
         } catch (OutOfMemoryError e) {
@@ -578,6 +580,13 @@ public final class ManagedNode {
     public NodeStatus status() {
         RedisInstance current = redisInstance;
         return current == null ? lastStatus : current.status();
+    }
+
+    /** Returns the current or last shard ID of an embedded cluster node, or else an empty string. */
+    public String shardId() {
+        return redisInstance instanceof RedisNode embedded
+                ? embedded.inspector().shardId()
+                : lastShardId;
     }
 
     /** Returns the replication ID, or an empty string if the node is down. */

@@ -66,7 +66,7 @@ final class ShardIndexes implements SessionState {
         return index;
     }
 
-    /** Returns true if a master with the shard's known ID is up, so that {@code node} must have left that shard. */
+    /** Returns true if another master has the ID of that shard, which {@code node} must therefore have left. */
     private boolean hasOtherMaster(int index, ClusterNode node, Map<ClusterNode, NodeSnapshot> snapshots) {
         return snapshots.entrySet().stream()
                 .filter(other -> other.getKey() != node && other.getValue().role() == NodeRole.MASTER)

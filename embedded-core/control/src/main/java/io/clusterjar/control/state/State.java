@@ -2,9 +2,8 @@ package io.clusterjar.control.state;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.clusterjar.ActiveFault;
-import io.clusterjar.Plane;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.fault.FaultView;
 import io.clusterjar.control.session.Session;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +15,7 @@ record State(
         Topology topology,
 
         @JsonPropertyDescription("The active faults, oldest first.")
-        List<StateFault> faults,
+        List<FaultView> faults,
 
         @JsonPropertyDescription("The client views, and the other clients that have sent writes.")
         List<ClientActivity> clients,
@@ -44,37 +43,6 @@ record State(
     /** The endpoint of the clients that have no view. */
     private static final String DEFAULT_CLIENTS = "clients";
 
-    record StateFault(
-            @JsonPropertyDescription("The ID.") long id,
-            @JsonPropertyDescription("The kind.") ActiveFault.Kind kind,
-
-            @JsonPropertyDescription("A one-line description.")
-            String description,
-
-            @JsonPropertyDescription("The first side.") List<String> a,
-            @JsonPropertyDescription("The second side.") List<String> b,
-
-            @JsonPropertyDescription("Whether it affects only the traffic from a to b.")
-            boolean oneWay,
-
-            @JsonPropertyDescription("The affected traffic types.")
-            List<Plane> planes,
-
-            @JsonPropertyDescription("The time of the injection.")
-            long sinceMs) {
-        static StateFault of(ActiveFault fault) {
-            return new StateFault(
-                    fault.id(),
-                    fault.kind(),
-                    fault.description(),
-                    fault.sideA(),
-                    fault.sideB(),
-                    fault.isOneWay(),
-                    List.copyOf(fault.planes()),
-                    fault.startTime().toMillis());
-        }
-    }
-
     static State of(Session session) {
         // The session's locks are taken first, because their other holders may be waiting for a safepoint.
         TopologyReader topology = new TopologyReader(session);
@@ -87,7 +55,7 @@ record State(
             boolean aggregated = deployment.servers().size() > LinkInfo.MAX_SERVERS_WITH_BUS_LINKS;
             return new State(
                     topology.read(),
-                    deployment.activeFaults().stream().map(StateFault::of).toList(),
+                    FaultView.of(deployment),
                     clients,
                     LinkInfo.listOf(deployment.traffic(), endpoints(deployment), aggregated),
                     aggregated,

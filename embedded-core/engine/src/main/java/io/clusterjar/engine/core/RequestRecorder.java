@@ -133,7 +133,9 @@ public final class RequestRecorder {
         }
         long replyEndBytes = client.sentBytes + end;
         if (end <= start) {
-            flags |= client.session.replies.isMuted() ? NodeRecorder.MUTED : 0;
+            // CLIENT REPLY SKIP has already expired here, but no other write of a connection is without a reply.
+            boolean skipped = flags != 0 && client.stream() != null;
+            flags |= skipped || client.session.replies.isMuted() ? NodeRecorder.MUTED : 0;
         }
         if (command == null || end > start && client.out.buffer()[start] == '-') {
             addFailed(progress, flags, command, args, errorAt(client.out, start, end), replyEndBytes);

@@ -1,0 +1,113 @@
+package io.clusterjar.control.state;
+
+import static io.clusterjar.control.state.ClusterStateRoutesTest.list;
+import static io.clusterjar.control.state.ClusterStateRoutesTest.named;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.ServerNode;
+import io.clusterjar.Twemproxy;
+import io.clusterjar.control.ApiFixture;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class OtherDeploymentsStateTest {
+    @Test
+    void shouldShowViewsOfSentinelsWhenMasterFailsOver() {
+        EmbeddedSentinel redis = EmbeddedSentinel.builder()
+                .masters("a", "b")
+                .replicas(1)
+                .downAfter(Duration.ofSeconds(2))
+                .start();
+        try (ApiFixture api = new ApiFixture(redis)) {
+            ClusterNode master = redis.masterNamed("b");
+            String replica = redis.replicasOf(master).get(0).name();
+            JsonNode before = api.get("/v1/state").ok();
+            assertThat(before.get("kind").asText()).isEqualTo("sentinel");
+            assertThat(before.get("masterNames")).hasToString("[\"a\",\"b\"]");
+            assertThat(named(before.get("nodes"), replica).get("shard").asInt()).isEqualTo(1);
+
+            redis.sentinel(2).crash();
+            master.pause();
+            redis.await().fastForward().masterOf("b").isNot(master);
+
+            JsonNode nodes = api.get("/v1/state").ok().get("nodes");
+            assertThat(named(nodes, replica).get("role").asText()).isEqualTo("master");
+            assertThat(named(nodes, replica).get("shard").asInt()).isEqualTo(1);
+            assertThat(named(nodes, "sentinel-1").get("suspects")).hasToString("[\"" + master.name() + "\"]");
+            assertThat(named(nodes, "sentinel-1").at("/monitored/a").asText()).isEqualTo("node-1");
+            assertThat(named(nodes, "sentinel-3").get("state").asText()).isEqualTo("down");
+            assertThat(api.get("/v1/keys/owner?key=b").ok().get("master").asText())
+                    .isEqualTo(replica);
+            assertThat(api.get("/v1/keys/owner?key=c").error(400).get("field").asText())
+                    .isEqualTo("key");
+        }
+    }
+
+    @Test
+    void shouldListProxyWhenItIsOpen() {
+        EmbeddedRedis redis = EmbeddedRedis.builder().masters(2).start();
+        try (ApiFixture api = new ApiFixture(redis)) {
+            try (ProxyNode proxy = redis.proxy(Twemproxy.defaults())) {
+                JsonNode state = api.get("/v1/state").ok();
+                assertThat(state.get("kind").asText()).isEqualTo("standalone");
+                assertThat(state.get("recording").asBoolean()).isFalse();
+                assertThat(named(state.get("nodes"), proxy.name()).get("type").asText())
+                        .isEqualTo("proxy");
+            }
+            assertThat(api.get("/v1/state").ok().get("nodes").findValuesAsText("shard"))
+                    .containsExactly("0", "1");
+            assertThat(api.get("/v1/keys/owner?key=k").error(409).toString()).contains("ambiguous");
+            assertThat(api.get("/v1/lost-writes").error(409).toString()).contains("recordRequests(true)");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldReadStateWhenNodesRequirePasswordAndTls() {
+        EmbeddedRedis redis =
+                EmbeddedRedis.builder().replicas(1).password("hunter2").tls().start();
+        try (ApiFixture api = new ApiFixture(redis)) {
+            JsonNode state = api.get("/v1/state").ok();
+            assertThat(named(state.get("nodes"), "node-2").get("linkUp").asBoolean())
+                    .isTrue();
+            assertThat(state.toString()).doesNotContain("hunter2");
+            assertThat(api.get("/v1/keys/owner?key=k").ok())
+                    .hasToString("{\"key\":\"k\",\"slot\":null,\"master\":\"node-1\",\"replicas\":[\"node-2\"]}");
+
+            redis.nodes().forEach(ServerNode::crash);
+
+            assertThat(api.get("/v1/state").ok().get("clusterOk").asBoolean()).isFalse();
+        }
+    }
+
+    @Test
+    void shouldAggregateBusLinksWhenClusterIsLarge() {
+        EmbeddedCluster cluster = EmbeddedCluster.builder()
+                .masters(LinkInfo.MAX_SERVERS_WITH_BUS_LINKS)
+                .replicas(0)
+                .start();
+        try (ApiFixture api = new ApiFixture(cluster)) {
+            cluster.clock().advance(Duration.ofSeconds(3));
+            JsonNode small = api.get("/v1/state").ok();
+            assertThat(small.get("busLinksAggregated").asBoolean()).isFalse();
+            assertThat(small.get("links").findValuesAsText("to")).isNotEmpty().doesNotContain("*");
+
+            cluster.addMaster();
+            cluster.clock().advance(Duration.ofSeconds(3)); // every node sends a ping
+
+            JsonNode large = api.get("/v1/state").ok();
+            assertThat(large.get("busLinksAggregated").asBoolean()).isTrue();
+            assertThat(list(large.get("links")))
+                    .filteredOn(link -> link.get("plane").asText().equals("bus"))
+                    .hasSize(cluster.nodes().size())
+                    .allMatch(link -> link.get("to").asText().equals("*"));
+        }
+    }
+}
