@@ -42,8 +42,8 @@ final class ReshardRoutes {
             @JsonPropertyDescription("Migrates the slot of this key.") @Nullable
             String key,
 
-            @JsonPropertyDescription("Migrates these slots, such as 5 or 100-200, given as strings.") @Nullable
-            List<String> ranges,
+            @JsonPropertyDescription("Migrates these slots, as inclusive pairs such as [100, 200].") @Nullable
+            List<List<Integer>> ranges,
 
             @JsonPropertyDescription("The masters that give up slots. Default: all others.") @Nullable
             List<String> from,
@@ -166,28 +166,26 @@ final class ReshardRoutes {
         return cluster.call(all -> all.reshard(ranges.get(0), ranges.toArray(SlotRange[]::new)), "reshard", arguments);
     }
 
-    private static SlotRange range(String text) {
-        try {
-            return SlotRange.parse(text);
-        } catch (IllegalArgumentException e) {
+    private static SlotRange range(List<Integer> bounds) {
+        if (bounds.size() != 2) {
             throw ApiException.invalid(
-                    "ranges",
-                    "ranges contains " + ApiException.quote(text)
-                            + ", which is not a slot or an ascending range within 0-16383");
+                    "ranges", "ranges contains a range with " + bounds.size() + " bounds instead of 2");
         }
+        return Fields.attribute("ranges", () -> new SlotRange(bounds.get(0), bounds.get(1)));
     }
 
     private static String cli(ReshardRequest body, ClusterNode target, List<ClusterNode> sources) {
-        if (Fields.isTrue(body.atomic())
-                || (body.ranges() != null && body.ranges().size() > 1)) {
+        if (Fields.isTrue(body.atomic())) {
             return Json.cli("POST", "/v1/reshard", body);
         }
         List<String> words = new ArrayList<>(List.of("reshard", "--to", target.name()));
         if (body.key() != null) {
             words.addAll(Actions.option("--key", body.key()));
         } else if (body.ranges() != null) {
-            SlotRange range = range(body.ranges().get(0));
-            words.addAll(List.of("--range", range.first() + "-" + range.last()));
+            List<String> ranges = body.ranges().stream()
+                    .map(bounds -> range(bounds).toString())
+                    .toList();
+            words.addAll(List.of("--range", String.join(",", ranges)));
         } else {
             words.addAll(List.of("--slots", String.valueOf(body.slots())));
         }
