@@ -4,7 +4,7 @@ let model = readRecording(parseLines($('recording').textContent));
 const DOTS = {life: 'good', role: 'accent', slots: 'blue', epoch: 'muted', suspicion: 'warn', state: 'bad', election: 'violet', replication: 'good', fault: 'warn', message: 'violet', drop: 'bad', client: 'good', loss: 'bad', clock: 'warn', violation: 'bad'};
 
 const ui = {
-  v0: 0, v1: 1, scroll: 0, top: 0, squeeze: true, hidden: new Set(), query: '', past: null, cursor: null, rows: [], rowOf: new Map(), closed: new Set(),
+  compact: document.body.classList.contains('compact'), v0: 0, v1: 1, scroll: 0, top: 0, squeeze: true, hidden: new Set(), query: '', past: null, cursor: null, rows: [], rowOf: new Map(), closed: new Set(),
   shows(e) { const p = planeOf(e); return !this.hidden.has(e.group) && !(p && this.hidden.has(p)) || e.kind === 'violation'; },
   dims(e) { return !!e && (this.query !== '' && !matches(e, this.query) || this.past !== null && !this.past.has(e.i)); },
 };

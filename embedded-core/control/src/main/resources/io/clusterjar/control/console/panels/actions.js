@@ -102,7 +102,8 @@ function actionRow(action) {
  * @param {Action} action
  */
 function codeLine(language, text, action) {
-  const code = h('code', {}, text);
+  // A chain of calls wraps before a dot instead of inside a name.
+  const code = h('code', {}, ...text.split(/(?<=\))(?=\.)/).flatMap(part => [part, h('wbr')]));
   const button = h('button', {
     class: 'small', 'aria-label': `Copy ${language}: ${action.description}`, onclick: () => { void copy(code, button); },
   }, 'Copy');

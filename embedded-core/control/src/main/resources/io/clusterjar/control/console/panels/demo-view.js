@@ -34,7 +34,7 @@ export class DemoView {
   #title = h('h3');
   #steps = h('ol', { class: 'demo-steps' });
   #body = h('div', { class: 'panel-body', tabindex: 0, role: 'group', 'aria-label': 'Steps' }, this.#steps);
-  #verdict = h('p', { class: 'demo-verdict' });
+  #verdict = h('p', { class: 'demo-verdict', tabindex: -1 });
   #announcement = h('p', { class: 'visually-hidden', role: 'status' });
   #start;
   #next;
@@ -93,7 +93,7 @@ export class DemoView {
     if (demo && json !== this.#shown) this.#showSteps(demo);
     this.#shown = json;
     if (focused && this.#panel.contains(focused) && focused.closest('[hidden]')) {
-      (demo === null ? this.#select : finished ? this.#exit : this.#next).focus();
+      (demo === null ? this.#select : finished ? this.#verdict : this.#next).focus();
     }
   }
 
