@@ -108,7 +108,7 @@ final class NodeCommands {
                 "  clusterjar reshard --to node-3 --range 0-99,200"
             })
     static final class Reshard extends JsonCommand {
-        private static final Pattern RANGE = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?");
+        private static final Pattern RANGE = Pattern.compile("[0-9]{1,5}(-[0-9]{1,5})?");
 
         @Option(
                 names = "--to",
@@ -146,6 +146,9 @@ final class NodeCommands {
         void validate() {
             int selections = (slots == null ? 0 : 1) + (key == null ? 0 : 1) + (ranges.isEmpty() ? 0 : 1);
             require(selections == 1, "reshard requires exactly one of --slots, --key and --range");
+            for (String range : ranges) {
+require(RANGE.matcher(range).matches(), "--range=" + range + " must be a slot or a range such as 0-99");
+}
         }
 
         @Override
@@ -156,11 +159,8 @@ final class NodeCommands {
             }
             putIfGiven(body, "key", key);
             for (String range : ranges) {
-                Matcher bounds = RANGE.matcher(range);
-                require(bounds.matches(), "--range=" + range + " must be a slot or a range such as 0-99");
-                int first = Integer.parseInt(bounds.group(1));
-                int last = bounds.group(2) == null ? first : Integer.parseInt(bounds.group(2));
-                body.withArrayProperty("ranges").addArray().add(first).add(last);
+                String[] bounds = range.split("-", 2);
+body.withArrayProperty("ranges").addArray().add(Integer.parseInt(bounds[0])).add(Integer.parseInt(bounds[bounds.length - 1]));
             }
             putIfGiven(body, "from", from);
             putIfGiven(body, "holdAt", holdAt);
