@@ -1,54 +1,58 @@
 package io.clusterjar.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MainTest {
-private final Path home;
+    private final Path home;
 
-MainTest(@TempDir Path home) {
-this.home = home;
-}
+    MainTest(@TempDir Path home) {
+        this.home = home;
+    }
 
-@Test
-void shouldListEveryCommandWhenHelpIsRequested() {
-String help = Invocation.start(home, "--help").succeeds();
+    @Test
+    void shouldListEveryCommandWhenHelpIsRequested() {
+        String help = Invocation.start(home, "--help").succeeds();
 
-assertThat(Commands.names()).allSatisfy(name -> assertThat(help).containsPattern("\n  " + name + " +[A-Z].*\\.\n"));
-assertThat(Invocation.start(home, "help").succeeds()).isEqualTo(help);
-assertThat(Invocation.start(home, "help", "heal").succeeds()).startsWith("Usage: clusterjar heal");
-}
+        assertThat(Commands.names())
+                .allSatisfy(name -> assertThat(help).containsPattern("\n  " + name + " +[A-Z].*\\.\n"));
+        assertThat(Invocation.start(home, "help").succeeds()).isEqualTo(help);
+        assertThat(Invocation.start(home, "help", "heal").succeeds()).startsWith("Usage: clusterjar heal");
+    }
 
-@Test
-void shouldShowExamplesWhenACommandPrintsItsHelp() {
-assertThat(Commands.names()).allSatisfy(name -> assertThat(Invocation.start(home, name, "--help").succeeds()).startsWith("Usage: clusterjar " + name).contains("Example"));
-}
+    @Test
+    void shouldShowExamplesWhenACommandPrintsItsHelp() {
+        assertThat(Commands.names()).allSatisfy(name -> assertThat(
+                        Invocation.start(home, name, "--help").succeeds())
+                .startsWith("Usage: clusterjar " + name)
+                .contains("Example"));
+    }
 
-@Test
-void shouldPrintTheUsageToStderrWhenTheCommandIsMissing() {
-Invocation run = Invocation.start(home);
+    @Test
+    void shouldPrintTheUsageToStderrWhenTheCommandIsMissing() {
+        Invocation run = Invocation.start(home);
 
-assertThat(run.exitCode()).isEqualTo(2);
-assertThat(run.err()).startsWith("Usage: clusterjar");
-}
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).startsWith("Usage: clusterjar");
+    }
 
-@Test
-void shouldPrintTheVersionWhenRequested() {
-assertThat(Invocation.start(home, "--version").succeeds()).matches("clusterjar .+\n");
-}
+    @Test
+    void shouldPrintTheVersionWhenRequested() {
+        assertThat(Invocation.start(home, "--version").succeeds()).matches("clusterjar .+\n");
+    }
 
-@ParameterizedTest(name = "{0}")
-@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             stauts                                  | Did you mean status?
             help partiton                           | Did you mean partition?
             up --replica=2                          | Did you mean --replicas?
@@ -79,33 +83,36 @@ assertThat(Invocation.start(home, "--version").succeeds()).matches("clusterjar .
             up --port 0 --config maxmemry=1         | did you mean maxmemory?
             up --port 0 --server-version redis-1    | --server-version
             up --port 0 --config-file missing.conf  | missing.conf
-            up --port 0 --initial-data missing.rdb  | missing.rdb
             up --port 0 --standalone --api-port -1  | port=-1 is not within 0 to 65535
             """)
-void shouldExplainTheErrorWhenTheCommandLineIsInvalid(String line, String message) {
-try (Invocation run = Invocation.start(home, line.split(" "))) {
-assertThat(run.fails(2)).contains(message);
-}
-}
+    void shouldExplainTheErrorWhenTheCommandLineIsInvalid(String line, String message) {
+        try (Invocation run = Invocation.start(home, line.split(" "))) {
+            assertThat(run.fails(2)).contains(message);
+        }
+    }
 
-@Test
-void shouldNotReadAFileWhenAnArgumentStartsWithAnAtSign() throws IOException {
-Path file = Files.writeString(home.resolve("arguments"), "--version");
+    @Test
+    void shouldNotReadAFileWhenAnArgumentStartsWithAnAtSign() throws IOException {
+        Path file = Files.writeString(home.resolve("arguments"), "--version");
 
-assertThat(Invocation.start(home, "@" + file).fails(2)).contains("unknown command '@");
-}
+        assertThat(Invocation.start(home, "@" + file).fails(2)).contains("unknown command '@");
+    }
 
-@Test
-void shouldEscapeControlCharactersWhenAnErrorQuotesAnArgument() {
-assertThat(Invocation.start(home, "\u001b[2J").fails(2)).contains("'\\x1b[2J'").doesNotContain("\u001b");
-}
+    @Test
+    void shouldEscapeControlCharactersWhenAnErrorQuotesAnArgument() {
+        assertThat(Invocation.start(home, "\u001b[2J").fails(2))
+                .contains("'\\x1b[2J'")
+                .doesNotContain("\u001b");
+    }
 
-@Test
-@DisabledOnOs(OS.WINDOWS)
-void shouldCompleteCommandsAndOptionsWhenBashLoadsTheScript() throws Exception {
-Path script = Files.writeString(home.resolve("completion"), Invocation.start(home, "completion").succeeds());
-String session = """
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldCompleteCommandsAndOptionsWhenBashLoadsTheScript() throws Exception {
+        Path script = Files.writeString(
+                home.resolve("completion"), Invocation.start(home, "completion").succeeds());
+        String session = """
                 source "$1"
+                compopt() { :; } # the built-in works only while the user presses Tab
                 try() {
                   COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); COMP_LINE="$*"
                   _complete_clusterjar; echo "${COMPREPLY[@]}"
@@ -113,9 +120,11 @@ String session = """
                 try clusterjar parti
                 try clusterjar crash --pow
                 """;
-Process bash = new ProcessBuilder("bash", "-c", session, "bash", script.toString()).redirectErrorStream(true).start();
+        Process bash = new ProcessBuilder("bash", "-c", session, "bash", script.toString())
+                .redirectErrorStream(true)
+                .start();
 
-assertThat(new String(bash.getInputStream().readAllBytes(), UTF_8)).isEqualTo("partition\n--power-loss\n");
-assertThat(bash.waitFor()).isZero();
-}
+        assertThat(new String(bash.getInputStream().readAllBytes(), UTF_8)).isEqualTo("partition\n--power-loss\n");
+        assertThat(bash.waitFor()).isZero();
+    }
 }

@@ -1,188 +1,234 @@
 package io.clusterjar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import redis.clients.jedis.Jedis;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 
 class UpCommandTest {
-private final Path home;
-private final Path files;
+    private final Path home;
+    private final Path files;
 
-UpCommandTest(@TempDir Path directory) {
-files = directory;
-home = directory.resolve("home");
-}
+    UpCommandTest(@TempDir Path directory) {
+        files = directory;
+        home = directory.resolve("home");
+    }
 
-@Test
-void shouldLogTheFailoverOnceWhenAMasterIsIsolated() throws Exception {
-try (Invocation up = up("--json", "--console", "--no-open", "--node-timeout", "2s")) {
-JsonNode ready = up.awaitJson();
-assertThat(ready.path("addresses")).hasSize(6);
-assertThat(ready.path("pid").asLong()).isEqualTo(ProcessHandle.current().pid());
-assertThat(up.err()).contains("node-1  " + address(ready, 0) + "  master of slots 0-5460", "redis-cli -c -p " + port(address(ready, 0)), ready.path("consoleUrl").asText());
+    @Test
+    void shouldLogTheFailoverOnceWhenAMasterIsIsolated() throws Exception {
+        try (Invocation up = up("--json", "--console", "--no-open", "--node-timeout", "2s")) {
+            JsonNode ready = up.awaitJson();
+            assertThat(ready.path("addresses")).hasSize(6);
+            assertThat(ready.path("pid").asLong())
+                    .isEqualTo(ProcessHandle.current().pid());
+            assertThat(up.err())
+                    .contains(
+                            "node-1  " + address(ready, 0) + "  master of slots 0-5460",
+                            "redis-cli -c -p " + port(address(ready, 0)),
+                            ready.path("consoleUrl").asText());
 
-run("isolate", "node-1").succeeds();
-run("await", "master-changed", "node-1", "--slot", "0", "--fast-forward").succeeds();
-run("heal").succeeds();
-run("await", "converged", "--fast-forward").succeeds();
-up.awaitOutput("is a replica of node-4");
+            run("isolate", "node-1").succeeds();
+            run("await", "master-changed", "node-1", "--slot", "0", "--fast-forward")
+                    .succeeds();
+            run("heal").succeeds();
+            run("await", "converged", "--fast-forward").succeeds();
+            up.awaitOutput("is a replica of node-4");
 
-assertThat(up.err()).containsSubsequence("fault 1 begins", "marks node-1 as FAIL", "is elected master", "is a master", "fault 1 ends").containsOnlyOnce("marks node-1 as FAIL").doesNotContain("started on", "configEpoch", "auth-req");
-try (Jedis promoted = new Jedis("127.0.0.1", port(address(ready, 3)))) {
-assertThat(promoted.info("replication")).contains("role:master");
-assertThat(promoted.configGet("cluster-node-timeout")).containsValue("2000");
-}
+            assertThat(up.err())
+                    .containsSubsequence(
+                            "fault 1 begins",
+                            "marks node-1 as FAIL",
+                            "is elected master",
+                            "is a master",
+                            "fault 1 ends")
+                    .containsOnlyOnce("marks node-1 as FAIL")
+                    .doesNotContain("started on", "configEpoch", "auth-req");
+            try (Jedis promoted = new Jedis("127.0.0.1", port(address(ready, 3)))) {
+                assertThat(promoted.info("replication")).contains("role:master");
+                assertThat(promoted.configGet("cluster-node-timeout")).containsValue("2000");
+            }
 
-assertThat(run("down").succeeds()).isEqualTo("Stopped default\n");
-assertThat(up.exitCode()).isZero();
-assertThat(up.out().lines()).hasSize(1);
-assertThat(up.err()).doesNotContain("clusterjar: ");
-assertThat(home).isEmptyDirectory();
-}
-}
+            assertThat(run("down").succeeds()).isEqualTo("Stopped default\n");
+            assertThat(up.exitCode()).isZero();
+            assertThat(up.out().lines()).hasSize(1);
+            assertThat(up.err()).doesNotContain("clusterjar: ");
+            assertThat(home).isEmptyDirectory();
+        }
+    }
 
-@Test
-void shouldApplyTheFilesWhenTheyAreGiven() throws Exception {
-Path config = Files.writeString(files.resolve("redis.conf"), "maxmemory-policy allkeys-lru\r\nport 1\r\n");
-Path acl = Files.writeString(files.resolve("users.acl"), "user default off\nuser shop on >pw ~* &* +@all\n");
-Path data = Files.writeString(files.resolve("data.txt"), "SET cart:42 book\n");
-try (Invocation up = up("--json", "--standalone", "--server-version=valkey-9.1", "--config-file=" + config, "--acl-file=" + acl, "--initial-data=" + data, "--config=hz=20", "--config=timeout=99");
- Jedis jedis = new Jedis("127.0.0.1", port(address(up.awaitJson(), 0)))) {
-jedis.auth("shop", "pw");
+    @Test
+    void shouldApplyTheFilesWhenTheyAreGiven() throws Exception {
+        Path config = Files.writeString(files.resolve("redis.conf"), "maxmemory-policy allkeys-lru\r\nport 1\r\n");
+        Path acl = Files.writeString(files.resolve("users.acl"), "user default off\nuser shop on >pw ~* &* +@all\n");
+        Path data = Files.writeString(files.resolve("data.txt"), "SET cart:42 book\n");
+        try (Invocation up = up(
+                        "--json",
+                        "--standalone",
+                        "--server-version=valkey-9.1",
+                        "--config-file=" + config,
+                        "--acl-file=" + acl,
+                        "--initial-data=" + data,
+                        "--config=hz=20",
+                        "--config=timeout=99");
+                Jedis jedis = new Jedis("127.0.0.1", port(address(up.awaitJson(), 0)))) {
+            jedis.auth("shop", "pw");
 
-assertThat(jedis.get("cart:42")).isEqualTo("book");
-assertThat(jedis.configGet("maxmemory-policy", "hz", "timeout").values()).containsExactlyInAnyOrder("allkeys-lru", "20", "99");
-assertThat(jedis.info("server")).contains("valkey_version:9.1");
-assertThat(up.err()).contains("Not applied: ", "port 1", "--user shop --askpass");
-}
-}
+            assertThat(jedis.get("cart:42")).isEqualTo("book");
+            assertThat(jedis.configGet("maxmemory-policy", "hz", "timeout").values())
+                    .containsExactlyInAnyOrder("allkeys-lru", "20", "99");
+            assertThat(jedis.info("server")).contains("valkey_version:9.1");
+            assertThat(up.err()).contains("Not applied: ", "port 1", "--user NAME --askpass");
+        }
+    }
 
-@Test
-void shouldListTheSentinelsWhenSentinelIsSelected() throws Exception {
-try (Invocation up = up("--json", "--sentinel", "orders", "--node-timeout", "3s")) {
-JsonNode sentinels = up.awaitJson().path("sentinelAddresses");
+    @Test
+    void shouldListTheSentinelsWhenSentinelIsSelected() throws Exception {
+        try (Invocation up = up("--json", "--sentinel", "orders", "--node-timeout", "3s")) {
+            JsonNode sentinels = up.awaitJson().path("sentinelAddresses");
 
-assertThat(sentinels).hasSize(3);
-try (Jedis jedis = new Jedis("127.0.0.1", port(sentinels.path(0).asText()))) {
-assertThat(jedis.sentinelMaster("orders")).containsEntry("down-after-milliseconds", "3000");
-}
-assertThat(run("status").succeeds()).containsPattern("sentinel-3 +\\S+ +running +sentinel").doesNotContain("SLOTS");
-assertThat(run("failover").succeeds()).contains("the master is node-2");
-up.awaitOutput("+switch-master orders");
-}
-}
+            assertThat(sentinels).hasSize(3);
+            try (Jedis jedis = new Jedis("127.0.0.1", port(sentinels.path(0).asText()))) {
+                assertThat(jedis.sentinelMaster("orders")).containsEntry("down-after-milliseconds", "3000");
+            }
+            assertThat(run("status").succeeds())
+                    .containsPattern("sentinel-3 +\\S+ +running +sentinel")
+                    .doesNotContain("SLOTS");
+            assertThat(run("failover").succeeds()).contains("the master is node-2");
+            up.awaitOutput("+switch-master orders");
+        }
+    }
 
-@Test
-void shouldRepeatTheNodeIdsWhenTheSeedIsTheSame() throws Exception {
-List<String> ids = new ArrayList<>();
-for (String seed : List.of("7", "7", "8")) {
-try (Invocation up = up("--json", "--masters=1", "--replicas=0", "--seed", seed);
- Jedis jedis = new Jedis("127.0.0.1", port(address(up.awaitJson(), 0)))) {
-ids.add(jedis.clusterMyId());
-}
-}
-assertThat(ids.get(0)).isEqualTo(ids.get(1)).isNotEqualTo(ids.get(2));
-}
+    @Test
+    void shouldRepeatTheNodeIdsWhenTheSeedIsTheSame() throws Exception {
+        List<String> ids = new ArrayList<>();
+        for (String seed : List.of("7", "7", "8")) {
+            try (Invocation up = up("--json", "--masters=1", "--replicas=0", "--seed", seed);
+                    Jedis jedis = new Jedis("127.0.0.1", port(address(up.awaitJson(), 0)))) {
+                ids.add(jedis.clusterMyId());
+            }
+        }
+        assertThat(ids.get(0)).isEqualTo(ids.get(1)).isNotEqualTo(ids.get(2));
+    }
 
-@Test
-void shouldRequireANameWhenSeveralDeploymentsRun() throws Exception {
-try (Invocation first = up("--standalone").awaitOutput("Ctrl-C");
- Invocation second = up("--standalone", "--json")) {
-JsonNode ready = second.awaitJson();
-assertThat(first.out()).doesNotContain("#token=");
-assertThat(second.err()).contains("clusterjar status --name default-2");
+    @Test
+    void shouldRequireANameWhenSeveralDeploymentsRun() throws Exception {
+        try (Invocation first = up("--standalone").awaitOutput("Ctrl-C");
+                Invocation second = up("--standalone", "--json")) {
+            JsonNode ready = second.awaitJson();
+            assertThat(first.out()).doesNotContain("#token=");
+            assertThat(second.err()).contains("clusterjar status --name default-2");
 
-assertThat(run("reset").fails(1)).contains("several deployments", "--name", "default (", "default-2 (");
-assertThat(run("status", "--name", "third").fails(1)).contains("no deployment named third", "running: default");
-assertThat(up("--name", "default").fails(1)).contains("is already running", "clusterjar down --name default");
-assertThat(run("status", "--name", "default-2").succeeds()).contains(address(ready, 0));
-assertThat(run("status", "--url", ready.path("url").asText()).succeeds()).contains(address(ready, 0));
-assertThat(Invocation.start(Map.of("CLUSTERJAR_HOME", home.toString(), "CLUSTERJAR_NAME", "default-2"), "status").succeeds()).contains(address(ready, 0));
+            assertThat(run("reset").fails(1)).contains("several deployments", "--name", "default (", "default-2 (");
+            assertThat(run("status", "--name", "third").fails(1))
+                    .contains("no deployment named third", "running: default");
+            assertThat(up("--name", "default").fails(1))
+                    .contains("is already running", "clusterjar down --name default");
+            assertThat(run("status", "--name", "default-2").succeeds()).contains(address(ready, 0));
+            assertThat(run("status", "--url", ready.path("url").asText()).succeeds())
+                    .contains(address(ready, 0));
+            assertThat(Invocation.start(
+                                    Map.of("CLUSTERJAR_HOME", home.toString(), "CLUSTERJAR_NAME", "default-2"),
+                                    "status")
+                            .succeeds())
+                    .contains(address(ready, 0));
 
-run("down", "--name", "default").succeeds();
-assertThat(first.exitCode()).isZero();
-assertThat(run("status").succeeds()).contains(address(ready, 0));
-}
-assertThat(run("down").fails(1)).contains("no deployment is running; start one with 'clusterjar up'");
-}
+            run("down", "--name", "default").succeeds();
+            assertThat(first.exitCode()).isZero();
+            assertThat(run("status").succeeds()).contains(address(ready, 0));
+        }
+        assertThat(run("down").fails(1)).contains("no deployment is running; start one with 'clusterjar up'");
+    }
 
-@Test
-void shouldDiscardTheStateFileWhenItsProcessIsGone() throws Exception {
-Path file = Files.createDirectories(home).resolve("default.json");
-Path unrelated = Files.writeString(home.resolve("notes.json"), "not JSON");
-try (ServerSocket otherProgram = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-String stale = "{\"url\":\"http://127.0.0.1:" + otherProgram.getLocalPort() + "\",\"token\":\"t\",\"pid\":" + Integer.MAX_VALUE + "}";
-Files.writeString(file, stale);
-assertThat(run("status").fails(1)).contains("no deployment is running", "ended without cleaning up");
-assertThat(file).doesNotExist();
+    @Test
+    void shouldDiscardTheStateFileWhenItsProcessIsGone() throws Exception {
+        Path file = Files.createDirectories(home).resolve("default.json");
+        Path unrelated = Files.writeString(home.resolve("notes.json"), "not JSON");
+        try (ServerSocket otherProgram = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            String stale = "{\"url\":\"http://127.0.0.1:" + otherProgram.getLocalPort() + "\",\"token\":\"t\",\"pid\":"
+                    + Integer.MAX_VALUE + "}";
+            Files.writeString(file, stale);
+            assertThat(run("status").fails(1)).contains("no deployment is running", "ended without cleaning up");
+            assertThat(file).doesNotExist();
 
-Files.writeString(file, stale);
-try (Invocation up = up("--standalone", "--json")) {
-assertThat(up.awaitJson().path("name").asText()).isEqualTo("default");
-}
-}
-assertThat(unrelated).exists();
-}
+            Files.writeString(file, stale);
+            try (Invocation up = up("--standalone", "--json")) {
+                assertThat(up.awaitJson().path("name").asText()).isEqualTo("default");
+            }
+        }
+        assertThat(unrelated).exists();
+    }
 
-@Test
-@DisabledOnOs(OS.WINDOWS)
-void shouldHideTheTokenFromOtherUsersWhenItWritesTheStateFile() throws Exception {
-try (Invocation up = up("--standalone", "--json")) {
-Path file = home.resolve("default.json");
-String token = up.awaitJson().path("token").asText();
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldHideTheTokenFromOtherUsersWhenItWritesTheStateFile() throws Exception {
+        try (Invocation up = up("--standalone", "--json")) {
+            Path file = home.resolve("default.json");
+            String token = up.awaitJson().path("token").asText();
 
-assertThat(file).content().contains(token);
-assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
-assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home))).isEqualTo("rwx------");
-}
-}
+            assertThat(file).content().contains(token);
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home)))
+                    .isEqualTo("rwx------");
+        }
+    }
 
-@Test
-void shouldFailWhenAChosenPortIsInUse() throws IOException {
-try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-String port = Integer.toString(taken.getLocalPort());
+    @Test
+    void shouldFailWhenAChosenPortIsInUse() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            String port = Integer.toString(taken.getLocalPort());
 
-assertThat(run("up", "--standalone", "--port", port).fails(1)).contains(port, "choose other ports with --port");
-assertThat(up("--standalone", "--api-port", port).fails(1)).contains(port, "--api-port");
-}
-}
+            assertThat(run("up", "--standalone", "--port", port).fails(1))
+                    .contains(port, "choose other ports with --port");
+            assertThat(up("--standalone", "--api-port", port).fails(1)).contains(port, "--api-port");
+        }
+    }
 
-@Test
-void shouldNameTheVariableWhenTheStateDirectoryIsNotWritable() throws IOException {
-Files.writeString(home, "a file");
+    @Test
+    void shouldNameTheVariableWhenTheStateDirectoryIsNotWritable() throws IOException {
+        Files.writeString(home, "a file");
 
-assertThat(up("--standalone").fails(1)).contains("set CLUSTERJAR_HOME");
-}
+        assertThat(up("--standalone").fails(1)).contains("set CLUSTERJAR_HOME");
+    }
 
-private Invocation up(String... options) {
-return run(Stream.concat(Stream.of("up", "--port", "0"), Stream.of(options)).toArray(String[]::new));
-}
+    @Test
+    void shouldNameTheFileWhenTheInitialDataIsMissing() {
+        assertThat(up(
+                                "--standalone",
+                                "--initial-data",
+                                files.resolve("missing.rdb").toString())
+                        .fails(1))
+                .contains("missing.rdb");
+    }
 
-private Invocation run(String... args) {
-return Invocation.start(home, args);
-}
+    private Invocation up(String... options) {
+        return run(Stream.concat(Stream.of("up", "--port", "0"), Stream.of(options))
+                .toArray(String[]::new));
+    }
 
-private static String address(JsonNode ready, int index) {
-return ready.path("addresses").path(index).asText();
-}
+    private Invocation run(String... args) {
+        return Invocation.start(home, args);
+    }
 
-private static int port(String address) {
-return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-}
+    private static String address(JsonNode ready, int index) {
+        return ready.path("addresses").path(index).asText();
+    }
+
+    private static int port(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
 }

@@ -73,7 +73,8 @@ public final class AddressListing {
         }
         command.append(" -p ").append(target.port());
         if (login && target instanceof ClusterNode && !deployment.username().isEmpty()) {
-            command.append(" --user ").append(deployment.username());
+            // The deployment's own user may be a generated one, whose password nobody knows.
+            command.append(" --user NAME");
         }
         return command.append(login ? " --askpass" : "").toString();
     }

@@ -7,7 +7,6 @@ import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -147,8 +146,8 @@ final class NodeCommands {
             int selections = (slots == null ? 0 : 1) + (key == null ? 0 : 1) + (ranges.isEmpty() ? 0 : 1);
             require(selections == 1, "reshard requires exactly one of --slots, --key and --range");
             for (String range : ranges) {
-require(RANGE.matcher(range).matches(), "--range=" + range + " must be a slot or a range such as 0-99");
-}
+                require(RANGE.matcher(range).matches(), "--range=" + range + " must be a slot or a range such as 0-99");
+            }
         }
 
         @Override
@@ -160,7 +159,10 @@ require(RANGE.matcher(range).matches(), "--range=" + range + " must be a slot or
             putIfGiven(body, "key", key);
             for (String range : ranges) {
                 String[] bounds = range.split("-", 2);
-body.withArrayProperty("ranges").addArray().add(Integer.parseInt(bounds[0])).add(Integer.parseInt(bounds[bounds.length - 1]));
+                body.withArrayProperty("ranges")
+                        .addArray()
+                        .add(Integer.parseInt(bounds[0]))
+                        .add(Integer.parseInt(bounds[bounds.length - 1]));
             }
             putIfGiven(body, "from", from);
             putIfGiven(body, "holdAt", holdAt);

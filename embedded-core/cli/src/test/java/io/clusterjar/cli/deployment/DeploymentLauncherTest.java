@@ -1,50 +1,49 @@
 package io.clusterjar.cli.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import java.util.List;
-import java.util.ArrayList;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DeploymentLauncherTest {
-private final DeploymentOptions options = new DeploymentOptions();
-private final DeploymentLauncher launcher = new DeploymentLauncher(options, builder -> {});
-private final List<String> warnings = new ArrayList<>();
+    private final DeploymentOptions options = new DeploymentOptions();
+    private final DeploymentLauncher launcher = new DeploymentLauncher(options, builder -> {});
+    private final List<String> warnings = new ArrayList<>();
 
-@Test
-void shouldUseThePreferredPortOnlyWhenItIsFree() throws IOException {
-options.setStandalone(true);
-int port;
-try (ServerSocket taken = listen()) {
-port = taken.getLocalPort();
-try (RedisDeployment deployment = launcher.startPreferring(port, 0, warnings::add)) {
-assertThat(deployment.node(0).port()).isNotEqualTo(port);
-}
-}
-try (RedisDeployment deployment = launcher.startPreferring(port, 0, warnings::add)) {
-assertThat(deployment.node(0).port()).isEqualTo(port);
-}
-assertThat(warnings).singleElement().asString().contains(":" + port, "using free ports instead");
-}
+    @Test
+    void shouldUseThePreferredPortOnlyWhenItIsFree() throws IOException {
+        options.setStandalone(true);
+        int port;
+        try (ServerSocket taken = listen()) {
+            port = taken.getLocalPort();
+            try (RedisDeployment deployment = launcher.startPreferring(port, 0, warnings::add)) {
+                assertThat(deployment.node(0).port()).isNotEqualTo(port);
+            }
+        }
+        try (RedisDeployment deployment = launcher.startPreferring(port, 0, warnings::add)) {
+            assertThat(deployment.node(0).port()).isEqualTo(port);
+        }
+        assertThat(warnings).singleElement().asString().contains(":" + port, "using free ports instead");
+    }
 
-@Test
-void shouldMoveTheSentinelsWhenTheirPreferredPortIsInUse() throws IOException {
-options.setSentinel("orders");
-options.setSentinels(1);
-try (ServerSocket taken = listen();
- RedisDeployment deployment = launcher.startPreferring(0, taken.getLocalPort(), warnings::add)) {
-assertThat(((EmbeddedSentinel) deployment).sentinel(0).port()).isNotEqualTo(taken.getLocalPort());
-assertThat(warnings).hasSize(1);
-}
-}
+    @Test
+    void shouldMoveTheSentinelsWhenTheirPreferredPortIsInUse() throws IOException {
+        options.setSentinel("orders");
+        options.setSentinels(1);
+        try (ServerSocket taken = listen();
+                RedisDeployment deployment = launcher.startPreferring(0, taken.getLocalPort(), warnings::add)) {
+            assertThat(((EmbeddedSentinel) deployment).sentinel(0).port()).isNotEqualTo(taken.getLocalPort());
+            assertThat(warnings).hasSize(1);
+        }
+    }
 
-private static ServerSocket listen() throws IOException {
-return new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
-}
+    private static ServerSocket listen() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    }
 }
