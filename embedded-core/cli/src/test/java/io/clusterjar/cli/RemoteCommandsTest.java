@@ -1,0 +1,224 @@
+package io.clusterjar.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterjar.ActiveFault;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.NodeState;
+import io.clusterjar.Plane;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.cli.api.Json;
+import io.clusterjar.control.ControlServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands against a real control server, and checks their output and the state of the cluster. */
+class RemoteCommandsTest {
+    private final Path home;
+    private final EmbeddedCluster cluster =
+            EmbeddedCluster.builder().replicas(1).recordRequests(true).start();
+    private final ControlServer server = ControlServer.start(cluster);
+
+    RemoteCommandsTest(@TempDir Path home) {
+        this.home = home;
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+        cluster.close();
+    }
+
+    @Test
+    void shouldShowNodesAndFaultsWhenStatusRuns() throws IOException {
+        cluster.client().execute("SET", "b", "1");
+        cluster.node("node-6").crash();
+
+        assertThat(run("status").succeeds())
+                .startsWith("redis-7.2 cluster: ")
+                .containsPattern("NODE +ADDRESS +STATE +ROLE +KEYS +LAG +EPOCH +SLOTS +NOTES\n")
+                .containsPattern("node-1 +" + cluster.node(0).address() + " +running +master +1 +- +1 +0-5460\n")
+                .containsPattern("node-4 .* replica of node-1 ")
+                .containsPattern("node-6 .* down ")
+                .containsPattern("\n1 +crash ")
+                .doesNotContain("null");
+        JsonNode json = Json.parse(run("status --json").succeeds());
+        assertThat(json.path("nodes")).hasSize(6);
+        assertThat(json.path("faults")).hasSize(1);
+    }
+
+    @Test
+    void shouldInjectAndHealFaultsWhenTheirCommandsRun() {
+        assertThat(run("partition node-1,node-4 node-2 --one-way --planes bus").succeeds())
+                .endsWith("(fault 1)\n")
+                .hasLineCount(1);
+        ActiveFault partition = cluster.activeFaults().get(0);
+        assertThat(partition.sideA()).containsExactly("node-1", "node-4");
+        assertThat(partition.sideB()).containsExactly("node-2");
+        assertThat(partition.isOneWay()).isTrue();
+        assertThat(partition.planes()).containsExactly(Plane.BUS);
+
+        run("pause " + cluster.node("node-5").address()).succeeds();
+        run("crash node-6").succeeds();
+        assertThat(cluster.node("node-5").state()).isEqualTo(NodeState.PAUSED);
+        assertThat(cluster.node("node-6").state()).isEqualTo(NodeState.DOWN);
+        assertThat(run("faults").succeeds()).containsSubsequence("FAULT", "partition", "pause", "crash");
+
+        run("heal 1").succeeds();
+        run("resume " + cluster.node("node-5").address()).succeeds();
+        run("restart node-6 --server-version redis-7.4").succeeds();
+        assertThat(cluster.activeFaults()).isEmpty();
+        assertThat(cluster.node("node-6").version()).isEqualTo(ServerVersion.REDIS_7_4);
+        assertThat(run("faults").succeeds()).isEqualTo("No active faults\n");
+    }
+
+    @Test
+    void shouldListTheLostWritesWhenTheManualsSplitBrainRuns() {
+        assertThat(run("client shop --with node-1").succeeds()).contains("addresses: 127.0.0.1:");
+        run("isolate node-1").succeeds();
+        assertThat(run("write shop --count 10").succeeds()).isEqualTo("shop: 10 acknowledged, 0 refused, 0 unknown\n");
+        assertThat(run("await master-changed node-1 --slot 0 --fast-forward").succeeds())
+                .endsWith("the master is node-4\n");
+        assertThat(run("status").succeeds()).containsPattern("node-2 .*sees failed node-1");
+        run("heal").succeeds();
+        run("await converged --fast-forward").succeeds();
+
+        assertThat(run("lost-writes").succeeds())
+                .containsPattern("shop +node-1")
+                .endsWith("10 lost writes\n");
+        assertThat(cluster.node("node-1").master()).contains(cluster.node("node-4"));
+        assertThat(run("events --no-follow").succeeds())
+                .containsOnlyOnce("as FAIL")
+                .containsOnlyOnce("is elected master");
+        assertThat(run("events --no-follow --all").succeeds()).contains("(FAIL message)", "votes for node-4");
+
+        run("reset").succeeds();
+        assertThat(cluster.node("node-1").master()).isEmpty();
+        assertThat(run("events --no-follow").succeeds()).hasLineCount(1).endsWith("reset\n");
+    }
+
+    @Test
+    void shouldExpireAKeyWhenTheClockAdvances() {
+        run("clock freeze").succeeds();
+        assertThat(run("exec node-1 -- SET b 1 EX 2").succeeds()).isEqualTo("OK\n");
+        assertThat(run("clock").succeeds()).endsWith(", frozen\n");
+
+        run("advance 3s").succeeds();
+
+        assertThat(run("exec node-1 -- GET b").succeeds()).isEqualTo("(nil)\n");
+    }
+
+    @Test
+    void shouldMoveSlotsAndRolesWhenReshardAndFailoverRun() {
+        cluster.client().execute("SET", "foo", "1");
+
+        assertThat(run("reshard --to node-2 --key foo").succeeds()).endsWith("1 key moved\n");
+        assertThat(cluster.masterOf("foo").name()).isEqualTo("node-2");
+        assertThat(run("failover node-5").succeeds()).endsWith("the master is node-5\n");
+        assertThat(cluster.node("node-5").master()).isEmpty();
+    }
+
+    @Test
+    void shouldSelectTheFormatByExtensionWhenItWritesAFile() {
+        run("crash node-6").succeeds();
+        Path page = home.resolve("run.html");
+        Path lines = home.resolve("run.jsonl");
+        Path test = home.resolve("RecordedTest.java");
+
+        assertThat(run("timeline", "-o", page.toString()).succeeds()).isEqualTo("Wrote " + page + "\n");
+        run("timeline", "-o", lines.toString()).succeeds();
+        run("export-test", "-o", test.toString()).succeeds();
+
+        assertThat(page).content(UTF_8).containsIgnoringCase("<!doctype html>");
+        assertThat(lines).content(UTF_8).contains("\"crashed\"");
+        assertThat(test)
+                .content(UTF_8)
+                .contains("class RecordedTest", ".crash(")
+                .isEqualToNormalizingNewlines(run("export-test").succeeds());
+        assertThat(run("timeline --width 100").succeeds()).contains("crashed");
+        assertThat(run("timeline", "-o", home.toString()).fails(1)).contains("cannot write " + home);
+    }
+
+    @Test
+    void shouldEscapeControlCharactersWhenTheyComeFromTheDeployment() {
+        String text = "a\u001b[2J\u009bb";
+        cluster.timeline().note(text);
+        run("exec", "node-1", "--", "SET", "b", text).succeeds();
+
+        for (String line : List.of(
+                "events --no-follow",
+                "events --no-follow --json",
+                "timeline",
+                "timeline --format jsonl",
+                "exec node-1 -- GET b",
+                "api GET /v1/events?follow=false",
+                "api GET /v1/actions")) {
+            assertThat(run(line).succeeds()).as(line).contains("[2J").doesNotContain("\u001b", "\u009b");
+        }
+    }
+
+    @Test
+    void shouldExitWithTheMatchingCodeWhenTheServerRefuses() {
+        assertThat(run("crash node-9").fails(1)).contains("node-9");
+        assertThat(run("advance soon").fails(2)).contains("soon");
+        assertThat(run("await down node-1 --timeout 1ms").fails(1)).containsIgnoringCase("timed out");
+        assertThat(run("status --demo").fails(1)).containsIgnoringCase("demo");
+        assertThat(run("api POST /v1/faults {").fails(2)).contains("JSON");
+        assertThat(run("latency 1s node-1 ,").exitCode()).isNotZero();
+        assertThat(cluster.activeFaults()).isEmpty();
+
+        Invocation errorReply = run("exec node-1 -- GET foo");
+        assertThat(errorReply.exitCode()).isEqualTo(1);
+        assertThat(errorReply.out()).contains("MOVED 12182");
+    }
+
+    @Test
+    void shouldPreferOptionsToTheEnvironmentWhenItConnects() {
+        Map<String, String> noServer = Map.of("CLUSTERJAR_HOME", home.toString());
+
+        assertThat(run("status --token wrong").fails(1)).contains("rejected the token", "CLUSTERJAR_TOKEN");
+        assertThat(run("crash node-1 --token wrong").fails(1)).contains("rejected the token");
+        assertThat(run("status", "--token", "a\nb").fails(2)).contains("printable ASCII");
+        assertThat(run("status --name other").fails(1)).contains("no deployment named other");
+        assertThat(Invocation.start(noServer, "status", "--url", server.uri().toString())
+                        .fails(2))
+                .contains("requires a token");
+        assertThat(Invocation.start(
+                                noServer, "status", "--url", server.consoleUri().toString())
+                        .succeeds())
+                .contains("node-1");
+        assertThat(cluster.node("node-1").isRunning()).isTrue();
+    }
+
+    @Test
+    void shouldFollowEventsUntilTheServerCloses() throws InterruptedException {
+        try (Invocation events = run("events")) {
+            cluster.node("node-6").crash();
+            events.awaitOutput("crashed");
+
+            server.close();
+            events.exitCode();
+
+            assertThat(events.err()).doesNotContain("\tat ");
+            assertThat(run("status").fails(1)).contains("nothing listens at " + server.uri(), "clusterjar up");
+        }
+    }
+
+    private Invocation run(String line) {
+        return Invocation.start(Invocation.environment(home, server), line.split(" "));
+    }
+
+    private Invocation run(String command, String... args) {
+        return Invocation.start(
+                Invocation.environment(home, server),
+                Stream.concat(Stream.of(command), Stream.of(args)).toArray(String[]::new));
+    }
+}
