@@ -29,6 +29,7 @@ class ActionReplayTest {
             PUT /v1/clients/shop {'placeWith':'node-1'}
             PUT /v1/clients/web {}
             POST /v1/clients/shop/writes {'count':3}
+            POST /v1/clients/shop/writes {'count':1,'key':'--stop'}
             POST /v1/clients/shop/writes {'count':2,'key':'--a b'}
             PUT /v1/clients/shop/writer {'key':'k','interval':'50ms'}
             DELETE /v1/clients/shop/writer
@@ -57,7 +58,8 @@ class ActionReplayTest {
             PUT /v1/clock {'speed':2.5}
             PUT /v1/clock {'speed':1}
             POST /v1/reshard {'to':'node-1','slots':2,'from':['node-2','node-3']}
-            POST /v1/reshard {'to':'node-2','ranges':[[0,1],[5,5]]}
+            POST /v1/reshard {'to':'node-2','ranges':['0-1']}
+            POST /v1/reshard {'to':'node-2','ranges':['3','5-6']}
             POST /v1/reshard {'to':'node-1','key':'foo','holdAt':'half-moved'}
             DELETE /v1/faults
             POST /v1/await {'condition':'converged','fastForward':true}

@@ -107,8 +107,9 @@ class UpCommandTest {
             assertThat(run("status").succeeds())
                     .containsPattern("sentinel-3 +\\S+ +running +sentinel")
                     .doesNotContain("SLOTS");
-            assertThat(run("failover").succeeds()).contains("the master is node-2");
-            up.awaitOutput("+switch-master orders");
+            run("crash", "node-1").succeeds();
+run("await", "master-is", "node-2", "--master-name", "orders", "--fast-forward").succeeds();
+            assertThat(up.awaitOutput("+switch-master orders").err()).containsOnlyOnce("+odown master orders");
         }
     }
 

@@ -20,7 +20,9 @@ public final class RemoteCommands {
         RemoteCommand command = create(requireNonNull(name, "name"));
         Callable<Integer> call = () -> command.run(context);
         CommandSpec annotated = CommandSpec.forAnnotatedObject(command);
-        return CommandSpec.wrapWithoutInspection(call).addMixin(name, annotated);
+        CommandSpec spec = CommandSpec.wrapWithoutInspection(call).addMixin(name, annotated);
+        spec.parser().allowOptionsAsOptionParameters(true); // a key may look like an option
+        return spec;
     }
 
     private static RemoteCommand create(String name) {
