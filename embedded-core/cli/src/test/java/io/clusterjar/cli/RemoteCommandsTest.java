@@ -121,10 +121,10 @@ class RemoteCommandsTest {
         cluster.client().execute("SET", "foo", "1");
 
         run("reshard --to node-2 --range 0-1,5").succeeds();
-assertThat(cluster.node("node-1").slots()).hasToString("[2-4, 6-5460]");
-assertThat(run("reshard --to node-2 --key foo").succeeds()).endsWith("1 key moved\n");
+        assertThat(cluster.node("node-1").slots()).hasToString("[2-4, 6-5460]");
+        assertThat(run("reshard --to node-2 --key foo").succeeds()).endsWith("1 key moved\n");
         assertThat(cluster.masterOf("foo").name()).isEqualTo("node-2");
-        assertThat(run("failover node-5").succeeds()).endsWith("the master is node-5\n");
+        assertThat(run("failover node-5").succeeds()).contains("from node-2 to node-5");
         assertThat(cluster.node("node-5").master()).isEmpty();
     }
 

@@ -108,7 +108,8 @@ class UpCommandTest {
                     .containsPattern("sentinel-3 +\\S+ +running +sentinel")
                     .doesNotContain("SLOTS");
             run("crash", "node-1").succeeds();
-run("await", "master-is", "node-2", "--master-name", "orders", "--fast-forward").succeeds();
+            run("await", "master-is", "node-2", "--master-name", "orders", "--fast-forward")
+                    .succeeds();
             assertThat(up.awaitOutput("+switch-master orders").err()).containsOnlyOnce("+odown master orders");
         }
     }

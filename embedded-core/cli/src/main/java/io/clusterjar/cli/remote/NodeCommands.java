@@ -67,7 +67,7 @@ final class NodeCommands {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "NODE",
-                description = "The replica to promote, or the master to replace.")
+                description = "The replica to promote, or the master to replace (default: the first with a replica).")
         private @Nullable String node;
 
         @Option(names = "--force", description = "Do not coordinate with the master.")
@@ -87,12 +87,6 @@ final class NodeCommands {
             putIfGiven(body, "node", node);
             putIfGiven(body, "mode", force ? "force" : takeover ? "takeover" : null);
             return api.post("/v1/failover", body);
-        }
-
-        @Override
-        String summary(JsonNode response) {
-            return super.summary(response) + "; the master is "
-                    + response.path("master").asText();
         }
     }
 

@@ -125,7 +125,11 @@ final class TimeCommands {
                 description = "Select the master that Sentinel monitors under this name.")
         private @Nullable String masterName;
 
-        @Option(names = "--timeout", paramLabel = "DURATION", order = 4, description = "Fail after this time.")
+        @Option(
+                names = "--timeout",
+                paramLabel = "DURATION",
+                order = 4,
+                description = "Fail after this much real time (default: 60s, at most 10m).")
         private @Nullable String timeout;
 
         @Option(names = "--fast-forward", order = 5, description = "Advance the clock instead of waiting in real time.")
