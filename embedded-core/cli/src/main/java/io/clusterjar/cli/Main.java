@@ -72,6 +72,9 @@ public final class Main {
 
     /** Returns the command to run, or all commands for help, completion and suggestions. Each one delays the start. */
     private static List<String> neededCommands(String[] args) {
+        if (args.length == 1 && List.of("-V", "--version").contains(args[0])) {
+            return List.of();
+        }
         List<String> all = Commands.names();
         boolean single = args.length > 0
                 && all.contains(args[0])

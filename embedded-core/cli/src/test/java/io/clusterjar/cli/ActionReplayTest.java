@@ -58,8 +58,7 @@ class ActionReplayTest {
             PUT /v1/clock {'speed':2.5}
             PUT /v1/clock {'speed':1}
             POST /v1/reshard {'to':'node-1','slots':2,'from':['node-2','node-3']}
-            POST /v1/reshard {'to':'node-2','ranges':['0-1']}
-            POST /v1/reshard {'to':'node-2','ranges':['3','5-6']}
+            POST /v1/reshard {'to':'node-2','ranges':[[0,1],[5,5]]}
             POST /v1/reshard {'to':'node-1','key':'foo','holdAt':'half-moved'}
             DELETE /v1/faults
             POST /v1/await {'condition':'converged','fastForward':true}

@@ -151,7 +151,13 @@ final class NodeCommands {
                 body.put("slots", slots);
             }
             putIfGiven(body, "key", key);
-            putIfGiven(body, "ranges", ranges);
+            for (String range : ranges) {
+                String[] bounds = range.split("-", 2);
+                body.withArrayProperty("ranges")
+                        .addArray()
+                        .add(Integer.parseInt(bounds[0]))
+                        .add(Integer.parseInt(bounds[bounds.length - 1]));
+            }
             putIfGiven(body, "from", from);
             putIfGiven(body, "holdAt", holdAt);
             return api.post("/v1/reshard", body);

@@ -113,17 +113,18 @@ final class StatusCommand extends JsonCommand {
         if (!node.path("migrating").isEmpty()) {
             notes.add("migrating " + Text.count(node.path("migrating").size(), "slot"));
         }
-        addPeers(notes, "suspects ", node.path("suspects"));
-        addPeers(notes, "sees failed ", node.path("seesFailed"));
+        List<String> failed = Json.strings(node.path("seesFailed"));
+        List<String> suspected = new ArrayList<>(Json.strings(node.path("suspects")));
+        suspected.removeAll(failed);
+        addPeers(notes, "suspects ", suspected);
+        addPeers(notes, "sees failed ", failed);
         return String.join("; ", notes);
     }
 
-    private static void addPeers(List<String> notes, String relation, JsonNode peers) {
+    private static void addPeers(List<String> notes, String relation, List<String> peers) {
         if (!peers.isEmpty()) {
             notes.add(relation
-                    + (peers.size() > MAX_LISTED_PEERS
-                            ? Text.count(peers.size(), "node")
-                            : String.join(",", Json.strings(peers))));
+                    + (peers.size() > MAX_LISTED_PEERS ? Text.count(peers.size(), "node") : String.join(",", peers)));
         }
     }
 }

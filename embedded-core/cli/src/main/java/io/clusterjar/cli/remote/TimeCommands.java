@@ -85,11 +85,13 @@ final class TimeCommands {
                 "Conditions:",
                 "  cluster-ok, converged, replicated     The whole deployment",
                 "  running, down, master, replica NODE   The state or role of a node",
+                "  suspected NODE                        A running node marks NODE as PFAIL or FAIL",
                 "  node-cluster-ok, cluster-down NODE    The cluster_state that a node reports",
                 "  suspected NODE                        A running node marks NODE as PFAIL or FAIL",
                 "  replica-of, sees-failed NODE OTHER    How a node relates to another",
                 "  master-is, master-changed NODE        NODE is, or is no longer, the master of --key,",
                 "                                        --slot or --master-name",
+                "  master-known                          A running node is that master",
                 ""
             },
             footer = {
