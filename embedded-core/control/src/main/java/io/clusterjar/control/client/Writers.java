@@ -5,6 +5,7 @@ import io.clusterjar.ClusterClock;
 import io.clusterjar.control.export.Recording;
 import io.clusterjar.control.export.WriteRun;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Durations;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.SessionState;
 import io.clusterjar.control.state.WriterActivity;
@@ -69,6 +70,7 @@ public final class Writers implements SessionState {
             clock.advanceUntil(() -> false, late ? left : Collections.min(List.of(step, left)));
             running.forEach(ContinuousWriter::writeIfDue);
         }
+        session.deployment().timeline().note("clock advanced by " + Durations.cli(duration));
     }
 
     /** Adds a batch to the timeline, the client's counts and the recording. */

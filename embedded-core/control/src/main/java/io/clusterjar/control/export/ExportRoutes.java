@@ -9,6 +9,8 @@ import java.util.List;
 
 /** Routes for the action log and its export as a JUnit test. */
 public final class ExportRoutes {
+    private static final String JAVA_SOURCE = "text/plain";
+
     record ActionList(
             @JsonPropertyDescription("The actions, oldest first.")
             List<Action> actions) {}
@@ -29,7 +31,12 @@ public final class ExportRoutes {
                 Route.delete("/v1/actions", "Clears the recorded actions").json(ActionList.class, request -> {
                     Recording.of(request.session()).restart();
                     return new ActionList(List.of());
-                }));
+                }),
+                Route.get("/v1/actions/junit", "Exports the recorded actions as the JUnit test RecordedTest")
+                        .text(
+                                List.of(JAVA_SOURCE),
+                                request -> new Reply.Text(
+                                        JAVA_SOURCE, TestSource.of(request.session()), "RecordedTest.java")));
     }
 
     /** Returns a route that records the deployment's state before and after each request that can be an action. */
@@ -53,9 +60,11 @@ public final class ExportRoutes {
 
     private static Reply handleObserved(Route route, Request request) {
         Recording recording = Recording.of(request.session());
-        recording.begin();
-        Reply reply = route.handler().apply(request);
-        recording.observe(true);
-        return reply;
+        Recording.Observed before = recording.observe();
+        try {
+            return route.handler().apply(request);
+        } finally {
+            recording.endRequest(before);
+        }
     }
 }

@@ -7,11 +7,11 @@ public final class JavaSource {
     private JavaSource() {}
 
     /**
-     * Returns a line comment of printable ASCII. It has no backslash, because the compiler translates Unicode escapes
+     * Returns a line comment of printable ASCII. Unicode escapes are broken up, because the compiler translates them
      * even in comments.
      */
     public static String comment(String text) {
-        String line = text.replaceAll("[^ -~]", "?").replace('\\', '?');
+        String line = text.replaceAll("[^ -~]", "?").replace("\\u", "\\ u");
         return "// " + (line.length() > MAX_COMMENT_CHARS ? line.substring(0, MAX_COMMENT_CHARS - 3) + "..." : line);
     }
 }

@@ -12,21 +12,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actions of a session, interleaved with what the export needs besides them: the deployment's state before and after
- * each request, and the writes of the built-in writers. Thread-safe.
+ * The actions of a session, interleaved with what the export needs besides them: the deployment's state before and
+ * after each request, and the writes of the built-in writers. Thread-safe.
  */
 public final class Recording implements SessionState {
-    /** The number of entries that are kept. A longer recording cannot be exported. */
+    /** The number of entries that are kept. An action takes about three. A longer recording cannot be exported. */
     static final int MAX_ENTRIES = 3000;
 
     sealed interface Entry {}
 
-    /** The state at one moment. {@code afterRequest} is true if a request has just ended. */
-    record Observed(Snapshot state, boolean afterRequest) implements Entry {}
+    record Observed(Snapshot state) implements Entry {}
 
-    record Acted(Action action) implements Entry {}
+    /** An action. {@code interleaved} is true if it is a wait or advance during which other entries were made. */
+    record Acted(Action action, boolean interleaved) implements Entry {}
 
-    /** Writes of a built-in writer. Those that are not continuous belong to the next action. */
+    /** Writes of a built-in writer. Those that are not continuous are part of an action's Java. */
     record Wrote(WriteRun run, boolean continuous) implements Entry {}
 
     /**
@@ -39,8 +39,8 @@ public final class Recording implements SessionState {
     private final Session session;
     private final List<Entry> entries = new ArrayList<>();
 
-    /** The index of each continuous writer's latest run, unless an action has followed it. */
-    private final Map<String, Integer> openRuns = new HashMap<>();
+    /** The latest run of each continuous writer, unless an action has followed it. */
+    private final Map<String, Wrote> openRuns = new HashMap<>();
 
     private final List<String> setup = new ArrayList<>();
     private @Nullable Shape shape;
@@ -56,62 +56,89 @@ public final class Recording implements SessionState {
         return session.state(Recording.class, Recording::new);
     }
 
-    /** Observes the state before a request. Refused requests leave at most one entry, however many there are. */
-    synchronized void begin() {
-        int last = entries.size() - 1;
-        if (last > 0 && !overflowed && entries.get(last) instanceof Observed observed && !observed.afterRequest()) {
-            entries.remove(last);
-        }
-        observe(false);
-    }
-
-    /** Appends the actions since the last call, and the current state. */
-    synchronized void observe(boolean afterRequest) {
+    /** Appends the current state, and returns that entry. */
+    synchronized Observed observe() {
         if (shape == null) {
             shape = Shape.of(session.deployment());
         }
-        for (Action action : session.actions().after(lastActionId)) {
-            add(new Acted(action));
-            lastActionId = action.id();
-            openRuns.clear();
+        Observed observed = new Observed(Snapshot.of(session));
+        add(entries.size(), observed);
+        return observed;
+    }
+
+    /**
+     * Adds the actions of a request that has ended. An action is logged at its end, but belongs before the entries that
+     * were made meanwhile, because those may show its effects. Only waits and advances belong after them.
+     *
+     * @param before the state at the start of the request
+     */
+    synchronized void endRequest(Observed before) {
+        int start = indexOf(before);
+        List<Action> actions = session.actions().after(lastActionId);
+        if (actions.isEmpty() && start >= 0) {
+            entries.remove(start);
         }
-        if (!overflowed) {
-            add(new Observed(Snapshot.of(session), afterRequest));
+        for (Action action : actions) {
+            boolean passive = Statements.isWait(action) || Statements.isAdvance(action);
+            int index = entries.size();
+            while (!passive && start >= 0 && index > start + 1 && !(entries.get(index - 1) instanceof Acted)) {
+                index--;
+            }
+            add(index, new Acted(action, passive && start >= 0 && index > start + 1));
+            lastActionId = action.id();
+        }
+        if (!actions.isEmpty() && !session.deployment().isClosed()) {
+            openRuns.clear();
+            observe();
         }
     }
 
     /** Appends the writes of the action that is about to be logged. */
     public synchronized void addBatch(List<WriteRun> runs) {
-        runs.forEach(run -> add(new Wrote(run, false)));
+        runs.forEach(run -> add(entries.size(), new Wrote(run, false)));
     }
 
     /** Appends a write of a continuous writer. It extends the writer's latest run if it can. */
     public synchronized void addContinuous(WriteRun write) {
-        Integer index = openRuns.get(write.client().name());
-        if (index != null
-                && entries.get(index) instanceof Wrote latest
-                && latest.run().isContinuedBy(write)) {
-            entries.set(index, new Wrote(latest.run().plus(write), true));
+        if (overflowed) {
             return;
         }
-        observe(false);
-        if (add(new Wrote(write, true))) {
-            openRuns.put(write.client().name(), entries.size() - 1);
+        Wrote latest = openRuns.get(write.client().name());
+        Wrote entry;
+        if (latest != null && latest.run().isContinuedBy(write)) {
+            entry = new Wrote(latest.run().plus(write), true);
+            entries.set(indexOf(latest), entry);
+        } else {
+            observe();
+            entry = new Wrote(write, true);
+            add(entries.size(), entry);
         }
+        openRuns.put(write.client().name(), entry);
     }
 
-    private boolean add(Entry entry) {
+    @SuppressWarnings("ReferenceEquality") // two observations at a frozen clock are equal
+    private int indexOf(Entry entry) {
+        int index = entries.size() - 1;
+        while (index >= 0 && entries.get(index) != entry) {
+            index--;
+        }
+        return index;
+    }
+
+    private void add(int index, Entry entry) {
         overflowed |= entries.size() == MAX_ENTRIES;
-        return !overflowed && entries.add(entry);
+        if (!overflowed) {
+            entries.add(index, entry);
+        }
     }
 
     /** Returns the recording up to now. The current state is its last entry. */
     synchronized Contents contents() {
-        observe(false);
+        Observed now = observe();
         Contents contents =
                 new Contents(Objects.requireNonNull(shape), List.copyOf(setup), List.copyOf(entries), overflowed);
         if (!overflowed) {
-            entries.remove(entries.size() - 1); // a download is not part of the recording
+            entries.remove(indexOf(now)); // a download is not part of the recording
         }
         return contents;
     }

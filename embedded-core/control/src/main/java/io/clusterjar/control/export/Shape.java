@@ -2,6 +2,7 @@ package io.clusterjar.control.export;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
@@ -24,13 +25,21 @@ import org.jspecify.annotations.Nullable;
  * @param calls the builder calls that start an equal deployment, without credentials or files
  * @param detectionMs the time after which a fault starts to have consequences, such as a failover or refused writes
  * @param notes what the builder calls do not reproduce
+ * @param missingNodes the names of added nodes, which the builder calls do not start
+ * @param exact whether the nodes and roles are those of a new deployment
  */
-record Shape(String type, List<String> calls, long detectionMs, List<String> notes) {
+record Shape(
+        String type,
+        List<String> calls,
+        long detectionMs,
+        List<String> notes,
+        List<String> missingNodes,
+        boolean exact) {
     /** The parameters that decide the outcome of faults, each with its default in an embedded node. */
     private static final String DEFAULTS = """
             appendfsync=everysec appendonly=no cluster-allow-reads-when-down=no cluster-allow-replica-migration=yes
             cluster-migration-barrier=1 cluster-node-timeout=15000 cluster-replica-no-failover=no
-            cluster-replica-validity-factor=10 cluster-require-full-coverage=yes databases=16 hz=10 key-load-delay=0
+            cluster-replica-validity-factor=10 cluster-require-full-coverage=yes hz=10 key-load-delay=0
             maxmemory=0 maxmemory-policy=noeviction min-replicas-max-lag=10 min-replicas-to-write=0
             repl-backlog-size=1048576 repl-backlog-ttl=3600 repl-diskless-sync=yes repl-diskless-sync-delay=0
             repl-ping-replica-period=10 repl-timeout=60 replica-priority=100 replica-read-only=yes
@@ -38,6 +47,7 @@ record Shape(String type, List<String> calls, long detectionMs, List<String> not
             """;
 
     private static final long DEFAULT_DETECTION_MS = 15_000;
+    private static final long DEFAULT_DATABASES = 16;
 
     static Shape of(RedisDeployment deployment) {
         List<String> calls = new ArrayList<>();
@@ -51,10 +61,12 @@ record Shape(String type, List<String> calls, long detectionMs, List<String> not
                 : String.valueOf(masters);
         calls.add(".masters(" + names + ")");
         calls.add(".replicas(" + (nodes.size() / masters - 1) + ")");
-        if (nodes.size() % masters != 0 || !nodes.subList(0, masters).stream().allMatch(ClusterNode::isMaster)) {
-            notes.add(
-                    "The roles or nodes had changed before the recording started. This test starts from the usual ones.");
-        }
+        int started = nodes.size() / masters * masters;
+        List<String> missing = nodes.stream()
+                .map(ClusterNode::name)
+                .filter(name -> Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) > started)
+                .toList();
+        boolean exact = missing.isEmpty() && nodes.subList(0, masters).stream().allMatch(ClusterNode::isMaster);
         Map<String, String> config = Map.of();
         ClusterNode sample =
                 nodes.stream().filter(ClusterNode::isRunning).findFirst().orElse(null);
@@ -77,13 +89,26 @@ record Shape(String type, List<String> calls, long detectionMs, List<String> not
                 calls.add(".config(" + Quoting.java(parameter[0]) + ", " + Quoting.java(value) + ")");
             }
         }
-        if (!deployment.stableEndpoints().isEmpty()) {
+        if (!(deployment instanceof EmbeddedCluster)
+                && number(config, "databases", DEFAULT_DATABASES) != DEFAULT_DATABASES) {
+            calls.add(".config(\"databases\", " + Quoting.java(String.valueOf(config.get("databases"))) + ")");
+        }
+        if (deployment instanceof EmbeddedRedis redis && redis.hasManagedFailover()) {
+            calls.add(".managedFailover(" + Durations.java(Duration.ofMillis(DEFAULT_DETECTION_MS)) + ")");
+            notes.add("The detection time of the managed failover is not that of the recording.");
+        } else if (!deployment.stableEndpoints().isEmpty()) {
             calls.add(".stableEndpoints(Duration.ZERO)");
         }
         if (nodes.stream().anyMatch(node -> node.isRunning() && node.keyCount() > 0)) {
             notes.add("The deployment had keys before the recording started. This test starts without them.");
         }
-        return new Shape(deployment.getClass().getSimpleName(), calls, detectionMs, notes);
+        return new Shape(deployment.getClass().getSimpleName(), calls, detectionMs, notes, missing, exact);
+    }
+
+    /** Returns true if the nodes write their data to disk. */
+    boolean persists() {
+        return calls.stream()
+                .anyMatch(call -> call.startsWith(".config(\"appendonly\"") || call.startsWith(".config(\"save\""));
     }
 
     /** Adds the sentinels' settings, and returns {@code down-after-milliseconds}. */

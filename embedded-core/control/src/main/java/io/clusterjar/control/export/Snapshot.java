@@ -26,7 +26,7 @@ record Snapshot(
         boolean networkHealthy,
         boolean clusterOk,
         boolean converged,
-        boolean replicated) {
+        boolean frozen) {
     /**
      * One Redis node.
      *
@@ -54,7 +54,7 @@ record Snapshot(
                 deployment.network().faults().isEmpty(),
                 deployment.isClusterOk(),
                 deployment.isConverged(),
-                deployment.isReplicated()));
+                deployment.clock().isFrozen()));
     }
 
     private static Node describe(ClusterNode node) {

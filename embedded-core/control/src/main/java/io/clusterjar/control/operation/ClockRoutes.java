@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.ClusterClock;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.client.Writers;
 import io.clusterjar.control.fault.Actions;
 import io.clusterjar.control.fault.Expression;
 import io.clusterjar.control.fault.Fields;
@@ -116,7 +117,7 @@ final class ClockRoutes {
         Durations.atMost("duration", duration, MAX_ADVANCE);
         ClusterClock clock = session.deployment().clock();
         if (duration.compareTo(SHORT_ADVANCE) <= 0) {
-            clock.advance(duration);
+            Writers.of(session).advance(duration);
             return result(session, logAdvance(session, duration));
         }
         Instant start = clock.now();

@@ -110,7 +110,7 @@ class WriterTest {
                         .asBoolean())
                 .isTrue();
         assertThat(cluster.masterOf("k").keyCount()).isZero();
-        Writers.of(api.session()).advance(Duration.ofSeconds(2));
+        api.post("/v1/clock/advance", "{'duration':'2s'}").ok();
         assertThat(cluster.masterOf("k").keyCount()).isEqualTo(20);
         cluster.clock().unfreeze();
         cluster.await().until("the thread writes", () -> cluster.masterOf("k").keyCount() > 20);

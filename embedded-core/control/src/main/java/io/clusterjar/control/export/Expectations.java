@@ -1,0 +1,182 @@
+package io.clusterjar.control.export;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.LostWrite;
+import io.clusterjar.LostWrites;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.session.Session;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides which results of a recording a replay must show as well, and writes them as assertions.
+ *
+ * <p>Failure detection is randomised. A fault certainly has no consequences before {@link #EARLIEST} of the detection
+ * time, and certainly has them after {@link #LATEST} of it. What was decided in between may differ in a replay, unless the
+ * replay waits for it.
+ */
+final class Expectations {
+    private static final double EARLIEST = 0.6;
+    private static final double LATEST = 3;
+
+    private final Session session;
+    private final long detectionMs;
+    private final Map<ClusterNode, Promotion> replaced = new LinkedHashMap<>();
+
+    /** When the first write of each run was acknowledged, for the runs that a replay certainly gets acknowledged. */
+    private final Map<String, Long> certainWrites = new HashMap<>();
+
+    private Snapshot state;
+    private long faultSinceMs;
+    private boolean promotedSinceFault;
+    private boolean healedSinceFault;
+    private boolean rolesUncertain;
+    private boolean lossUncertain;
+
+    Expectations(Session session, long detectionMs, Snapshot initial) {
+        this.session = session;
+        this.detectionMs = detectionMs;
+        state = initial;
+    }
+
+    /** Returns true if a replay reaches this promotion too. One that follows a heal was a race with that heal. */
+    boolean onPromotion(Promotion promotion, Snapshot next, boolean byAction) {
+        boolean healed = healedSinceFault || !next.faults().containsAll(state.faults());
+        boolean certain = byAction
+                || !healed
+                || next.nodes().stream().anyMatch(node -> node.node() == promotion.old() && !node.running());
+        rolesUncertain |= !certain;
+        promotedSinceFault = true;
+        replaced.remove(promotion.winner());
+        replaced.put(promotion.old(), promotion);
+        return certain;
+    }
+
+    /** Moves on to the next snapshot, after its promotions have been reported. */
+    void onState(Snapshot next) {
+        if (!next.faults().containsAll(state.faults())) {
+            rolesUncertain |= isFailoverUndecided(next);
+            healedSinceFault = true;
+        }
+        if (!state.faults().containsAll(next.faults())) {
+            faultSinceMs = next.timeMs();
+            promotedSinceFault = false;
+            healedSinceFault = false;
+        } else if (next.faults().isEmpty() && next.converged()) {
+            healedSinceFault = false;
+        }
+        state = next;
+    }
+
+    void onWrites(WriteRun run) {
+        boolean early = state.faults().isEmpty() || state.timeMs() - faultSinceMs < EARLIEST * detectionMs;
+        if (run.outcome() == WriteRun.Outcome.ACKNOWLEDGED && early) {
+            certainWrites.put(run.prefix() + run.first(), state.timeMs());
+        } else if (run.outcome() == WriteRun.Outcome.REFUSED
+                || (run.outcome() == WriteRun.Outcome.UNKNOWN && run.node() != null)) {
+            onPossibleWrite();
+        }
+    }
+
+    /** Notes a write that a node may accept in a replay although it did not in the recording. */
+    void onPossibleWrite() {
+        lossUncertain |= !state.networkHealthy() && isInDetectionWindow(state);
+    }
+
+    /** Notes a power loss, after which the time of the last fsync decides which writes survive. */
+    void onUnsyncedData() {
+        lossUncertain = true;
+        certainWrites.clear();
+    }
+
+    /** Notes that a replay can take a different course altogether. */
+    void giveUp() {
+        rolesUncertain = true;
+    }
+
+    private boolean isInDetectionWindow(Snapshot at) {
+        long ageMs = at.timeMs() - faultSinceMs;
+        return ageMs >= EARLIEST * detectionMs && ageMs <= LATEST * detectionMs;
+    }
+
+    private boolean isFailoverUndecided(Snapshot at) {
+        return !promotedSinceFault && isInDetectionWindow(at);
+    }
+
+    /**
+     * Returns the assertions on the last state.
+     *
+     * @param missingNodes the number of nodes that the test does not start
+     * @param replicationRaces whether delays decide which writes reach a replica
+     */
+    List<String> assertions(long startMs, int missingNodes, boolean replicationRaces) {
+        List<String> lines = new ArrayList<>();
+        if (rolesUncertain || (!state.faults().isEmpty() && isFailoverUndecided(state))) {
+            lines.add(
+                    "// Roles and lost writes are not asserted, because they can differ between runs of this session.");
+        } else {
+            replaced.values().forEach(promotion -> addRole(promotion, lines));
+            addLostWrites(startMs, replicationRaces, lines);
+        }
+        if (lines.stream().allMatch(line -> line.startsWith("//"))) {
+            lines.add("assertEquals(" + (state.nodes().size() - missingNodes) + ", " + session.variable()
+                    + ".nodes().size());");
+        }
+        return lines;
+    }
+
+    private void addRole(Promotion promotion, List<String> lines) {
+        boolean stillMaster = state.nodes().stream()
+                .anyMatch(node -> node.node() == promotion.winner()
+                        && node.master()
+                        && (!promotion.shard().startsWith(".masterOfSlot")
+                                || promotion.shard().endsWith("(" + node.slot() + ")")));
+        if (!stillMaster || state.nodes().stream().noneMatch(node -> node.node() == promotion.old())) {
+            return;
+        }
+        if (promotion.shard().isEmpty()) {
+            lines.add("assertTrue(" + session.java(promotion.winner()) + ".isMaster());");
+        } else if (!promotion.shard().startsWith(".masterNamed")
+                || state.masters().containsValue(promotion.winner())) {
+            lines.add("assertNotEquals(" + session.java(promotion.old()) + ", " + session.variable() + promotion.shard()
+                    + ");");
+        }
+    }
+
+    private void addLostWrites(long startMs, boolean replicationRaces, List<String> lines) {
+        RedisDeployment deployment = session.deployment();
+        if (!deployment.recordsRequests()) {
+            lines.add("// Lost writes are not asserted, because the deployment did not record requests.");
+            return;
+        }
+        LostWrites all = deployment.lostWrites();
+        List<LostWrite> lost = all.stream()
+                .filter(write -> write.acknowledgedAt().toMillis() >= startMs)
+                .toList();
+        String lostWrites = session.variable() + ".lostWrites()";
+        if (lost.isEmpty() && all.isComplete() && !lossUncertain && !(replicationRaces && !replaced.isEmpty())) {
+            lines.add("assertEquals(List.of(), " + lostWrites + ");");
+        } else if (!replicationRaces && lost.stream().anyMatch(this::isCertain)) {
+            if (!state.converged() || !state.networkHealthy()) {
+                lines.add(session.variable() + ".await().fastForward().until(\"writes are lost\", () -> !" + lostWrites
+                        + ".isEmpty());");
+            }
+            lines.add("assertFalse(" + lostWrites + ".isEmpty(), \"the recording lost " + lost.size()
+                    + " acknowledged writes\");");
+        } else {
+            lines.add("// The recording lost " + lost.size()
+                    + " acknowledged writes. That depends on timing, so it is not asserted.");
+        }
+    }
+
+    /** Key numbers are reused, so the time must match as well. */
+    private boolean isCertain(LostWrite write) {
+        return write.key()
+                .map(certainWrites::get)
+                .filter(atMs -> Math.abs(write.acknowledgedAt().toMillis() - atMs) < detectionMs)
+                .isPresent();
+    }
+}

@@ -1,0 +1,249 @@
+package io.clusterjar.control.export;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.Twemproxy;
+import io.clusterjar.control.ApiFixture;
+import io.clusterjar.control.http.Json;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ExportTest {
+    private static final String AWKWARD = "\"\\\n*/ \\u000a é \u2028 .latency( %s $1";
+
+    private static String exportAndRun(ApiFixture api) throws Exception {
+        ApiFixture.Response response = api.get("/v1/actions/junit");
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        RecordedTestRunner.run(response.text());
+        return response.text();
+    }
+
+    private static long inject(ApiFixture api, String fault) {
+        return api.post("/v1/faults", fault).ok().at("/fault/id").asLong();
+    }
+
+    private static void advance(ApiFixture api, String duration) {
+        api.post("/v1/clock/advance", "{'duration':'" + duration + "'}").ok();
+    }
+
+    @Test
+    void shouldRepeatASplitBrainWhoseFailoverHappenedByItself() throws Exception {
+        EmbeddedCluster cluster = EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .version(ServerVersion.VALKEY_8_1)
+                .nodeTimeout(Duration.ofSeconds(5))
+                .password("hunter2")
+                .recordRequests(true)
+                .start();
+        try (ApiFixture api = new ApiFixture(cluster)) {
+            api.put("/v1/clock", "{'frozen':true}").ok();
+            api.put("/v1/clients/a", "{'placeWith':'node-2'}").ok();
+            String key = api.post("/v1/clients/a/writes", "{'count':3}")
+                    .ok()
+                    .get("key")
+                    .asText();
+            api.put("/v1/clients/a/writer", "{'interval':'500ms'}").ok();
+            api.put("/v1/clients/b/writer", "{'interval':'500ms','key':'" + key + "'}")
+                    .ok();
+            long cut = inject(api, "{'kind':'isolate','a':['node-2']}");
+            advance(api, "12s");
+            cluster.await().fastForward().masterOf(key).isNot(cluster.node("node-2"));
+            api.delete("/v1/clients/a/writer").ok();
+            api.delete("/v1/clients/b/writer").ok();
+            api.delete("/v1/faults/" + cut).ok();
+            cluster.await().fastForward().converged();
+
+            assertThat(exportAndRun(api))
+                    .contains("ServerVersion.VALKEY_8_1", ".config(\"cluster-node-timeout\", \"5000\")")
+                    .containsSubsequence(
+                            "isolate(",
+                            "write(",
+                            "advance(",
+                            "isNot(cluster.node(\"node-2\"))",
+                            ".close();",
+                            "assertNotEquals(cluster.node(\"node-2\")",
+                            "assertFalse(cluster.lostWrites().isEmpty()")
+                    .doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void shouldRepeatASentinelFailoverWithTheSameWinner() throws Exception {
+        EmbeddedSentinel redis = EmbeddedSentinel.builder()
+                .replicas(2)
+                .downAfter(Duration.ofSeconds(5))
+                .recordRequests(true)
+                .start();
+        try (ApiFixture api = new ApiFixture(redis)) {
+            api.post("/v1/clients/a/writes", "{'count':3}").ok();
+            redis.await().replicated();
+            inject(api, "{'kind':'crash','node':'node-1'}");
+            String winner = redis.await()
+                    .fastForward()
+                    .masterNamed("mymaster")
+                    .isNot(redis.node("node-1"))
+                    .name();
+            api.post("/v1/clients/a/writes", "{'count':3}").ok();
+            api.post("/v1/nodes/" + winner + "/commands", "{'line':'SET k v'}").ok();
+            api.post("/v1/nodes/node-1/restart", "{}").ok();
+            redis.await().fastForward().converged();
+
+            assertThat(exportAndRun(api))
+                    .containsSubsequence(
+                            "replica-priority",
+                            "crash(",
+                            "masterNamed(\"mymaster\").isNot(",
+                            "isReplica()",
+                            "assertNotEquals(",
+                            "assertEquals(List.of(), redis.lostWrites())");
+        }
+    }
+
+    @Test
+    void shouldRepeatEveryKindOfAction() throws Exception {
+        EmbeddedCluster cluster = EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .recordRequests(true)
+                .start();
+        try (ApiFixture api = new ApiFixture(cluster)) {
+            api.post("/v1/reset", "{}").ok();
+            api.put("/v1/journal", "{}").ok();
+            api.put("/v1/clients/a", "{}").ok();
+            api.send("POST", "/v1/clients/a/writes", Json.write(Map.of("count", 2, "key", AWKWARD)))
+                    .ok();
+            String commands = "/v1/nodes/" + cluster.masterOf("k").name() + "/commands";
+            api.send("POST", commands, Json.write(Map.of("args", List.of("SET", "k", AWKWARD))))
+                    .ok();
+            api.send("POST", commands, Json.write(Map.of("line", "APPEND k \"\\xff\"")))
+                    .ok();
+            api.post(commands, "{'line':'INCR k'}").ok();
+            api.post(commands, "{'line':'CLUSTER REPLICAS " + cluster.node(0).id() + "'}")
+                    .ok();
+            api.post(
+                            commands,
+                            "{'line':'CLUSTER MEET 127.0.0.1 " + cluster.node(0).port() + "'}")
+                    .ok();
+            api.put("/v1/clock", "{'frozen':true,'speed':2}").ok();
+            api.post(commands, "{'line':'BLPOP {k}list 0'}").ok();
+            for (String fault : List.of(
+                    "'partition','a':['node-1','a'],'b':['node-2'],'mode':'reset','oneWay':true",
+                    "'isolate','a':['node-6']",
+                    "'latency','a':['node-4'],'latency':'20ms'",
+                    "'bandwidth','a':['node-4'],'bytesPerSecond':100000",
+                    "'slice','a':['node-4'],'maxBytes':100,'gap':'1ms'",
+                    "'close-after','a':['node-4'],'bytes':100000",
+                    "'drop-idle','a':['node-4'],'timeout':'1m'",
+                    "'hold-messages','types':['ping']",
+                    "'tcp-retries','retries':3",
+                    "'pause','node':'node-5','duration':'1m'",
+                    "'crash','node':'node-6','powerLoss':true",
+                    "'full-disk','node':'node-4'",
+                    "'skew','node':'node-4','offset':'-1s'",
+                    "'drift','node':'node-4','rate':1.01",
+                    "'request','match':{'commands':['GET']},'effect':{'error':'ERR no'}")) {
+                long id = inject(api, "{'kind':" + fault + "}");
+                advance(api, "10ms");
+                api.delete("/v1/faults/" + id).ok();
+            }
+            api.put("/v1/clock", "{'frozen':false,'speed':1}").ok();
+            api.post("/v1/await", "{'condition':'converged','fastForward':true}")
+                    .ok();
+            api.post("/v1/failover", "{'node':'node-4'}").ok();
+            api.post("/v1/nodes", "{}").ok();
+            long held = api.post("/v1/reshard", "{'to':'node-7','key':'k','holdAt':'opened'}")
+                    .ok()
+                    .at("/fault/id")
+                    .asLong();
+            api.post("/v1/clients/a/writes", "{'count':2,'key':'k'}").ok();
+            api.post("/v1/faults/" + held + "/advance", "{'step':'all-moved'}").ok();
+            api.delete("/v1/faults").ok();
+            api.post("/v1/nodes/node-6/stop", "{}").ok();
+            api.post("/v1/nodes/node-6/restart", "{}").ok();
+            api.post("/v1/await", "{'condition':'converged','fastForward':true}")
+                    .ok();
+            api.delete("/v1/nodes/node-5").ok();
+            api.delete("/v1/journal").ok();
+
+            assertThat(exportAndRun(api))
+                    .contains(
+                            ".id())",
+                            ".port())",
+                            "executeBytes(",
+                            "Not repeated",
+                            "assertNotEquals(cluster.node(\"node-1\")")
+                    .doesNotContain(
+                            "\"" + cluster.node(0).id(), "\"" + cluster.node(0).port() + "\"");
+        }
+    }
+
+    @Test
+    void shouldNotAssertWhatDependsOnTiming() {
+        try (ApiFixture api = new ApiFixture(EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .recordRequests(true)
+                .start())) {
+            api.put("/v1/clock", "{'frozen':true}").ok();
+            inject(api, "{'kind':'isolate','a':['node-1']}");
+            advance(api, "14s");
+            api.delete("/v1/faults").ok();
+            assertThat(api.get("/v1/actions/junit").text())
+                    .contains("are not asserted")
+                    .doesNotContain("lostWrites()");
+        }
+    }
+
+    @Test
+    void shouldSkipWhatTheTestCannotRepeat() throws Exception {
+        EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start();
+        redis.proxy(Twemproxy.defaults());
+        try (ApiFixture api = new ApiFixture(redis)) {
+            api.put("/v1/clients/a", "{'placeWith':'node-1'}").ok();
+            long earlier = inject(api, "{'kind':'pause','node':'node-2'}");
+            api.delete("/v1/actions").ok();
+            api.delete("/v1/faults/" + earlier).ok();
+            api.delete("/v1/faults/" + inject(api, "{'kind':'isolate','a':['twemproxy-1']}"))
+                    .ok();
+            api.post("/v1/clients/a/writes", "{'count':1}").ok();
+
+            JsonNode actions = api.get("/v1/actions").ok().get("actions");
+            assertThat(actions).hasSize(4);
+            assertThat(api.get("/v1/actions?after=" + actions.at("/2/id")).ok().get("actions"))
+                    .containsExactly(actions.get(3));
+            String source = exportAndRun(api);
+            assertThat(source).contains("placeWith(", "concerns a proxy");
+            assertThatThrownBy(() -> RecordedTestRunner.run(source.replace("assertEquals(2,", "assertEquals(3,")))
+                    .hasMessageContaining("RecordedTest failed");
+        }
+    }
+
+    @Test
+    void shouldRefuseARecordingThatIsTooLongForOneMethod() {
+        try (ApiFixture api = new ApiFixture(EmbeddedRedis.builder().start())) {
+            String command = "{'line':'EXISTS " + String.join(" ", Collections.nCopies(999, "k")) + "'}";
+            for (int i = 0; i <= TestSource.MAX_CALLS_AND_ARGUMENTS / 1000; i++) {
+                api.post("/v1/nodes/node-1/commands", command).ok();
+            }
+            assertThat(api.get("/v1/actions/junit").error(409).get("message").asText())
+                    .contains("too long");
+
+            api.delete("/v1/actions").ok();
+            assertThat(api.get("/v1/actions/junit").status()).isEqualTo(200);
+            for (int i = 0; i < Recording.MAX_ENTRIES; i++) {
+                Recording.of(api.session()).observe();
+            }
+            api.get("/v1/actions/junit").error(409);
+        }
+    }
+}
