@@ -75,7 +75,7 @@ class OpenApiTest {
     static void start() {
         api = new ApiFixture(EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .recordRequests(true)
                 .start());
         document = ApiDocument.of(api);
