@@ -32,9 +32,10 @@ class OpenApiTest {
             GET /v1/journal
             DELETE /v1/journal
             GET /v1/keys/owner?key=k
-            POST /v1/reshard {"to":"node-1","key":"foo","holdAt":"importing"}
+            POST /v1/reshard {"to":"node-1","key":"foo","holdAt":"opened"}
             GET /v1/topology
-            POST /v1/faults/FAULT/advance {"step":"done"}
+            POST /v1/faults/FAULT/advance {"step":"all-moved"}
+            DELETE /v1/faults/FAULT
             POST /v1/nodes {"replicaOf":"node-1"}
             DELETE /v1/nodes/node-7
             POST /v1/rebalance
@@ -59,7 +60,14 @@ class OpenApiTest {
             GET /v1/actions
             GET /v1/actions/junit
             DELETE /v1/actions
+            POST /v1/faults {"kind":"hold-messages","a":["node-1"]}
+            POST /v1/faults/FAULT/release
+            POST /v1/faults/FAULT/discard
+            POST /v1/connections/reset {"a":["app"]}
             POST /v1/reset
+            POST /v1/upgrade {"version":"8.8"}
+            POST /v1/reshard {"to":"node-1","key":"foo","atomic":true,"holdAt":"copied"}
+            POST /v1/faults/FAULT/cancel
             GET /v1/demos
             PUT /v1/demo {"name":"lost-write"}
             POST /v1/demo/next

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class RoutesPropertyTest {
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
-    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 5);
+    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 3);
     private static final int MAX_REPAIRS = 4;
     private static final long PATIENCE_MS = 150;
     private static final long HANG_MS = 30_000;

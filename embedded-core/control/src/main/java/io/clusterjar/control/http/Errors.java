@@ -6,6 +6,7 @@ import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.control.session.ApiException;
+import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the exceptions of the core to HTTP errors, and defines the error response. */
@@ -41,6 +42,9 @@ final class Errors {
         }
         if (e instanceof AwaitTimeoutException) {
             return error(409, "timeout", e);
+        }
+        if (e instanceof UncheckedIOException) { // such as a node that cannot save nodes.conf under a disk fault
+            return new ApiException(409, "io-failure", "A node's disk or socket failed: " + e.getMessage(), null);
         }
         if (e instanceof DeploymentClosedException) {
             return error(409, "closed", e);

@@ -11,7 +11,6 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.clusterjar.control.session.Durations;
 import io.clusterjar.control.session.Quoting;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -53,7 +52,7 @@ public final class Json {
         try {
             return mapper.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
+            throw new AssertionError("Cannot write " + value.getClass().getName() + " as JSON", e);
         }
     }
 

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Durations;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
@@ -51,7 +50,7 @@ final class JsonBinder {
         try (JsonParser parser = FACTORY.createParser(text.isBlank() ? "{}" : text)) {
             return type.cast(new JsonBinder(parser).document(type));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new AssertionError("Reading a string cannot fail", e);
         }
     }
 

@@ -8,20 +8,17 @@ import io.clusterjar.Endpoint;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.ServerNode;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** One deployment with the state that the API keeps for it. Thread-safe: requests run concurrently. */
 public final class Session implements AutoCloseable {
-    /** The number of client views that the API creates for one deployment. */
+    /** The number of client views at which the API refuses to create another. */
     public static final int MAX_CLIENT_VIEWS = 64;
 
     private record Declaration(String variable, long actionId) {}
@@ -29,16 +26,13 @@ public final class Session implements AutoCloseable {
     private final RedisDeployment deployment;
     private final Map<Endpoint, Declaration> declarations = new ConcurrentHashMap<>();
     private final ActionLog actions = new ActionLog(this::timeMs);
-    private final AtomicLong generation = new AtomicLong();
-    private final Map<String, ClientView> views = new LinkedHashMap<>();
+    private final Object viewCreation = new Object();
     private final Map<Class<?>, SessionState> states = new LinkedHashMap<>();
-    private volatile Instant start;
     private volatile boolean closed;
 
     /** Creates a session. Closing it leaves the deployment running. */
     public Session(RedisDeployment deployment) {
         this.deployment = deployment;
-        this.start = deployment.clock().now();
     }
 
     /** Returns the deployment. */
@@ -71,12 +65,12 @@ public final class Session implements AutoCloseable {
 
     /** Returns the cluster time since the start or the last reset. */
     public long timeMs() {
-        return Duration.between(start, deployment.clock().now()).toMillis();
+        return deployment.timeline().now().toMillis();
     }
 
-    /** Returns the number of calls of {@link #reset()}. */
+    /** Returns the number of resets, including those from Java. */
     public long generation() {
-        return generation.get();
+        return deployment.timeline().generation();
     }
 
     /** Returns the state of one area, and creates it on first use. */
@@ -131,21 +125,19 @@ public final class Session implements AutoCloseable {
 
     /** Returns the client view with a name, and creates it if it is missing. */
     public ClientView clientView(String name) {
-        synchronized (views) {
-            if (views.size() >= MAX_CLIENT_VIEWS && !views.containsKey(name)) {
+        synchronized (viewCreation) {
+            List<ClientView> views = clientViews();
+            if (views.size() >= MAX_CLIENT_VIEWS
+                    && views.stream().noneMatch(view -> view.name().equals(name))) {
                 throw ApiException.tooMany("A deployment can have at most " + MAX_CLIENT_VIEWS + " clients");
             }
-            ClientView view = deployment.clientView(name);
-            views.put(name, view);
-            return view;
+            return deployment.clientView(name);
         }
     }
 
-    /** Returns the client views, oldest first. */
+    /** Returns the client views, including those created from Java, oldest first. */
     public List<ClientView> clientViews() {
-        synchronized (views) {
-            return List.copyOf(views.values());
-        }
+        return deployment.clientViews();
     }
 
     /**
@@ -181,9 +173,7 @@ public final class Session implements AutoCloseable {
     public void reset() {
         states().forEach(SessionState::beforeReset);
         deployment.reset();
-        start = deployment.clock().now();
         actions.clear();
-        generation.incrementAndGet();
         states().forEach(SessionState::afterReset);
     }
 
