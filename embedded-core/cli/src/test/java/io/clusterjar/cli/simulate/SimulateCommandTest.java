@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("once")
 class SimulateCommandTest {
     private static final Pattern SHELL_WORD = Pattern.compile("'([^']*)'|(\\S+)");
     private static final String SPLIT_BRAIN = "--node-timeout 1s --duration 5s --faults '@500+4000 cut node-1 rest'";

@@ -74,6 +74,8 @@ final class DemoRun implements SessionState {
     }
 
     private DemoStatus runStep(int index) {
+        // Counted first, because a wait that times out logs the time that it skipped.
+        String interference = otherActions();
         String result;
         DemoVerdict verdict;
         try {
@@ -85,8 +87,8 @@ final class DemoRun implements SessionState {
             }
             result = "Failed: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            verdict = new DemoVerdict(
-                    "The demo stopped, because step " + (index + 1) + " failed." + otherActions(), false);
+            verdict =
+                    new DemoVerdict("The demo stopped, because step " + (index + 1) + " failed." + interference, false);
         }
         return after(index, result, verdict);
     }

@@ -103,9 +103,6 @@ final class SplitBrainStory implements Story {
     }
 
     private String suspect(Stage stage) {
-        if (!stage.isActive(partition)) {
-            throw new IllegalStateException("The partition has been healed, so no node will suspect node-2");
-        }
         stage.await("suspected", MASTER);
         ClusterNode master = stage.node(MASTER);
         return "Suspected by " + stage.nodesThat(node -> node.suspects(master)) + ", " + stage.sinceMark()
@@ -133,6 +130,7 @@ final class SplitBrainStory implements Story {
     }
 
     private String writeOnBothSides(Stage stage) {
+        stage.advance(2);
         stage.await("cluster-down", MASTER);
         stage.await("node-cluster-ok", REPLICA);
         Stage.Writes minority = stage.write(MINORITY_CLIENT, BATCH);
@@ -149,6 +147,7 @@ final class SplitBrainStory implements Story {
 
     private String heal(Stage stage) {
         String before = stage.keys(MASTER) + ", of which " + acknowledgedInIsolation + " were written in isolation.";
+        stage.advance(2);
         stage.heal(partition);
         return before;
     }
@@ -156,6 +155,7 @@ final class SplitBrainStory implements Story {
     private String rejoin(Stage stage) {
         stage.await("replica-of", MASTER, REPLICA);
         stage.await("converged");
+        stage.advance(2);
         return stage.role(MASTER) + "; " + Stage.count(stage.lostWrites().size(), "write") + " discarded.";
     }
 

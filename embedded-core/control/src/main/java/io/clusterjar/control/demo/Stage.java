@@ -10,6 +10,7 @@ import io.clusterjar.control.session.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +34,8 @@ final class Stage {
     private final List<Action> stepActions = new ArrayList<>();
     private final Set<Long> ownActionIds = new HashSet<>();
     private final List<String> unmet = new ArrayList<>();
+    private final Map<Long, String> openFaults = new LinkedHashMap<>();
+    private final Map<String, Long> crashes = new HashMap<>();
     private int acknowledged;
     private long markMs;
 
@@ -80,6 +83,9 @@ final class Stage {
 
     /** Fast-forwards until a condition of {@code POST /v1/await} holds for up to two nodes. */
     void await(String condition, String... nodes) {
+        if (nodes.length > 0 && !node(nodes[0]).isRunning()) {
+            throw new IllegalStateException(role(nodes[0]) + ", but this step needs it to run");
+        }
         Map<String, Object> body = new HashMap<>();
         for (int i = 0; i < nodes.length; i++) {
             body.put(i == 0 ? "node" : "other", nodes[i]);
@@ -88,6 +94,13 @@ final class Stage {
     }
 
     JsonNode await(String condition, Map<String, Object> fields) {
+        // Without its fault, a condition never holds, and the wait would play a full hour of cluster time.
+        openFaults.forEach((id, description) -> {
+            if (!isActive(id)) {
+                throw new IllegalStateException(
+                        "The fault \"" + description + "\" has been healed, but this step needs it");
+            }
+        });
         Map<String, Object> body = new HashMap<>(fields);
         body.put("condition", condition);
         body.put("fastForward", true);
@@ -96,19 +109,24 @@ final class Stage {
 
     /** Injects a fault and returns its ID. */
     long inject(Map<String, Object> fault) {
-        return call("POST", "/v1/faults", fault).path("fault").path("id").asLong();
+        JsonNode injected = call("POST", "/v1/faults", fault);
+        long id = injected.path("fault").path("id").asLong();
+        openFaults.put(id, injected.path("action").path("description").asText());
+        return id;
     }
 
     void crash(String node) {
-        inject(Map.of("kind", "crash", "node", node));
+        crashes.put(node, inject(Map.of("kind", "crash", "node", node)));
     }
 
     void restart(String node) {
+        openFaults.remove(crashes.remove(node));
         call("POST", "/v1/nodes/" + node + "/restart", Map.of());
     }
 
     /** Heals a fault, unless the viewer has already done so. */
     void heal(long fault) {
+        openFaults.remove(fault);
         if (isActive(fault)) {
             call("DELETE", "/v1/faults/" + fault, null);
         }
@@ -151,7 +169,7 @@ final class Stage {
 
     // ---- observations
 
-    boolean isActive(long fault) {
+    private boolean isActive(long fault) {
         return deployment().activeFaults().stream().anyMatch(active -> active.id() == fault);
     }
 

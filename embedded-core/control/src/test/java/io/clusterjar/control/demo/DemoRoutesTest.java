@@ -187,6 +187,19 @@ class DemoRoutesTest {
     }
 
     @Test
+    void shouldStopWithoutWaitingWhenTheViewerUndoesTheCrash() {
+        start("lost-write");
+        next(4);
+        api.post("/v1/nodes/node-2/restart?deployment=demo", "{}").ok();
+
+        JsonNode status = next(1);
+
+        assertThat(status.at("/steps/4/result").asText()).contains("has been healed", "node-2");
+        assertThat(status.at("/steps/4/timeMs")).isEqualTo(status.at("/steps/3/timeMs"));
+        assertThat(status.at("/verdict/text").asText()).contains("step 5 failed", "1 action that");
+    }
+
+    @Test
     void shouldRunEachStepOnceWhenNextIsCalledConcurrently() throws Exception {
         RedisDeployment cluster = start("split-brain");
         Callable<Integer> next = () -> api.post("/v1/demo/next", "{}").status();
