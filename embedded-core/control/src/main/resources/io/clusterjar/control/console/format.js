@@ -1,5 +1,6 @@
 // Formats numbers and times for display.
 
+const MAX_LISTED = 4;
 const GROUPED = new Intl.NumberFormat('en');
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
 
@@ -34,4 +35,13 @@ export function formatBytes(bytes) {
  */
 export function plural(count, noun) {
   return `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+/**
+ * Lists the first few items and counts the others.
+ * @param {string[]} items
+ */
+export function listOf(items) {
+  const more = items.length - MAX_LISTED;
+  return items.slice(0, MAX_LISTED).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }

@@ -16,6 +16,7 @@ export function toggleTheme() {
 }
 
 function apply() {
-  document.documentElement.dataset['theme'] = localStorage.getItem(THEME_KEY) ?? (systemDark.matches ? 'dark' : 'light');
+  const system = systemDark.matches ? 'dark' : 'light';
+  document.documentElement.dataset['theme'] = localStorage.getItem(THEME_KEY) ?? system;
   window.dispatchEvent(new Event('themechange'));
 }

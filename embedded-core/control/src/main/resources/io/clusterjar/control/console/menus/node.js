@@ -1,7 +1,7 @@
 // A node's menu: its details, process and network faults, failover, a writer and a command prompt.
 import { actionButton, setAvailable } from '../controls.js';
 import { h, setText } from '../dom.js';
-import { formatBytes, formatCount } from '../format.js';
+import { formatBytes, listOf, plural } from '../format.js';
 import { act, currentState } from '../store.js';
 import { endpointsOf, reportersOf } from '../topology.js';
 import { clientPath, setWriting } from './client.js';
@@ -10,8 +10,6 @@ import { closePopover, openPopover } from './popover.js';
 import { createPrompt } from './prompt.js';
 
 /** @import { NodeInfo, State } from '../types.js' */
-
-const MAX_LISTED = 5;
 
 /**
  * @param {string} name
@@ -48,11 +46,9 @@ export function openNodeMenu(name, card) {
     setAvailable(isolate, !state.faults.some(fault => fault.kind === 'isolate' && fault.a.join() === name));
     setAvailable(failover, node.role === 'replica' ? node.state === 'running' : replicated);
   };
-  openPopover({
-    title: name, subtitle, anchor: card, update,
-    content: [details, h('div', { class: 'button-grid' }, crash, pause, resume, restart, isolate, slow, failover, writer),
-      createPrompt(name)],
-  });
+  const buttons = h('div', { class: 'button-grid' }, crash, pause, resume, restart, isolate, slow, failover, writer);
+  // The details change in height, so they come last and never move a button under the pointer.
+  openPopover({ title: name, subtitle, anchor: card, update, content: [buttons, createPrompt(name), details] });
 }
 
 /**
@@ -67,7 +63,7 @@ function detailsOf(state, node) {
   return [
     ['Role', [node.type === 'redis' ? role : node.type, node.epoch !== null && `epoch ${node.epoch}`]
       .filter(Boolean).join(', ')],
-    ['Data', node.keys === null ? '' : `${formatCount(node.keys)} keys, offset ${node.offset}${replica ? lag : ''}`],
+    ['Data', node.keys === null ? '' : `${plural(node.keys, 'key')}, offset ${node.offset}${replica ? lag : ''}`],
     ['Slots', listOf((node.slots ?? []).map(([from, to]) => from === to ? `${from}` : `${from}–${to}`))],
     ['cluster_state', state.kind !== 'cluster' || node.clusterOk === null ? '' : node.clusterOk ? 'ok' : 'fail'],
     ['Suspects', listOf(node.suspects ?? [])],
@@ -75,11 +71,6 @@ function detailsOf(state, node) {
     ['Suspected by', listOf(reportersOf(state, 'suspects').get(node.name) ?? [])],
     ['Marked failed by', listOf(reportersOf(state, 'seesFailed').get(node.name) ?? [])],
   ].filter(([, value]) => value !== '');
-}
-
-/** @param {string[]} items */
-function listOf(items) {
-  return items.slice(0, MAX_LISTED).join(', ') + (items.length > MAX_LISTED ? ` and ${items.length - MAX_LISTED} more` : '');
 }
 
 /**

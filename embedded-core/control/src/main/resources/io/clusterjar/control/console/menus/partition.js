@@ -31,7 +31,8 @@ export function openPartitionMenu(anchor) {
   openPopover({
     title: 'Partition the network', anchor, update,
     content: [h('p', { class: 'muted' }, 'Select one side. A client stays with the node that it is placed beside.'),
-      h('div', { class: 'choices', onchange: update }, ...boxes.map(box => h('label', {}, box, h('span', {}, box.value)))),
+      h('div', { class: 'choices', onchange: update },
+        ...boxes.map(box => h('label', {}, box, h('span', {}, box.value)))),
       h('div', { class: 'row' }, submit)],
   });
 }

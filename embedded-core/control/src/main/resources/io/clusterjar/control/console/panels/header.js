@@ -18,8 +18,9 @@ export function mountHeader(header) {
   const health = h('span', { id: 'health', role: 'status' });
   const reset = actionButton('Reset', () => act('POST', '/v1/reset', {}),
     { class: 'needs-server', title: 'Heal all faults and restore the initial topology and data' });
-  header.append(h('img', { src: 'icon.svg', alt: '', width: 22, height: 22 }), h('h1', {}, 'clusterjar'), health, summary,
-    clockControls(), reset, h('button', { onclick: toggleTheme, title: 'Switch between light and dark' }, 'Theme'));
+  header.append(h('img', { src: 'icon.svg', alt: '', width: 22, height: 22 }), h('h1', {}, 'clusterjar'),
+    health, summary, clockControls(), reset,
+    h('button', { onclick: toggleTheme, title: 'Switch between light and dark' }, 'Theme'));
   subscribe(state => {
     const [text, level] = healthOf(state);
     setText(health, text);

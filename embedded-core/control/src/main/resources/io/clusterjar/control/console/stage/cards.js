@@ -43,10 +43,11 @@ function badgeFactory(state) {
   const rivals = rivalMasters(state);
   const [suspicion, failure] = state.kind === 'cluster' ? ['PFAIL', 'FAIL'] : ['SDOWN', 'ODOWN'];
   return node => {
+    const suspicions = failed.has(node.name) ? 0 : suspected.get(node.name)?.length;
     /** @type {[unknown, string, Badge['level']][]} */
     const candidates = [
       [failed.has(node.name), failure, 'bad'],
-      [!failed.has(node.name) && suspected.has(node.name), `${suspicion} ×${suspected.get(node.name)?.length}`, 'warn'],
+      [suspicions, `${suspicion} ×${suspicions}`, 'warn'],
       [state.kind === 'cluster' && node.clusterOk === false, 'cluster down', 'bad'],
       [rivals.has(node.name), 'contested', 'bad'],
       [node.role === 'replica' && node.linkUp === false, 'link down', 'warn'],

@@ -72,7 +72,8 @@ function twoRows(groups, clients, width, height) {
     });
     x += groupWidth + GROUP.gap + extraGap;
   }
-  const isAbove = (/** @type {Client} */ client) => (layout.endpoints.get(client.placedWith ?? '')?.y ?? height) < middle;
+  const isAbove = (/** @type {Client} */ client) =>
+    (layout.endpoints.get(client.placedWith ?? '')?.y ?? height) < middle;
   placeClients(layout, clients.filter(isAbove), top - CLIENT.height - CLIENT.gap);
   placeClients(layout, clients.filter(client => !isAbove(client)), top + groupHeight + CLIENT.gap);
   return layout;

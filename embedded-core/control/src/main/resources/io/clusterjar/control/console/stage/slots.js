@@ -59,7 +59,8 @@ function slotSegments(state) {
     ranges = samples.map((owners, i) => ({ from: i * size, to: (i + 1) * size - 1, owners }));
     return ranges.map(range => ({ ...range, label: `part of ${range.from}–${range.to}` }));
   }
-  return ranges.map(range => ({ ...range, label: range.from === range.to ? `${range.to}` : `${range.from}–${range.to}` }));
+  return ranges.map(range =>
+    ({ ...range, label: range.from === range.to ? `${range.to}` : `${range.from}–${range.to}` }));
 }
 
 /**

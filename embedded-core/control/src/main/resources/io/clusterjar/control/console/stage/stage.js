@@ -1,5 +1,6 @@
 // The topology panel: connects the slot strip, cards, links and gestures to the store.
 import { h, setAttributes, setText } from '../dom.js';
+import { listOf } from '../format.js';
 import { openClientMenu } from '../menus/client.js';
 import { openLinkMenu } from '../menus/link.js';
 import { openNodeMenu } from '../menus/node.js';
@@ -24,7 +25,6 @@ import { drawWires } from './wires.js';
 /** @import { Network, Wire } from './network.js' */
 
 const LINK_HIT_DISTANCE_PX = 7;
-const MAX_NAMES_IN_PREVIEW = 4;
 
 /** @param {HTMLElement} panel */
 export function mountStage(panel) {
@@ -131,7 +131,8 @@ class Stage {
       setAttributes(card, { 'data-side': valid && (sides.a.includes(card.dataset['endpoint'] ?? '') ? 'A' : 'B') });
     }
     this.#preview.hidden = !sides;
-    setText(this.#preview, valid ? `Release to partition A (${listOf(sides.a)}) from B (${listOf(sides.b)}). Esc cancels.`
+    setText(this.#preview, valid
+      ? `Release to partition A (${listOf(sides.a)}) from B (${listOf(sides.b)}). Esc cancels.`
       : 'Drag the line between nodes. A client stays with its node.');
   }
 
@@ -165,10 +166,4 @@ class Stage {
 /** @param {Event} event */
 function cardOf(event) {
   return event.target instanceof Element ? event.target.closest('button') : null;
-}
-
-/** @param {string[]} names */
-function listOf(names) {
-  const more = names.length - MAX_NAMES_IN_PREVIEW;
-  return names.slice(0, MAX_NAMES_IN_PREVIEW).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }

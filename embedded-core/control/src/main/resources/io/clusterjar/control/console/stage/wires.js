@@ -48,7 +48,9 @@ function drawArrowhead(context, { curve: { control, to } }) {
   context.fillStyle = context.strokeStyle;
   context.beginPath();
   context.moveTo(to.x, to.y);
-  for (const side of [-0.42, 0.42]) context.lineTo(to.x - 12 * Math.cos(angle + side), to.y - 12 * Math.sin(angle + side));
+  for (const side of [-0.42, 0.42]) {
+    context.lineTo(to.x - 12 * Math.cos(angle + side), to.y - 12 * Math.sin(angle + side));
+  }
   context.fill();
 }
 
