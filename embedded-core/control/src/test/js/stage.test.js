@@ -16,7 +16,8 @@ function cluster(masters, replicas, clients = 0) {
   }));
   return {
     kind: 'cluster', nodes, faults: [], links: [],
-    clients: Array.from({ length: clients }, (_, i) => ({ name: `client-${i}`, placedWith: i % 3 ? null : 'node-1' })),
+    clients: Array.from({ length: clients }, (_, i) =>
+      ({ name: `client-${i}`, view: true, placedWith: i % 3 ? null : 'node-1' })),
   };
 }
 

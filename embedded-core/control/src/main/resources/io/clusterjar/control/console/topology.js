@@ -1,10 +1,11 @@
 // Facts derived from the state: shards, suspicion, slot ownership and the links that faults affect. No DOM access.
 
-/** @import { Fault, NodeInfo, State } from './types.js' */
+/** @import { Client, Fault, NodeInfo, State } from './types.js' */
 /** @typedef {{key: string, title: string, hue: number | null, nodes: NodeInfo[]}} Group */
 /** @typedef {{from: number, to: number, owners: NodeInfo[]}} SlotRange */
 
 export const SLOT_COUNT = 16384;
+const DIRECT_CLIENTS = 'clients';
 const CUT_KINDS = new Set(['partition', 'isolate', 'cut']);
 const DEGRADING_KINDS = new Set(['latency', 'loss', 'bandwidth', 'flaky', 'slice', 'close-after', 'drop-idle']);
 
@@ -51,11 +52,28 @@ function groupTitle(state, node) {
 }
 
 /**
- * Returns the names of all nodes and clients.
+ * Returns the names of everything that a network fault can target: nodes and client views.
  * @param {State} state
  */
 export function endpointsOf(state) {
-  return [...state.nodes, ...state.clients].map(endpoint => endpoint.name).sort(compareNames);
+  return [...state.nodes, ...state.clients.filter(client => client.view)].map(({ name }) => name).sort(compareNames);
+}
+
+/**
+ * Returns the client views and one entry for all other clients together, which is how `links` reports them.
+ * @param {State} state
+ * @returns {Client[]}
+ */
+export function clientsOnStage(state) {
+  const views = state.clients.filter(client => client.view);
+  const direct = state.clients.filter(client => !client.view);
+  if (direct.length === 0 || views.some(view => view.name === DIRECT_CLIENTS)) return views;
+  const sum = (/** @type {'acknowledged' | 'refused' | 'unknown' | 'lost'} */ field) =>
+    direct.reduce((total, client) => total + client[field], 0);
+  return [...views, {
+    name: DIRECT_CLIENTS, view: false, placedWith: null, writing: false,
+    acknowledged: sum('acknowledged'), refused: sum('refused'), unknown: sum('unknown'), lost: sum('lost'),
+  }];
 }
 
 /**
@@ -73,6 +91,15 @@ export function reportersOf(state, field) {
     }
   }
   return reporters;
+}
+
+/**
+ * Returns a node's epoch as text, or an empty string if it has none. Redis nodes only have one in a cluster.
+ * @param {State} state
+ * @param {NodeInfo} node
+ */
+export function epochOf(state, node) {
+  return node.epoch !== null && (state.kind === 'cluster' || node.type === 'sentinel') ? `epoch ${node.epoch}` : '';
 }
 
 /**

@@ -20,6 +20,7 @@
  * @property {boolean | null} clusterOk
  * @property {string[] | null} suspects
  * @property {string[] | null} seesFailed
+ * @property {Record<string, string> | null} monitored a sentinel's master for each master name
  * @property {string | null} version
  */
 
@@ -32,6 +33,7 @@
 /**
  * @typedef {object} Client
  * @property {string} name
+ * @property {boolean} view false for a client that connects directly, which faults cannot target
  * @property {string | null} placedWith
  * @property {number} acknowledged
  * @property {number} refused

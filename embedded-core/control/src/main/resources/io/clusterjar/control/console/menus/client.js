@@ -3,6 +3,7 @@ import { actionButton, select } from '../controls.js';
 import { h, setText } from '../dom.js';
 import { formatCount } from '../format.js';
 import { act, currentState } from '../store.js';
+import { clientsOnStage } from '../topology.js';
 import { closePopover, openPopover } from './popover.js';
 
 const BURST_WRITES = 10;
@@ -26,7 +27,10 @@ export function setWriting(name, writing) {
  * @param {HTMLElement} card
  */
 export function openClientMenu(name, card) {
-  const find = () => currentState()?.clients.find(client => client.name === name);
+  const find = () => {
+    const state = currentState();
+    return state ? clientsOnStage(state).find(client => client.name === name) : undefined;
+  };
   const toggle = actionButton('', () => setWriting(name, !find()?.writing));
   const result = h('p', { class: 'muted', role: 'status' });
   const burst = actionButton(`Write ${BURST_WRITES} keys`, async () => {
@@ -44,9 +48,9 @@ export function openClientMenu(name, card) {
     setText(counts, `${formatCount(client.acknowledged)} acknowledged, ${formatCount(client.refused)} refused, `
       + `${formatCount(client.unknown)} without a reply, ${formatCount(client.lost)} lost`);
   };
-  openPopover({
-    title: name, subtitle: h('span', { class: 'muted' }, 'client'), anchor: card, update,
-    content: [counts, h('div', { class: 'row' }, toggle, burst), result,
-      h('div', { class: 'row' }, h('span', {}, 'Place beside'), nodes, move)],
-  });
+  const controls = find()?.view
+    ? [h('div', { class: 'row' }, toggle, burst), h('div', { class: 'row' }, 'Place beside', nodes, move), result]
+    : [h('p', { class: 'muted' }, 'These clients connect directly, so they are on neither side of a partition. To put an '
+      + 'application on one side, connect it to the addresses from "clusterjar client NAME --with NODE".')];
+  openPopover({ title: name, anchor: card, update, content: [...controls, counts] });
 }

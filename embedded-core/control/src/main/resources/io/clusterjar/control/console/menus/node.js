@@ -3,7 +3,7 @@ import { actionButton, setAvailable } from '../controls.js';
 import { h, setText } from '../dom.js';
 import { formatBytes, listOf, plural } from '../format.js';
 import { act, currentState } from '../store.js';
-import { endpointsOf, reportersOf } from '../topology.js';
+import { epochOf, reportersOf } from '../topology.js';
 import { clientPath, setWriting } from './client.js';
 import { openLinkMenu } from './link.js';
 import { closePopover, openPopover } from './popover.js';
@@ -61,8 +61,8 @@ function detailsOf(state, node) {
   const lag = node.lagBytes === null ? '' : `, lag ${formatBytes(node.lagBytes)}`;
   const role = replica ? `replica of ${node.master ?? 'an unknown master'}` : node.role ?? '';
   return [
-    ['Role', [node.type === 'redis' ? role : node.type, node.epoch !== null && `epoch ${node.epoch}`]
-      .filter(Boolean).join(', ')],
+    ['Role', [node.type === 'redis' ? role : node.type, epochOf(state, node)].filter(Boolean).join(', ')],
+    ['Monitors', listOf(Object.entries(node.monitored ?? {}).map(([name, master]) => `${name}: ${master}`))],
     ['Data', node.keys === null ? '' : `${plural(node.keys, 'key')}, offset ${node.offset}${replica ? lag : ''}`],
     ['Slots', listOf((node.slots ?? []).map(([from, to]) => from === to ? `${from}` : `${from}–${to}`))],
     ['cluster_state', state.kind !== 'cluster' || node.clusterOk === null ? '' : node.clusterOk ? 'ok' : 'fail'],
@@ -79,7 +79,7 @@ function detailsOf(state, node) {
  */
 async function startWriter(node) {
   const state = currentState();
-  const taken = new Set(state ? endpointsOf(state) : []);
+  const taken = new Set(state?.clients.map(client => client.name));
   let number = 1;
   while (taken.has(`writer-${number}`)) number++;
   const name = `writer-${number}`;

@@ -21,7 +21,8 @@ export function partition(a, b) {
 export function openPartitionMenu(anchor) {
   const state = currentState();
   if (!state) return;
-  const names = [...state.nodes, ...state.clients.filter(client => !client.placedWith)].map(endpoint => endpoint.name);
+  const unplaced = state.clients.filter(client => client.view && !client.placedWith);
+  const names = [...state.nodes, ...unplaced].map(endpoint => endpoint.name);
   const boxes = names.map(value => h('input', { type: 'checkbox', value }));
   const side = (/** @type {boolean} */ checked) => boxes.filter(box => box.checked === checked).map(box => box.value);
   const submit = actionButton('Partition', async () => {

@@ -51,6 +51,7 @@ function clientRow(first) {
   const element = h('tr', {}, name, ...cells.map(({ cell }) => cell), h('td', {}, toggle));
   const update = (/** @type {Client} */ client) => {
     writing = client.writing;
+    toggle.hidden = !client.view;
     setText(place, client.placedWith ?? '');
     setAttributes(name, { title: client.placedWith ? `${client.name}, beside ${client.placedWith}` : client.name });
     for (const { field, cell } of cells) {

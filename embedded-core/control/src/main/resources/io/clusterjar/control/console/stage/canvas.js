@@ -1,6 +1,6 @@
 // Drawing primitives shared by the stage's two canvases.
 
-/** @import { Point } from './geometry.js' */
+/** @import { Curve, Point } from './geometry.js' */
 /** @import { Layout } from './layout.js' */
 /** @typedef {ReturnType<typeof readPalette>} Palette */
 
@@ -10,7 +10,7 @@ export function readPalette() {
   const color = (/** @type {string} */ name) => style.getPropertyValue(`--${name}`);
   return {
     wire: color('wire'), bus: color('bus'), replication: color('replication'), client: color('accent'),
-    bad: color('bad'), warn: color('warn'), text: color('text'),
+    bad: color('bad'), warn: color('warn'),
   };
 }
 
@@ -28,6 +28,18 @@ export function clearCanvas(canvas, layout) {
   context.clearRect(0, 0, layout.width, layout.height);
   context.lineCap = 'round';
   return context;
+}
+
+/**
+ * Strokes a curve in the context's current style.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Curve} curve
+ */
+export function strokeCurve(context, { from, control, to }) {
+  context.beginPath();
+  context.moveTo(from.x, from.y);
+  context.quadraticCurveTo(control.x, control.y, to.x, to.y);
+  context.stroke();
 }
 
 /**

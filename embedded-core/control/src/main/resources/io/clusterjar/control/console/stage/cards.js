@@ -1,13 +1,13 @@
 // The elements of groups, nodes and clients on the stage.
 import { h, keyedList, setAttributes, setText } from '../dom.js';
 import { formatBytes, formatCount, plural } from '../format.js';
-import { mastersOf, reportersOf, rivalMasters } from '../topology.js';
+import { epochOf, mastersOf, reportersOf, rivalMasters } from '../topology.js';
 
 /** @import { Client, NodeInfo, State } from '../types.js' */
 /** @import { Group } from '../topology.js' */
 /** @import { Box, Layout } from './layout.js' */
-/** @typedef {{text: string, level: 'bad' | 'warn'}} Badge */
-/** @typedef {{node: NodeInfo, badges: Badge[], box: Box | undefined, cutOff: boolean}} NodeCard */
+/** @typedef {{text: string, level: 'bad' | 'warn' | 'note'}} Badge */
+/** @typedef {{node: NodeInfo, epoch: string, badges: Badge[], box: Box | undefined, cutOff: boolean}} NodeCard */
 /** @typedef {{client: Client, box: Box | undefined, cutOff: boolean}} ClientCard */
 /** @typedef {{group: Group, box: Box | undefined}} GroupFrame */
 
@@ -27,7 +27,7 @@ export function createCards(groupLayer, nodeLayer, clientLayer) {
     const placement = (/** @type {string} */ name) => ({ box: layout.endpoints.get(name), cutOff: cutOff.has(name) });
     renderGroups(groups.map(group => ({ group, box: layout.groups.get(group.key) })));
     renderNodes(groups.flatMap(group => group.nodes)
-      .map(node => ({ node, badges: badgesOf(node), ...placement(node.name) })));
+      .map(node => ({ node, epoch: epochOf(state, node), badges: badgesOf(node), ...placement(node.name) })));
     renderClients(state.clients.map(client => ({ client, ...placement(client.name) })));
   };
 }
@@ -52,7 +52,7 @@ function badgeFactory(state) {
       [rivals.has(node.name), 'contested', 'bad'],
       [node.role === 'replica' && node.linkUp === false, 'link down', 'warn'],
       [node.migrating?.length, 'migrating', 'warn'],
-      [node.suspects?.length, `suspects ${node.suspects?.length}`, 'warn'],
+      [node.suspects?.length, `suspects ${node.suspects?.length}`, 'note'],
     ];
     return candidates.filter(([applies]) => applies).map(([, text, level]) => ({ text, level }));
   };
@@ -87,9 +87,15 @@ function slotCount(node) {
   return (node.slots ?? []).reduce((sum, [from, to]) => sum + to - from + 1, 0);
 }
 
+/** @param {NodeInfo} node */
+function monitoredMasters(node) {
+  const masters = Object.values(node.monitored ?? {});
+  return masters.length > 1 ? plural(masters.length, 'master') : masters.map(name => `master: ${name}`).join();
+}
+
 /** @param {NodeCard} first */
 function nodeCard(first) {
-  const [role, epoch, keys, detail] = [h('i'), h('span'), h('span'), h('span', { class: 'detail' })];
+  const [role, progress, keys, detail] = [h('i'), h('span'), h('span'), h('span', { class: 'detail' })];
   const badgeRow = h('span', { class: 'badges' });
   const renderBadges = keyedList(badgeRow, (/** @type {Badge} */ badge) => badge.text, badge => {
     const element = h('span', { class: 'badge' }, badge.text);
@@ -97,18 +103,17 @@ function nodeCard(first) {
   });
   const element = h('button', { 'class': 'node', 'data-endpoint': first.node.name, 'aria-haspopup': 'dialog' },
     h('span', { class: 'title' }, h('b', {}, first.node.name), role),
-    h('span', { class: 'facts' }, epoch, keys),
+    h('span', { class: 'facts' }, progress, keys),
     h('span', { class: 'status' }, badgeRow, detail));
-  const update = (/** @type {NodeCard} */ { node, badges, box, cutOff }) => {
+  const update = (/** @type {NodeCard} */ { node, epoch, badges, box, cutOff }) => {
     const kind = node.type === 'redis' ? node.role : node.type;
     const lag = node.role === 'replica' && node.lagBytes !== null ? `lag ${formatBytes(node.lagBytes)}` : '';
     setText(role, node.state === 'running' ? kind ?? '' : node.state);
-    setText(epoch, node.epoch === null ? node.address : `epoch ${node.epoch}`);
+    setText(progress, epoch || (node.offset === null ? '' : `offset ${formatCount(node.offset)}`));
     setText(keys, node.keys === null ? '' : plural(node.keys, 'key'));
-    setText(detail, lag ? `${lag}${badges.length === 0 && node.master ? ` · of ${node.master}` : ''}`
-      : badges.length === 0 && node.epoch !== null ? node.address : '');
+    setText(detail, lag || monitoredMasters(node) || (badges.length === 0 ? node.address : ''));
     renderBadges(badges);
-    const summary = [node.name, kind, node.state, epoch.textContent, keys.textContent, lag, cutOff && 'partitioned',
+    const summary = [node.name, kind, node.state, epoch, keys.textContent, lag, cutOff && 'partitioned',
       ...badges.map(badge => badge.text)].filter(Boolean).join(', ');
     setAttributes(element, {
       'data-role': kind, 'data-state': node.state, 'data-level': badges[0]?.level, 'data-cut-off': cutOff,

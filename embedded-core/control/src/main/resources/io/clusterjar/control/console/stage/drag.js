@@ -28,7 +28,7 @@ export function positionIn(element, event) {
 export function sidesOf(state, layout, line) {
   /** @type {{a: string[], b: string[]}} */
   const sides = { a: [], b: [] };
-  for (const endpoint of [...state.nodes, ...state.clients]) {
+  for (const endpoint of [...state.nodes, ...state.clients.filter(client => client.view)]) {
     const anchor = ('placedWith' in endpoint && endpoint.placedWith) || endpoint.name;
     const box = layout.endpoints.get(anchor) ?? layout.endpoints.get(endpoint.name);
     if (box) sides[isOnSideA(line, centerOf(box)) ? 'a' : 'b'].push(endpoint.name);

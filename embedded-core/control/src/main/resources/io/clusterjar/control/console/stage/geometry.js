@@ -37,6 +37,16 @@ export function curveBetween(layout, a, b) {
 }
 
 /**
+ * Returns a curve along the top of a box, for traffic whose receiver is not known.
+ * @param {Box} box
+ * @returns {Curve}
+ */
+export function curveAlong(box) {
+  const y = box.y - 3;
+  return { from: { x: box.x, y }, control: { x: box.x + box.width / 2, y }, to: { x: box.x + box.width, y } };
+}
+
+/**
  * @param {Curve} curve
  * @param {number} t from 0 to 1
  * @returns {Point}

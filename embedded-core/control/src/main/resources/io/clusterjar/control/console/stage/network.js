@@ -1,6 +1,6 @@
 // The links and partitions to draw for one state and layout. No DOM access.
 import { networkFaults, separates } from '../topology.js';
-import { crossing, curveBetween, separatingLine } from './geometry.js';
+import { crossing, curveAlong, curveBetween, separatingLine } from './geometry.js';
 
 /** @import { Plane, State } from '../types.js' */
 /** @import { Curve, Line } from './geometry.js' */
@@ -27,6 +27,8 @@ import { crossing, curveBetween, separatingLine } from './geometry.js';
 
 /** With more nodes than this, only the bus links of the highlighted node are drawn. */
 const MAX_MESH_NODES = 12;
+/** In a large cluster, the server sums a node's bus links into one link with this receiver. */
+const ALL_PEERS = '*';
 const MAX_WIRES = 400;
 const MAX_PARTITION_LINES = 8;
 
@@ -46,17 +48,23 @@ export function networkOf(state, layout, highlighted) {
     const line = complete && i < MAX_PARTITION_LINES ? separatingLine(boxesOf(smaller), boxesOf(larger)) : null;
     return { fault, smaller, line, complete };
   });
+  const sentinels = new Set(state.nodes.filter(node => node.type === 'sentinel').map(node => node.name));
   const down = new Set(state.nodes.filter(node => node.state === 'down').map(node => node.name));
 
   /** @type {Network['wireBetween']} */
   const wireBetween = (from, to, plane) => {
     const [a, b] = [layout.endpoints.get(from), layout.endpoints.get(to)];
+    if (a && to === ALL_PEERS) {
+      return { from, to, plane, curve: curveAlong(a), cutAt: null, degraded: false, idle: false };
+    }
     if (!a || !b || a === b) return null;
     const curve = curveBetween(layout, a, b);
     const cut = cuts.find(({ fault }) => separates(fault, from, to));
     const nearSmallerSide = cut?.smaller.has(from) ? 0.3 : 0.7;
     return {
-      from, to, plane, curve,
+      from, to, curve,
+      // Sentinels talk to servers on the client plane, but their traffic has the role of the cluster bus.
+      plane: sentinels.has(from) || sentinels.has(to) ? 'bus' : plane,
       cutAt: cut ? (cut.line && crossing(curve, cut.line)) ?? nearSmallerSide : null,
       degraded: faults.some(fault => !fault.cuts && separates(fault, from, to)),
       idle: down.has(from) || down.has(to),

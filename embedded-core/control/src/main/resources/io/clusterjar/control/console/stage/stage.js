@@ -6,14 +6,14 @@ import { openLinkMenu } from '../menus/link.js';
 import { openNodeMenu } from '../menus/node.js';
 import { openPartitionMenu, partition } from '../menus/partition.js';
 import { subscribe } from '../store.js';
-import { groupsOf } from '../topology.js';
+import { clientsOnStage, endpointsOf, groupsOf } from '../topology.js';
 import { readPalette } from './canvas.js';
 import { createCards } from './cards.js';
 import { listenForDrags, positionIn, sidesOf } from './drag.js';
+import { createFooter } from './footer.js';
 import { distanceTo } from './geometry.js';
 import { cardsIn, enableArrowKeys } from './keyboard.js';
 import { layOut } from './layout.js';
-import { createFooter } from './footer.js';
 import { networkOf } from './network.js';
 import { createSlotStrip } from './slots.js';
 import { createTraffic } from './traffic.js';
@@ -67,7 +67,7 @@ class Stage {
    * @param {boolean} replaced
    */
   show(state, replaced) {
-    const { layout, network } = this.#render(state);
+    const { layout, network } = this.#render({ ...state, clients: clientsOnStage(state) });
     this.#updateTraffic(state.links, network, layout, this.#palette, replaced);
   }
 
@@ -128,7 +128,8 @@ class Stage {
     const sides = this.#pointer.dragged && sidesOf(state, layout, this.#pointer.dragged);
     const valid = sides && sides.a.length > 0 && sides.b.length > 0;
     for (const card of cardsIn(this.#stage)) {
-      setAttributes(card, { 'data-side': valid && (sides.a.includes(card.dataset['endpoint'] ?? '') ? 'A' : 'B') });
+      const name = card.dataset['endpoint'] ?? '';
+      setAttributes(card, { 'data-side': valid && (sides.a.includes(name) ? 'A' : sides.b.includes(name) && 'B') });
     }
     this.#preview.hidden = !sides;
     setText(this.#preview, valid
@@ -155,8 +156,10 @@ class Stage {
   /** @param {MouseEvent} event */
   #wireAt(event) {
     const point = positionIn(this.#stage, event);
+    const endpoints = new Set(this.#scene && endpointsOf(this.#scene.state));
     // Where links cross, the thick replication link wins.
     const hits = (this.#scene?.network.wires ?? [])
+      .filter(wire => endpoints.has(wire.from) && endpoints.has(wire.to))
       .map(wire => ({ wire, distance: distanceTo(wire.curve, point) - (wire.plane === 'replication' ? 1 : 0) }))
       .filter(hit => hit.distance < LINK_HIT_DISTANCE_PX);
     return hits.sort((x, y) => x.distance - y.distance)[0]?.wire ?? null;

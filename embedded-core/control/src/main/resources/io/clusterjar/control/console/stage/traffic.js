@@ -1,5 +1,5 @@
 // Animates messages on the links. Each increase of a link's counters starts a dot; a blocked one stops at the cut.
-import { clearCanvas, drawCross } from './canvas.js';
+import { clearCanvas, drawCross, strokeCurve } from './canvas.js';
 import { pointOn } from './geometry.js';
 
 /** @import { Link } from '../types.js' */
@@ -90,6 +90,11 @@ function drawDot(context, { wire, startMs, travelMs, blocked }, nowMs, palette, 
     return;
   }
   context.fillStyle = blocked ? palette.bad : palette[wire.plane];
+  if (wire.plane === 'client') {
+    // A client has no permanent line to most nodes, so the path is drawn while a message uses it.
+    Object.assign(context, { strokeStyle: context.fillStyle, lineWidth: 1, globalAlpha: 0.08 });
+    strokeCurve(context, wire.curve);
+  }
   const step = 1.4 * radius / Math.hypot(wire.curve.to.x - wire.curve.from.x, wire.curve.to.y - wire.curve.from.y);
   for (const [i, alpha] of [1, 0.4, 0.18].entries()) {
     const { x, y } = pointOn(wire.curve, Math.max(0, progress * end - i * step));

@@ -1,5 +1,5 @@
 // Draws links and partition lines. This canvas changes with the state or the pointer, not with every frame.
-import { clearCanvas, drawCross } from './canvas.js';
+import { clearCanvas, drawCross, strokeCurve } from './canvas.js';
 import { pointOn } from './geometry.js';
 
 /** @import { Palette } from './canvas.js' */
@@ -26,11 +26,7 @@ export function drawWires(canvas, layout, network, palette, pointer) {
     context.lineWidth = hovered ? 3.5 : wire.plane === 'replication' || wire.degraded ? 2.25 : 1.1;
     context.globalAlpha = hovered ? 1 : wire.idle || wire.cutAt !== null ? 0.5 : 0.85;
     context.setLineDash(wire.idle || wire.cutAt !== null ? [3, 5] : []);
-    const { from, control, to } = wire.curve;
-    context.beginPath();
-    context.moveTo(from.x, from.y);
-    context.quadraticCurveTo(control.x, control.y, to.x, to.y);
-    context.stroke();
+    strokeCurve(context, wire.curve);
     if (wire.plane === 'replication' && layout.density !== 'compact') drawArrowhead(context, wire);
     context.globalAlpha = 1;
     if (wire.cutAt !== null) drawCross(context, pointOn(wire.curve, wire.cutAt), 3.5, palette.bad);
