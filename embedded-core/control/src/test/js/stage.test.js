@@ -7,7 +7,7 @@ import { networkOf } from '../../main/resources/io/clusterjar/control/console/st
 import { groupsOf, slotRanges } from '../../main/resources/io/clusterjar/control/console/topology.js';
 
 /** The size of the stage in a window of 1366 x 768. */
-const [WIDTH, HEIGHT] = [968, 395];
+const [WIDTH, HEIGHT] = [968, 380];
 
 function cluster(masters, replicas, clients = 0) {
   const nodes = Array.from({ length: masters * (replicas + 1) }, (_, i) => ({

@@ -13,11 +13,11 @@ const DEGRADING_KINDS = new Set(['latency', 'loss', 'bandwidth', 'flaky', 'slice
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 /**
- * Returns a shard's hue. The first three match the timeline's; the golden angle separates the others.
+ * Returns a shard's hue. The first three match the timeline's; the others avoid red, which marks contested slots.
  * @param {number} shard
  */
 export function shardHue(shard) {
-  return Math.round(205 + shard * (shard < 3 ? 120 : 137.508)) % 360;
+  return [205, 325, 85][shard] ?? Math.round(35 + 285 * (shard * 0.618034 % 1));
 }
 
 /**

@@ -63,7 +63,7 @@ export function createTraffic(canvas) {
       const wire = network.wireBetween(link.from, link.to, link.plane);
       if (!wire) continue;
       const travelMs = (wire.degraded ? DEGRADED_TRAVEL_MS : TRAVEL_MS) * (blocked ? wire.cutAt ?? 0.5 : 1);
-      for (let i = 0; i < Math.min(count, MAX_DOTS_PER_LINK); i++) {
+      for (let i = 0; i < Math.min(count, layout.density === 'compact' ? 1 : MAX_DOTS_PER_LINK); i++) {
         dots.push({ wire, blocked, travelMs, startMs: performance.now() + Math.random() * SPREAD_MS });
       }
     }
