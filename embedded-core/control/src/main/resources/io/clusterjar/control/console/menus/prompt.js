@@ -69,6 +69,8 @@ async function run(node, line, output) {
       .catch(failure => ({ text: failure.message, error: true })));
   const omitted = text.length - MAX_REPLY_CHARACTERS;
   reply.textContent = omitted > 0 ? `${text.slice(0, MAX_REPLY_CHARACTERS)}\n… ${omitted} more characters` : text;
+  const target = error && currentState()?.nodes.find(candidate => text.trimEnd().endsWith(` ${candidate.address}`));
+  if (target) reply.append(h('span', { class: 'muted' }, ` (${target.name})`));
   reply.className = error ? 'reply error' : 'reply';
   output.scrollTo(0, output.scrollHeight);
   await refresh();

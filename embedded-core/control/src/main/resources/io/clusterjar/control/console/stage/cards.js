@@ -23,7 +23,7 @@ export function createCards(groupLayer, nodeLayer, clientLayer) {
   const renderNodes = keyedList(nodeLayer, (/** @type {NodeCard} */ card) => card.node.name, nodeCard);
   const renderClients = keyedList(clientLayer, (/** @type {ClientCard} */ card) => card.client.name, clientCard);
   return (state, groups, layout, cutOff) => {
-    const badgesOf = badgeFactory(state);
+    const badgesOf = badgeFactory(state, cutOff);
     const placement = (/** @type {string} */ name) => ({ box: layout.endpoints.get(name), cutOff: cutOff.has(name) });
     renderGroups(groups.map(group => ({ group, box: layout.groups.get(group.key) })));
     renderNodes(groups.flatMap(group => group.nodes)
@@ -35,23 +35,27 @@ export function createCards(groupLayer, nodeLayer, clientLayer) {
 /**
  * Returns a function that lists a node's problems, the most important first.
  * @param {State} state
+ * @param {Set<string>} cutOff
  * @returns {(node: NodeInfo) => Badge[]}
  */
-function badgeFactory(state) {
+function badgeFactory(state, cutOff) {
   const suspected = reportersOf(state, 'suspects');
   const failed = reportersOf(state, 'seesFailed');
   const rivals = rivalMasters(state);
   const [suspicion, failure] = state.kind === 'cluster' ? ['PFAIL', 'FAIL'] : ['SDOWN', 'ODOWN'];
   return node => {
-    const suspicions = failed.has(node.name) ? 0 : suspected.get(node.name)?.length;
+    const reporters = failed.has(node.name) ? [] : suspected.get(node.name) ?? [];
+    // The small side of a partition suspects every other node, which is no reason to highlight them all.
+    const credible = reporters.some(reporter => !cutOff.has(reporter));
     /** @type {[unknown, string, Badge['level']][]} */
     const candidates = [
       [failed.has(node.name), failure, 'bad'],
-      [suspicions, `${suspicion} ×${suspicions}`, 'warn'],
+      [credible, `${suspicion} ×${reporters.length}`, 'warn'],
       [state.kind === 'cluster' && node.clusterOk === false, 'cluster down', 'bad'],
       [rivals.has(node.name), 'contested', 'bad'],
       [node.role === 'replica' && node.linkUp === false, 'link down', 'warn'],
       [node.migrating?.length, 'migrating', 'warn'],
+      [!credible && reporters.length, `${suspicion} ×${reporters.length}`, 'note'],
       [node.suspects?.length, `suspects ${node.suspects?.length}`, 'note'],
     ];
     return candidates.filter(([applies]) => applies).map(([, text, level]) => ({ text, level }));

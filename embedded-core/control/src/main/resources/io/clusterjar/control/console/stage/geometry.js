@@ -33,7 +33,11 @@ export function curveBetween(layout, a, b) {
     to.y += Math.sign((sameRow ? layout.middle : a.y) - b.y) * b.height / 2;
   }
   const bend = sameRow ? (layout.middle - from.y) * Math.min(1.7, 0.25 + 2 * span / layout.width) : 0;
-  return { from, control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 + bend }, to };
+  // A client's link to the far row would otherwise be hidden behind the node in the near row.
+  const obstructed = layout.density !== 'compact' && a.height !== b.height && span < a.width
+    && (a.y < layout.middle) !== (b.y < layout.middle);
+  const detour = obstructed ? 1.5 * Math.max(a.width, b.width) : 0;
+  return { from, control: { x: (from.x + to.x) / 2 + detour, y: (from.y + to.y) / 2 + bend }, to };
 }
 
 /**
@@ -44,6 +48,14 @@ export function curveBetween(layout, a, b) {
 export function curveAlong(box) {
   const y = box.y - 3;
   return { from: { x: box.x, y }, control: { x: box.x + box.width / 2, y }, to: { x: box.x + box.width, y } };
+}
+
+/**
+ * Returns the distance between a curve's ends.
+ * @param {Curve} curve
+ */
+export function spanOf({ from, to }) {
+  return Math.hypot(to.x - from.x, to.y - from.y);
 }
 
 /**

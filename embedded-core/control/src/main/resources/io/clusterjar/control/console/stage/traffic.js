@@ -1,6 +1,6 @@
 // Animates messages on the links. Each increase of a link's counters starts a dot; a blocked one stops at the cut.
 import { clearCanvas, drawCross, strokeCurve } from './canvas.js';
-import { pointOn } from './geometry.js';
+import { pointOn, spanOf } from './geometry.js';
 
 /** @import { Link } from '../types.js' */
 /** @import { Palette } from './canvas.js' */
@@ -12,6 +12,8 @@ const MAX_DOTS = 90;
 const MAX_DOTS_PER_LINK = 2;
 const TRAVEL_MS = 750;
 const DEGRADED_TRAVEL_MS = 2200;
+/** A shorter link gets fewer dots and less time, so that they do not pile up. */
+const SHORT_LINK_PX = 130;
 /** How long a blocked message remains visible where it stopped. */
 const STOPPED_MS = 450;
 /** Dots of one poll start at different times within this period. */
@@ -62,8 +64,9 @@ export function createTraffic(canvas) {
       if (dots.length >= MAX_DOTS) break;
       const wire = network.wireBetween(link.from, link.to, link.plane);
       if (!wire) continue;
-      const travelMs = (wire.degraded ? DEGRADED_TRAVEL_MS : TRAVEL_MS) * (blocked ? wire.cutAt ?? 0.5 : 1);
-      for (let i = 0; i < Math.min(count, layout.density === 'compact' ? 1 : MAX_DOTS_PER_LINK); i++) {
+      const scale = Math.min(1, spanOf(wire.curve) / SHORT_LINK_PX);
+      const travelMs = (wire.degraded ? DEGRADED_TRAVEL_MS : TRAVEL_MS) * scale * (blocked ? wire.cutAt ?? 0.5 : 1);
+      for (let i = 0; i < Math.min(count, scale < 1 ? 1 : MAX_DOTS_PER_LINK); i++) {
         dots.push({ wire, blocked, travelMs, startMs: performance.now() + Math.random() * SPREAD_MS });
       }
     }
@@ -95,7 +98,7 @@ function drawDot(context, { wire, startMs, travelMs, blocked }, nowMs, palette, 
     Object.assign(context, { strokeStyle: context.fillStyle, lineWidth: 1, globalAlpha: 0.08 });
     strokeCurve(context, wire.curve);
   }
-  const step = 1.4 * radius / Math.hypot(wire.curve.to.x - wire.curve.from.x, wire.curve.to.y - wire.curve.from.y);
+  const step = 1.4 * radius / spanOf(wire.curve);
   for (const [i, alpha] of [1, 0.4, 0.18].entries()) {
     const { x, y } = pointOn(wire.curve, Math.max(0, progress * end - i * step));
     context.globalAlpha = alpha;
