@@ -1,6 +1,7 @@
 // Drives every control of the stage, its menus, the header, the faults and the clients, and checks the real cluster.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Redis } from 'ioredis';
 import { useConsole, waitFor } from './support/harness.js';
 
 const harness = useConsole(['--masters', '3', '--replicas', '1']);
@@ -73,7 +74,8 @@ test('shouldShowTheClusterWithoutScrollingWhenOpened', async () => {
   for (const node of ['node-1', 'node-4']) {
     assert.equal(await card(node).getAttribute('data-role'), await roleOf(node) === 'master' ? 'master' : 'replica');
   }
-  assert.equal(await page.locator('#slots [data-claim=single]').count(), (await redis('node-1', 'CLUSTER', 'SLOTS')).length);
+  const ranges = await redis('node-1', 'CLUSTER', 'SLOTS');
+  assert.equal(await page.locator('#slots [data-claim=single]').count(), ranges.length);
   for (const viewport of [{ width: 1440, height: 900 }, { width: 1366, height: 768 }]) {
     await page.setViewportSize(viewport);
     await waitFor('all panels and nodes to be inside the window', () => page.evaluate(() =>
@@ -160,7 +162,8 @@ test('shouldIsolateAndHealWhenOnlyTheKeyboardIsUsed', async () => {
   await tabTo('Isolate');
   await press('Enter');
   await fastForward({ condition: 'cluster-down', node: 'node-5' });
-  assert.match(await redis('node-5', 'CLUSTER', 'INFO'), /cluster_state:fail/);
+  await fastForward({ condition: 'sees-failed', node: 'node-1', other: 'node-5' });
+  assert.match(await redis('node-1', 'CLUSTER', 'NODES'), /slave,fail/);
   await card('node-5').getByText('cluster down').waitFor();
   assert.equal(await focusedName(), 'Isolate');
 
@@ -241,7 +244,8 @@ test('shouldFreezeStepAndSpeedUpTheClock', async () => {
   await expectRequest(() => page.getByLabel('Clock speed').selectOption('5'));
   assert.equal((await api('GET', '/v1/clock')).speed, 5);
   await api('PUT', '/v1/clock', { speed: 1 });
-  await waitFor('the speed to follow the server', async () => await page.getByLabel('Clock speed').inputValue() === '1');
+  await waitFor('the speed to follow the server',
+    async () => await page.getByLabel('Clock speed').inputValue() === '1');
 });
 
 test('shouldLoseWritesWhenALineIsDraggedAroundAMasterAndItsWriter', async () => {
@@ -294,10 +298,10 @@ test('shouldPromoteAReplicaWhenFailOverIsClicked', async () => {
   assert.equal(await roleOf('node-5'), 'master');
 });
 
-test('shouldMoveAndStartAClientWhoseNameIsMarkup', async () => {
+test('shouldMoveAndStartAClientWhenItIsClicked', async () => {
   const { page } = harness;
-  const name = '<img/src=x>';
-  await api('PUT', `/v1/clients/${encodeURIComponent(name)}`, {});
+  const name = 'checkout';
+  await api('PUT', `/v1/clients/${name}`, {});
   await openMenu(name);
   await menu().getByLabel('Node').selectOption('node-3');
   await click('Move');
@@ -309,11 +313,29 @@ test('shouldMoveAndStartAClientWhoseNameIsMarkup', async () => {
   const written = await redis('node-3', 'DBSIZE');
   await click(`Start ${name}`);
   await waitFor('the writer to write again', async () => await redis('node-3', 'DBSIZE') > written);
+  await click(`Stop ${name}`);
+});
+
+test('shouldKeepAClientNameAsTextWhenItIsMarkup', async () => {
+  const { page } = harness;
+  const name = '<img/src=x>';
+  const { address } = (await api('GET', '/v1/topology')).nodes.find(node => node.name === 'node-4');
+  const application = new Redis(`redis://${address}`, { connectionName: name, protocol: 2 });
+  try {
+    await application.set('{b}named', 'value');
+  } finally {
+    application.disconnect();
+  }
+  const row = page.locator('#clients tr', { hasText: name });
+  assert.equal(await row.locator('.acknowledged').textContent(), '1');
+  assert.equal(await row.getByRole('button').count(), 0);
   assert.equal(await page.locator('img[src=x]').count(), 0);
+  await openMenu('clients');
+  await menu().getByText('connect directly').waitFor();
 });
 
 test('shouldMarkTheSlotWhenAMigrationIsHeld', async () => {
-  await api('POST', '/v1/reshard', { to: 'node-3', key: 'b', holdAt: 'migrating' });
+  await api('POST', '/v1/reshard', { to: 'node-3', key: 'b', holdAt: 'opened' });
   assert.match(await redis('node-4', 'CLUSTER', 'NODES'), /\[3300->-/);
   await harness.page.locator('#migrations', { hasText: 'slot 3300: node-4 → node-3' }).waitFor();
 });
@@ -331,7 +353,7 @@ test('shouldAskForTheTokenWhenItIsMissingOrWrong', async () => {
   assert.equal(await page.locator('#connection').isVisible(), false);
 });
 
-test('shouldSaySoWhenTheServerHasStopped', async () => {
+test('shouldCoverThePageWhenTheServerHasStopped', async () => {
   await harness.tool.stop();
   await harness.page.getByText('The server is not responding').waitFor();
   assert.equal(await harness.page.locator('#main').getAttribute('inert'), '');

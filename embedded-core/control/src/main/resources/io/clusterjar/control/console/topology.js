@@ -160,11 +160,12 @@ export function rivalMasters(state) {
  * @returns {NetworkFault[]}
  */
 export function networkFaults(state) {
+  const everyone = [...state.nodes, ...state.clients].map(({ name }) => name);
   const side = (/** @type {string[]} */ names) => new Set([...names.filter(name => name !== '*'), ...state.clients
     .filter(client => names.includes('*') || names.includes(client.placedWith ?? '')).map(client => client.name)]);
   return state.faults.filter(fault => CUT_KINDS.has(fault.kind) || DEGRADING_KINDS.has(fault.kind)).map(fault => {
     const a = side(fault.a);
-    const b = fault.b.length > 0 ? side(fault.b) : new Set(endpointsOf(state).filter(name => !a.has(name)));
+    const b = fault.b.length > 0 ? side(fault.b) : new Set(everyone.filter(name => !a.has(name)));
     return { fault, cuts: CUT_KINDS.has(fault.kind), a, b };
   });
 }

@@ -50,7 +50,7 @@ export function openClientMenu(name, card) {
   };
   const controls = find()?.view
     ? [h('div', { class: 'row' }, toggle, burst), h('div', { class: 'row' }, 'Place beside', nodes, move), result]
-    : [h('p', { class: 'muted' }, 'These clients connect directly, so they are on neither side of a partition. To put an '
-      + 'application on one side, connect it to the addresses from "clusterjar client NAME --with NODE".')];
+    : [h('p', { class: 'muted' }, 'These clients connect directly, so they reach both sides of a partition. To put '
+      + 'an application on one side, connect it to the addresses from "clusterjar client NAME --with NODE".')];
   openPopover({ title: name, anchor: card, update, content: [...controls, counts] });
 }
