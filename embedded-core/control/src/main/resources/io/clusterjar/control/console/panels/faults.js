@@ -46,5 +46,6 @@ function faultRow(first) {
  */
 function shorten(description) {
   return description.replace(' on [CLIENT, BUS, REPLICATION]', '').replace(' +0s on ', ' on ')
+    .replace(' (blackhole)', '').replace(/\[(.*?)\] <> all but \[\1\]/, '$1')
     .replace(/\[(.*?)\] <> \[(.*?)\]/, '$1 ↔ $2');
 }

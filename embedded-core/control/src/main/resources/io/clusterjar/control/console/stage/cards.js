@@ -120,7 +120,8 @@ function nodeCard(first) {
     const summary = [node.name, kind, node.state, epoch, keys.textContent, lag, cutOff && 'partitioned',
       ...badges.map(badge => badge.text)].filter(Boolean).join(', ');
     setAttributes(element, {
-      'data-role': kind, 'data-state': node.state, 'data-level': badges[0]?.level, 'data-cut-off': cutOff,
+      'data-role': kind, 'data-state': node.state, 'data-cut-off': cutOff,
+      'data-level': (badges.find(badge => badge.level === 'bad') ?? badges[0])?.level,
       'aria-label': summary, 'title': summary,
     });
     place(element, box);

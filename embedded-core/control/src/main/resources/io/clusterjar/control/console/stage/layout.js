@@ -52,7 +52,9 @@ function twoRows(groups, clients, width, height) {
   const spare = width - spacing - columns * cardWidth;
   const widening = Math.min(GROUP.maxWidth - CARD.maxWidth, spare / groups.length / 2);
   const extraGap = (spare - widening * groups.length) / (groups.length + 1);
-  const top = Math.round((height - groupHeight) / 2);
+  const oneRow = groups.every(group => group.nodes.length === 1);
+  const frameHeight = oneRow ? GROUP.title + CARD.height + GROUP.padding : groupHeight;
+  const top = Math.round((height - frameHeight) / (oneRow ? 2.6 : 2));
   const rowY = [top + GROUP.title, top + groupHeight - GROUP.padding - CARD.height];
   const middle = (rowY[0] + CARD.height + rowY[1]) / 2;
   /** @type {Layout} */
@@ -63,7 +65,7 @@ function twoRows(groups, clients, width, height) {
   let x = MARGIN + extraGap;
   for (const group of groups) {
     const groupWidth = columnsOf(group) * (cardWidth + CARD.gap) - CARD.gap + 2 * GROUP.padding + widening;
-    layout.groups.set(group.key, { x, y: top, width: groupWidth, height: groupHeight });
+    layout.groups.set(group.key, { x, y: top, width: groupWidth, height: frameHeight });
     const upper = Math.max(1, Math.floor(group.nodes.length / 2));
     [group.nodes.slice(0, upper), group.nodes.slice(upper)].forEach((nodes, row) => {
       const left = x + (groupWidth - nodes.length * (cardWidth + CARD.gap) + CARD.gap) / 2;
@@ -75,7 +77,7 @@ function twoRows(groups, clients, width, height) {
   const isAbove = (/** @type {Client} */ client) =>
     (layout.endpoints.get(client.placedWith ?? '')?.y ?? height) < middle;
   placeClients(layout, clients.filter(isAbove), top - CLIENT.height - CLIENT.gap);
-  placeClients(layout, clients.filter(client => !isAbove(client)), top + groupHeight + CLIENT.gap);
+  placeClients(layout, clients.filter(client => !isAbove(client)), (height + groupHeight) / 2 + CLIENT.gap);
   return layout;
 }
 

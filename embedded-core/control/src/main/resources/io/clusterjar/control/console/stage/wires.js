@@ -7,6 +7,9 @@ import { pointOn } from './geometry.js';
 /** @import { Layout } from './layout.js' */
 /** @import { Network, Wire } from './network.js' */
 
+/** With more links than this, idle bus links are drawn fainter. */
+const DENSE_MESH_WIRES = 30;
+
 /**
  * @param {HTMLCanvasElement} canvas
  * @param {Layout} layout
@@ -16,6 +19,7 @@ import { pointOn } from './geometry.js';
  */
 export function drawWires(canvas, layout, network, palette, pointer) {
   const context = clearCanvas(canvas, layout);
+  const meshAlpha = network.wires.length > DENSE_MESH_WIRES ? 0.5 : 0.85;
   const reach = 2 * (layout.width + layout.height);
   for (const line of network.partitions) drawPartition(context, line, reach, palette.bad);
   for (const wire of network.wires.toReversed()) {
@@ -24,7 +28,8 @@ export function drawWires(canvas, layout, network, palette, pointer) {
     const normal = wire.plane === 'bus' && !attached && !hovered ? palette.wire : palette[wire.plane];
     context.strokeStyle = wire.cutAt !== null ? palette.bad : wire.degraded ? palette.warn : normal;
     context.lineWidth = hovered ? 3.5 : wire.plane === 'replication' || wire.degraded ? 2.25 : 1.1;
-    context.globalAlpha = hovered ? 1 : wire.idle || wire.cutAt !== null ? 0.5 : 0.85;
+    context.globalAlpha = hovered ? 1 : wire.idle || wire.cutAt !== null ? 0.5
+      : normal === palette.wire ? meshAlpha : 0.85;
     context.setLineDash(wire.idle || wire.cutAt !== null ? [3, 5] : []);
     strokeCurve(context, wire.curve);
     if (wire.plane === 'replication' && layout.density !== 'compact') drawArrowhead(context, wire);
