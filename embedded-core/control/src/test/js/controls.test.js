@@ -108,7 +108,10 @@ test('shouldAnimateMessagesUnlessMotionIsReduced', async () => {
   // The other tests keep this setting, which saves the time that software rendering takes.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await nextPoll();
+  // A poll redraws the canvas once, so the next one is held back during the check.
+  const held = await new Promise(resolve => void page.route('**/v1/state', resolve, { times: 1 }));
   assert.equal(await changesBetweenFrames(), false);
+  await held.continue();
 });
 
 test('shouldRunCommandsAndKeepMarkupAsTextWhenTypedAtANode', async () => {
@@ -255,6 +258,8 @@ test('shouldLoseWritesWhenALineIsDraggedAroundAMasterAndItsWriter', async () => 
   await waitFor('the writer to write', async () => await redis('node-1', 'DBSIZE') > 0);
   await page.keyboard.press('Escape');
   await card('writer-1').waitFor();
+  // The node timeout must not pass before the test has written, however slow the machine is.
+  await api('PUT', '/v1/clock', { frozen: true });
 
   await dragAroundNode1();
   await page.keyboard.press('Escape');
@@ -264,7 +269,8 @@ test('shouldLoseWritesWhenALineIsDraggedAroundAMasterAndItsWriter', async () => 
   const sides = await Promise.all(['node-1', 'writer-1', 'node-4'].map(name => card(name).getAttribute('data-side')));
   assert.deepEqual(sides, ['B', 'B', 'A']);
   await expectRequest(() => page.mouse.up());
-  assert.deepEqual((await faults()).map(({ kind, a, b }) => [kind, a, b.length]), [['partition', ['node-1'], 5]]);
+  const partitions = (await faults()).filter(({ kind }) => kind === 'partition');
+  assert.deepEqual(partitions.map(({ a, b }) => [a, b.length]), [[['node-1'], 5]]);
 
   await click('Stop writer-1');
   await openMenu('writer-1');

@@ -5,7 +5,7 @@ import { h, setAttributes, setText } from '../dom.js';
 import { formatTime, plural } from '../format.js';
 import { act, currentState, subscribe } from '../store.js';
 import { toggleTheme } from '../theme.js';
-import { groupsOf, mastersOf, rivalMasters, slotRanges } from '../topology.js';
+import { groupsOf, mastersOf, networkFaults, rivalMasters, slotRanges } from '../topology.js';
 
 /** @import { State } from '../types.js' */
 
@@ -43,6 +43,7 @@ function healthOf(state) {
   if (state.kind === 'cluster' && state.nodes.some(node => node.clusterOk === false)) {
     return [state.nodes.some(node => node.clusterOk) ? 'partly down' : 'cluster down', 'bad'];
   }
+  if (networkFaults(state).some(fault => fault.cuts)) return ['partitioned', 'warn'];
   const impaired = state.nodes.some(node => node.state !== 'running' || node.suspects?.length
     || node.seesFailed?.length || (node.role === 'replica' && node.linkUp === false));
   if (impaired) return ['degraded', 'warn'];

@@ -42,7 +42,8 @@ export function networkOf(state, layout, highlighted) {
   const boxesOf = (/** @type {Set<string>} */ names) => [...names].flatMap(name => layout.endpoints.get(name) ?? []);
   const faults = networkFaults(state);
   const cuts = faults.filter(fault => fault.cuts).map((fault, i) => {
-    const [smaller, larger] = fault.a.size <= fault.b.size ? [fault.a, fault.b] : [fault.b, fault.a];
+    const swap = fault.b.size > 0 && fault.b.size < fault.a.size;
+    const [smaller, larger] = swap ? [fault.b, fault.a] : [fault.a, fault.b];
     // A line would mislead if the fault leaves a node connected to both sides.
     const complete = state.nodes.every(node => fault.a.has(node.name) || fault.b.has(node.name));
     const line = complete && i < MAX_PARTITION_LINES ? separatingLine(boxesOf(smaller), boxesOf(larger)) : null;

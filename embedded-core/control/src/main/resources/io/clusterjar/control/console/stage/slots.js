@@ -1,10 +1,11 @@
 // The strip that shows which master claims which slots or, outside a cluster, which replication group.
 import { h, keyedList, setAttributes, setText } from '../dom.js';
-import { SLOT_COUNT, compareNames, mastersOf, shardHue, slotRanges } from '../topology.js';
+import { SLOT_COUNT, compareNames, mastersOf, slotRanges } from '../topology.js';
 
 /** @import { NodeInfo, State } from '../types.js' */
 /** @import { Group, SlotRange } from '../topology.js' */
-/** @typedef {SlotRange & {label: string}} Segment */
+/** @typedef {SlotRange & {label: string}} LabeledRange */
+/** @typedef {LabeledRange & {hue: number}} Segment */
 /** @typedef {{slot: number, text: string}} Migration */
 
 /** With more ranges than this, the strip shows samples of equal width. */
@@ -26,7 +27,9 @@ export function createSlotStrip() {
   const element = h('div', { id: 'slots' }, heading, h('div', { class: 'strip' }, segments, markers), migrating);
   const update = (/** @type {State} */ state, /** @type {Group[]} */ groups) => {
     setText(heading, state.kind === 'cluster' ? 'Slots' : 'Master');
-    renderSegments(state.kind === 'cluster' ? slotSegments(state) : groupSegments(groups));
+    const hues = new Map(groups.flatMap(group => group.nodes.map(node => [node, group.hue])));
+    const ranges = state.kind === 'cluster' ? slotSegments(state) : groupSegments(groups);
+    renderSegments(ranges.map(range => ({ ...range, hue: hues.get(range.owners[0]) ?? 0 })));
     const migrations = state.nodes.flatMap(node =>
       (node.migrating ?? []).map(({ slot, to }) => ({ slot, text: `slot ${slot}: ${node.name} → ${to}` })));
     renderMarkers(migrations.slice(0, MAX_MIGRATION_MARKERS));
@@ -43,7 +46,7 @@ function percent(slots) {
 
 /**
  * @param {State} state
- * @returns {Segment[]}
+ * @returns {LabeledRange[]}
  */
 function slotSegments(state) {
   let ranges = slotRanges(state);
@@ -65,7 +68,7 @@ function slotSegments(state) {
 
 /**
  * @param {Group[]} groups
- * @returns {Segment[]}
+ * @returns {LabeledRange[]}
  */
 function groupSegments(groups) {
   const shards = groups.filter(group => group.hue !== null);
@@ -77,7 +80,7 @@ function groupSegments(groups) {
 function segmentElement() {
   const [names, range] = [h('b'), h('span')];
   const element = h('div', { role: 'listitem' }, names, range);
-  const update = (/** @type {Segment} */ { from, to, owners, label }) => {
+  const update = (/** @type {Segment} */ { from, to, owners, label, hue }) => {
     const text = owners.map(node => node.name).sort(compareNames).join(' and ') || 'no master';
     setText(names, text);
     setText(range, label);
@@ -85,7 +88,7 @@ function segmentElement() {
       'data-claim': ['none', 'single'][owners.length] ?? 'contested',
       'title': `${label}: ${text}${owners.length > 1 ? ' (contested)' : ''}`,
     });
-    element.style.setProperty('--hue', String(shardHue(owners[0]?.shard ?? 0)));
+    element.style.setProperty('--hue', String(hue));
     Object.assign(element.style, { left: percent(from), width: percent(to - from + 1) });
   };
   return { element, update };
