@@ -347,7 +347,9 @@ test('shouldMarkTheSlotWhenAMigrationIsHeld', async () => {
 });
 
 test('shouldAskForTheTokenWhenItIsMissingOrWrong', async () => {
-  const page = await harness.open({ url: harness.tool.url });
+  const { page } = harness;
+  await page.evaluate(() => sessionStorage.clear());
+  await page.reload();
   await page.getByText('The console needs a token').waitFor();
   await page.getByLabel('Token').fill('wrong');
   await page.keyboard.press('Enter');

@@ -45,7 +45,7 @@ function faultRow(first) {
  * @param {string} description
  */
 function shorten(description) {
-  return description.replace(' on [CLIENT, BUS, REPLICATION]', '').replace(' +0s on ', ' on ')
+  return description.replace(' on [CLIENT, BUS, REPLICATION]', '').replace(' +0s on ', ' on ').replaceAll('client:', '')
     .replace(' (blackhole)', '').replace(/\[(.*?)\] <> all but \[\1\]/, '$1')
     .replace(/\[(.*?)\] <> \[(.*?)\]/, '$1 ↔ $2');
 }
