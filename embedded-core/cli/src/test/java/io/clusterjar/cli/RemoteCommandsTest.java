@@ -130,6 +130,7 @@ class RemoteCommandsTest {
 
     @Test
     void shouldSelectTheFormatByExtensionWhenItWritesAFile() {
+        cluster.clock().freeze(); // an export contains the time that has passed
         run("crash node-6").succeeds();
         Path page = home.resolve("run.html");
         Path lines = home.resolve("run.jsonl");
