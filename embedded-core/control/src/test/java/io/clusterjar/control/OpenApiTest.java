@@ -65,8 +65,8 @@ class OpenApiTest {
             POST /v1/faults/FAULT/discard
             POST /v1/connections/reset {"a":["app"]}
             POST /v1/reset
-            POST /v1/upgrade {"version":"8.8"}
-            POST /v1/reshard {"to":"node-1","key":"foo","atomic":true,"holdAt":"copied"}
+            POST /v1/upgrade {"version":"redis-8.8"}
+            POST /v1/reshard {"to":"node-4","key":"foo","atomic":true,"holdAt":"copied"}
             POST /v1/faults/FAULT/cancel
             GET /v1/demos
             PUT /v1/demo {"name":"lost-write"}

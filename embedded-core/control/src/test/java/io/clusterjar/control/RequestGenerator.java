@@ -180,7 +180,7 @@ final class RequestGenerator {
                     case "commands", "command" -> List.of("SET", "CONFIG GET");
                     case "line" ->
                         List.of("PING", "SET k v", "GET", "HELLO 3", "QUIT", "MULTI", "CLUSTER SHARDS", "SET \"k");
-                    case "version" -> List.of("7.2", "8.8", "valkey-9.1");
+                    case "version" -> List.of("redis-7.2", "redis-8.8", "valkey-9.1");
                     case "ranges" -> List.of("5", "100-200", "9-1");
                     case "masterName" -> List.of("mymaster");
                     case "offset" -> List.of("5s", "-5s", "-3650d");

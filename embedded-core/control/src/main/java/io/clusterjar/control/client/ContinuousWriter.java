@@ -83,10 +83,15 @@ final class ContinuousWriter {
         listener.accept(write);
     }
 
-    /** Waits for the current write, which has a timeout, and for the end of the thread. */
-    void stop() {
+    /** Prevents further writes, without waiting for the current one. */
+    void requestStop() {
         stopped = true;
         LockSupport.unpark(thread);
+    }
+
+    /** Waits for the current write, which has a timeout, and for the end of the thread. */
+    void stop() {
+        requestStop();
         boolean interrupted = false;
         while (thread.isAlive()) {
             try {

@@ -132,7 +132,9 @@ public final class Writers implements SessionState {
 
     @Override
     public synchronized void beforeReset() {
-        running().forEach(ContinuousWriter::stop);
+        var active = running();
+        active.forEach(ContinuousWriter::requestStop); // so that the timeouts of their current writes overlap
+        active.forEach(ContinuousWriter::stop);
         continuous.clear();
         writers.values().forEach(Writer::close);
         writers.clear();
