@@ -281,6 +281,7 @@ test('shouldLoseWritesWhenALineIsDraggedAroundAMasterAndItsWriter', async () => 
   assert.deepEqual([await roleOf('node-1'), await roleOf('node-4')], ['master', 'master']);
   await page.locator('#slots [data-claim=contested]', { hasText: 'node-1 and node-4' }).waitFor();
   await page.locator('#health', { hasText: 'split brain' }).waitFor();
+  await fastForward({ condition: 'cluster-down', node: 'node-1' });
   await click('Write 10 keys');
   await page.locator('#clients .refused', { hasText: '10' }).waitFor();
 

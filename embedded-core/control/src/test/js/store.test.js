@@ -19,7 +19,8 @@ mock.timers.enable({ apis: ['setTimeout'] });
 store.subscribe((state, replaced) => published.push([state.name, replaced]));
 
 async function respond(name, status = 200) {
-  pending.shift().resolve({ ok: status === 200, status, headers: new Headers(), json: () => ({ name, generation: 0 }) });
+  const json = () => ({ name, generation: 0 });
+  pending.shift().resolve({ ok: status === 200, status, headers: new Headers(), json });
   await settle();
 }
 
