@@ -2,6 +2,7 @@ package io.clusterjar.samples.bench;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.control.ControlServer;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -10,21 +11,27 @@ import java.lang.management.ThreadMXBean;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 
 /**
  * Measures what the control API costs a cluster: without a server, with an idle one, and with one whose state is polled
  * as often as the console does. The three clusters take turns, so that all see the same load on the machine. The result
  * is the CPU time per request of all Java threads except the client's. Then it measures a poll of 100 nodes.
  *
- * <p>The first argument is the number of rounds, 20 by default. With a second argument {@code off}, only the first case
- * runs, which also works with the jars of a version that has no control API.
+ * <p>The first argument is the number of rounds, 20 by default. Further arguments are the jars of another version. A
+ * cluster of that version, without a server, then takes its turns too.
  */
 public final class ControlApiBenchmark {
     private static final int PAIRS = 8;
@@ -37,27 +44,57 @@ public final class ControlApiBenchmark {
         void run() throws IOException;
     }
 
-    private record Case(String name, EmbeddedCluster cluster, Step poll) {}
+    /** A measurement of one round, in nanoseconds per request. */
+    private record Case(String name, Callable<?> round) {}
+
+    /** A cluster without a server. It implements only JDK types, so that another class loader can create it. */
+    public static final class ApiOff implements Callable<Double>, Closeable {
+        private final EmbeddedCluster cluster;
+
+        public ApiOff(boolean recording) {
+            cluster = start(3, recording);
+        }
+
+        @Override
+        public Double call() throws IOException {
+            return cpuNsPerRequest(cluster, () -> {});
+        }
+
+        @Override
+        public void close() {
+            cluster.close();
+        }
+    }
 
     private ControlApiBenchmark() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws Exception {
         int rounds = args.length == 0 ? 20 : Integer.parseInt(args[0]);
-        boolean offOnly = args.length > 1 && args[1].equals("off");
+        List<String> otherJars = Arrays.stream(args).skip(1).toList();
         for (boolean recording : new boolean[] {false, true}) {
             System.out.println("request recording " + (recording ? "on" : "off"));
-            try (EmbeddedCluster off = start(3, recording)) {
-                Case baseline = new Case("off", off, () -> {});
-                if (offOnly) {
-                    compare(List.of(baseline), rounds);
-                } else {
-                    compareWithApi(baseline, recording, rounds);
-                }
+            if (otherJars.isEmpty()) {
+                compareWithApi(List.of(), recording, rounds);
+                continue;
+            }
+            try (URLClassLoader loader = loaderOf(otherJars);
+                    Closeable other = (Closeable) loader.loadClass(ApiOff.class.getName())
+                            .getConstructor(boolean.class)
+                            .newInstance(recording)) {
+                compareWithApi(List.of(new Case("other", (Callable<?>) other)), recording, rounds);
             }
         }
-        if (!offOnly) {
-            pollLargeCluster();
+        pollLargeCluster();
+    }
+
+    /** Returns a loader that finds the given jars first, and then this benchmark. */
+    private static URLClassLoader loaderOf(List<String> jars) throws IOException {
+        List<URL> urls = new ArrayList<>();
+        for (String jar : jars) {
+            urls.add(Path.of(jar).toRealPath().toUri().toURL());
         }
+        urls.add(ControlApiBenchmark.class.getProtectionDomain().getCodeSource().getLocation());
+        return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
     private static EmbeddedCluster start(int masters, boolean recording) {
@@ -68,43 +105,49 @@ public final class ControlApiBenchmark {
                 .start();
     }
 
-    private static void compareWithApi(Case baseline, boolean recording, int rounds) throws IOException {
-        try (EmbeddedCluster idle = start(3, recording);
+    private static void compareWithApi(List<Case> others, boolean recording, int rounds) throws Exception {
+        try (ApiOff off = new ApiOff(recording);
+                EmbeddedCluster idle = start(3, recording);
                 EmbeddedCluster polled = start(3, recording);
                 ControlServer idleServer = ControlServer.start(idle);
                 ControlServer polledServer = ControlServer.start(polled)) {
             poll(idleServer); // as after one command of the tool
-            compare(
-                    List.of(
-                            baseline,
-                            new Case("idle", idle, () -> {}),
-                            new Case("polled", polled, () -> poll(polledServer))),
-                    rounds);
+            List<Case> cases = new ArrayList<>();
+            cases.add(new Case("off", off));
+            cases.addAll(others);
+            cases.add(new Case("idle", () -> cpuNsPerRequest(idle, () -> {})));
+            cases.add(new Case("polled", () -> cpuNsPerRequest(polled, () -> poll(polledServer))));
+            compare(cases, rounds);
         }
     }
 
-    private static void compare(List<Case> cases, int rounds) throws IOException {
+    /** Prints each case's median, and the quartiles of its difference from the first case in the same round. */
+    private static void compare(List<Case> cases, int rounds) throws Exception {
         double[][] cpuNs = new double[cases.size()][rounds];
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
             for (int i = 0; i < cases.size(); i++) {
-                cpuNs[i][Math.max(0, round)] = cpuNsPerRequest(cases.get(i));
+                cpuNs[i][Math.max(0, round)] = (Double) cases.get(i).round.call();
             }
         }
         for (int i = 0; i < cases.size(); i++) {
-            double[] sorted = Arrays.stream(cpuNs[i]).sorted().toArray();
+            double[] own = cpuNs[i];
+            double[] percent = IntStream.range(0, rounds)
+                    .mapToDouble(round -> 100 * (own[round] / cpuNs[0][round] - 1))
+                    .sorted()
+                    .toArray();
             System.out.printf(
                     Locale.ROOT,
-                    "  %-6s CPU per request: median %,.0f ns, quartiles %,.0f to %,.0f ns, mean %,.0f ns%n",
+                    "  %-6s %,.0f ns of CPU per request; against off %+.1f%% (quartiles %+.1f%% to %+.1f%%)%n",
                     cases.get(i).name,
-                    sorted[rounds / 2],
-                    sorted[rounds / 4],
-                    sorted[rounds * 3 / 4],
-                    Arrays.stream(sorted).average().orElseThrow());
+                    Arrays.stream(own).sorted().toArray()[rounds / 2],
+                    percent[rounds / 2],
+                    percent[rounds / 4],
+                    percent[rounds * 3 / 4]);
         }
     }
 
     /** Sends batches of SET and GET for one poll interval, and then polls. */
-    private static double cpuNsPerRequest(Case subject) throws IOException {
+    private static double cpuNsPerRequest(EmbeddedCluster cluster, Step poll) throws IOException {
         StringBuilder batch = new StringBuilder();
         for (int i = 0; i < PAIRS; i++) {
             batch.append(String.format(
@@ -115,7 +158,7 @@ public final class ControlApiBenchmark {
         byte[] requests = batch.toString().getBytes(StandardCharsets.US_ASCII);
         byte[] replies = new byte[PAIRS * "+OK\r\n$5\r\nvalue\r\n".length()];
         try (Socket socket = new Socket(
-                InetAddress.getLoopbackAddress(), subject.cluster.masterOf("b").port())) {
+                InetAddress.getLoopbackAddress(), cluster.masterOf("b").port())) {
             socket.setTcpNoDelay(true);
             Map<Long, Long> before = cpuTimes();
             long startNs = System.nanoTime();
@@ -127,7 +170,7 @@ public final class ControlApiBenchmark {
                 }
                 count += 2 * PAIRS;
             } while (System.nanoTime() - startNs < POLL_INTERVAL_NS);
-            subject.poll.run();
+            poll.run();
             return (double) cpuNsSince(before) / count;
         }
     }
