@@ -30,7 +30,7 @@ record LinkInfo(
 
     private static final String ALL_PEERS = "*";
 
-    /** Returns the links between the given endpoints. Links of removed nodes are thus left out. */
+    /** Returns the links between two of the given endpoints. Links of removed nodes are thus left out. */
     static List<LinkInfo> listOf(List<LinkTraffic> traffic, Set<String> endpoints, boolean aggregateBus) {
         List<LinkInfo> links = new ArrayList<>();
         Map<String, LinkInfo> sums = new LinkedHashMap<>();
@@ -40,7 +40,9 @@ record LinkInfo(
                 if (endpoints.contains(link.from())) {
                     sums.merge(link.from(), of(link, ALL_PEERS), LinkInfo::plus);
                 }
-            } else if (endpoints.contains(link.from()) && endpoints.contains(link.to())) {
+            } else if (endpoints.contains(link.from())
+                    && endpoints.contains(link.to())
+                    && !link.from().equals(link.to())) {
                 links.add(of(link, link.to()));
             }
         }
