@@ -40,7 +40,7 @@ public final class FaultRoutes {
 
     private FaultRoutes() {}
 
-    /** Returns the route declarations. */
+    /** Returns the route declarations. Injecting and healing are not slow routes, so pending waits cannot block them. */
     public static List<Route> routes() {
         return List.of(
                 Route.get("/v1/faults", "Lists the active faults, including those injected from Java")

@@ -1,5 +1,6 @@
 package io.clusterjar.control.operation;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.ClusterClock;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -52,6 +54,9 @@ final class ManualFailover {
     }
 
     void inCluster() {
+        if (mode != FailoverRoutes.Mode.TAKEOVER && isHealthy()) {
+            awaitCurrentConfiguration();
+        }
         if (mode == FailoverRoutes.Mode.DEFAULT) {
             requireRunningMaster();
             execute(replica, "CLUSTER", "FAILOVER");
@@ -64,6 +69,26 @@ final class ManualFailover {
                     "It needs the votes of a majority of masters, which it cannot request again for up"
                             + " to four node timeouts after an election. mode=takeover needs no votes.");
             addWait(".node(" + session.java(replica) + ").isMaster()");
+        }
+    }
+
+    private boolean isHealthy() {
+        return deployment.nodes().stream().allMatch(ClusterNode::isRunning)
+                && deployment.activeFaults().stream()
+                        .allMatch(fault ->
+                                fault.kind() == ActiveFault.Kind.FREEZE || fault.kind() == ActiveFault.Kind.SPEED);
+    }
+
+    /**
+     * Gives gossip the time to spread a recent migration, because masters do not vote for a replica whose slots or
+     * epoch are outdated. A cluster that does not converge still gets its election.
+     */
+    private void awaitCurrentConfiguration() {
+        BooleanSupplier current = () -> deployment.isConverged() && replica.configEpoch() == old.configEpoch();
+        if (!current.getAsBoolean() && tryAwait(current)) {
+            addWait(".until(" + Quoting.java(replica.name() + " has the current configuration") + ", () -> "
+                    + session.variable() + ".isConverged() && " + session.java(replica) + ".configEpoch() == "
+                    + session.java(old) + ".configEpoch())");
         }
     }
 
@@ -193,23 +218,27 @@ final class ManualFailover {
         statements.add(session.variable() + ".await().fastForward()" + condition + ";");
     }
 
-    /** Waits for up to {@link #LIMIT} of cluster time. A clock that is frozen or slow is advanced. */
     private void await(BooleanSupplier done, String hint) {
-        ClusterClock clock = deployment.clock();
-        Instant end = clock.now().plus(LIMIT);
-        BooleanSupplier isSlow = () -> clock.isFrozen() || clock.speed() < 1;
-        deployment
-                .await()
-                .until(
-                        replica.name() + " is promoted",
-                        () -> done.getAsBoolean()
-                                || isSlow.getAsBoolean()
-                                || !clock.now().isBefore(end));
-        Duration left = Duration.between(clock.now(), end);
-        if (!done.getAsBoolean() && (left.isNegative() || !clock.advanceUntil(done, left))) {
+        if (!tryAwait(done)) {
             String message = replica.name() + " did not replace " + old.name() + " within " + Durations.cli(LIMIT)
                     + " of cluster time. " + hint;
             throw new ApiException(409, "timeout", message, null);
         }
+    }
+
+    /** Waits for up to {@link #LIMIT} of cluster time. A clock that is frozen or slow is advanced. */
+    private boolean tryAwait(BooleanSupplier done) {
+        ClusterClock clock = deployment.clock();
+        Instant end = clock.now().plus(LIMIT);
+        AtomicBoolean met = new AtomicBoolean();
+        deployment.await().until("the failover to " + replica.name() + " proceeds", () -> {
+            met.set(done.getAsBoolean());
+            return met.get()
+                    || clock.isFrozen()
+                    || clock.speed() < 1
+                    || !clock.now().isBefore(end);
+        });
+        Duration left = Duration.between(clock.now(), end);
+        return met.get() || (!left.isNegative() && clock.advanceUntil(done, left));
     }
 }

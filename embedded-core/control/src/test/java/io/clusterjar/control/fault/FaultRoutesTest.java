@@ -12,6 +12,10 @@ import io.clusterjar.RedisError;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.control.ApiFixture;
 import io.clusterjar.control.session.Action;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,12 +159,17 @@ class FaultRoutesTest {
     }
 
     @Test
-    void shouldBreakOpenConnectionWhenConnectionsAreReset() {
-        try (Jedis jedis = jedis()) {
-            jedis.ping();
+    void shouldBreakOpenConnectionWhenConnectionsAreReset() throws IOException {
+        ClusterNode node = cluster.node("node-1");
+        try (Socket socket = new Socket(node.host(), node.port())) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream().readNBytes(7))
+                    .asString(StandardCharsets.US_ASCII)
+                    .startsWith("+PONG");
             api.post("/v1/connections/reset", "{'a':['node-1'],'planes':['client']}")
                     .ok();
-            assertThatThrownBy(jedis::ping).isInstanceOf(JedisConnectionException.class);
+            assertThatThrownBy(socket.getInputStream()::read).isInstanceOf(SocketException.class);
         }
     }
 

@@ -104,11 +104,14 @@ class ActionReplayTest {
             POST /v1/faults/LAST/release
             POST /v1/faults/LAST/discard
             POST /v1/connections/reset {'a':['node-1'],'planes':['client']}
+            POST /v1/clock/advance {'duration':'30s'}
             POST /v1/failover {'node':'node-5'}
+            POST /v1/clock/advance {'duration':'30s'}
             POST /v1/failover {'node':'node-6','mode':'force'}
             POST /v1/await {'condition':'converged','fastForward':true}
             POST /v1/nodes/node-1/stop
             POST /v1/await {'condition':'down','node':'node-1'}
+            POST /v1/await {'condition':'suspected','node':'node-1','fastForward':true}
             POST /v1/await {'condition':'master-changed','node':'node-1','fastForward':true,'timeout':'2m'}
             POST /v1/await {'condition':'sees-failed','node':'node-5','other':'node-1','fastForward':true}
             POST /v1/await {'condition':'master-is','node':'node-4','slot':100}
@@ -147,9 +150,11 @@ class ActionReplayTest {
             DELETE /v1/faults/LAST
             """;
 
+    private record Step(String request, String state) {}
+
     private final StringBuilder methods = new StringBuilder();
     private final Set<String> imports = new TreeSet<>();
-    private final Map<Class<?>, List<String>> expected = new HashMap<>();
+    private final Map<Class<?>, List<Step>> expected = new HashMap<>();
 
     @Test
     void shouldReachSameStatesWhenJavaOfActionsIsReplayed(@TempDir Path directory) throws Exception {
@@ -176,7 +181,10 @@ class ActionReplayTest {
                     loader.loadClass("Replay")
                             .getMethod("run", deployment.getClass(), Runnable.class)
                             .invoke(null, deployment, afterAction);
-                    assertThat(states).isEqualTo(expected.get(deployment.getClass()));
+                    assertThat(states)
+                            .zipSatisfy(expected.get(deployment.getClass()), (state, step) -> assertThat(state)
+                                    .as(step.request())
+                                    .isEqualTo(step.state()));
                 }
             }
         }
@@ -212,15 +220,12 @@ class ActionReplayTest {
     }
 
     private void record(RedisDeployment deployment, String script) {
-        List<String> states = new ArrayList<>();
+        List<Step> steps = new ArrayList<>();
         List<Action> actions = new ArrayList<>();
         try (ApiFixture api = new ApiFixture(deployment)) {
             api.session().clientView("app");
+            long last = 0;
             for (String line : script.lines().toList()) {
-                long last = deployment.activeFaults().stream()
-                        .mapToLong(ActiveFault::id)
-                        .max()
-                        .orElse(0);
                 String[] words = line.replace("LAST", Long.toString(last)).split(" ", 3);
                 ApiFixture.Response response =
                         api.send(words[0], words[1], words.length > 2 ? words[2].replace('\'', '"') : "");
@@ -228,11 +233,16 @@ class ActionReplayTest {
                 actions.addAll(api.session()
                         .actions()
                         .after(response.json().at("/action/id").asLong() - 1));
-                states.add(state(deployment));
+                steps.add(new Step(line, state(deployment)));
+                long newest = deployment.activeFaults().stream()
+                        .mapToLong(ActiveFault::id)
+                        .max()
+                        .orElse(0);
+                last = response.json().at("/fault/id").asLong(newest);
             }
             addMethod(api, actions);
         }
-        expected.put(deployment.getClass(), states);
+        expected.put(deployment.getClass(), steps);
     }
 
     private void addMethod(ApiFixture api) {

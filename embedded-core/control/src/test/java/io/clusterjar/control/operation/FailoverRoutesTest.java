@@ -32,6 +32,21 @@ class FailoverRoutesTest {
     }
 
     @Test
+    void shouldWinElectionWhenMigrationHasNotReachedReplica() {
+        EmbeddedCluster cluster =
+                EmbeddedCluster.builder().masters(3).replicas(1).start();
+        try (ApiFixture api = new ApiFixture(cluster)) {
+            cluster.clock().freeze();
+            cluster.reshard(1).from(cluster.node("node-1")).to(cluster.node("node-2"));
+            cluster.reshard(1).from(cluster.node("node-3")).to(cluster.node("node-1"));
+            ClusterNode replica = cluster.replicaOf("b");
+
+            assertThat(failover(api, "{'key':'b','mode':'force'}")).isEqualTo(replica.name());
+            assertThat(cluster.masterOf("b")).isSameAs(replica);
+        }
+    }
+
+    @Test
     void shouldRequireTakeoverWhenMajorityOfMastersIsDown() {
         EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).start();
