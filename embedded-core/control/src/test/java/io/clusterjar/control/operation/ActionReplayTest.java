@@ -21,6 +21,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -181,10 +182,13 @@ class ActionReplayTest {
                     loader.loadClass("Replay")
                             .getMethod("run", deployment.getClass(), Runnable.class)
                             .invoke(null, deployment, afterAction);
-                    assertThat(states)
-                            .zipSatisfy(expected.get(deployment.getClass()), (state, step) -> assertThat(state)
-                                    .as(step.request())
-                                    .isEqualTo(step.state()));
+                    List<Step> steps = expected.get(deployment.getClass());
+                    assertThat(states).hasSameSizeAs(steps);
+                    for (int i = 0; i < steps.size(); i++) {
+                        assertThat(states.get(i))
+                                .as(steps.get(i).request())
+                                .isEqualTo(steps.get(i).state());
+                    }
                 }
             }
         }
@@ -261,6 +265,7 @@ class ActionReplayTest {
     }
 
     private static String state(RedisDeployment deployment) {
+        deployment.clock().advance(Duration.ZERO); // delivers the messages that are in flight
         return deployment.atOneMoment(() ->
                 deployment.activeFaults().stream().map(ActiveFault::description).toList()
                         + deployment.servers().stream()
