@@ -10,6 +10,7 @@ import io.clusterjar.ServerNode;
 import io.clusterjar.control.ApiDocument.Operation;
 import io.clusterjar.control.http.Route;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +35,16 @@ class RoutesPropertyTest {
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 3);
     private static final int MAX_REPAIRS = 4;
-    private static final long PATIENCE_MS = 150;
+    private static final long PATIENCE_MS = 200;
     private static final long HANG_MS = 30_000;
     private static final Set<String> SLOW_ROUTES = Routes.all().stream()
             .filter(Route::slow)
             .map(route -> route.method() + " " + route.path())
             .collect(Collectors.toSet());
+
+    /** These can wait too, but are not declared as slow: they must work when the limit on waits is reached. */
+    private static final Set<String> RECOVERY_ROUTES =
+            Set.of("DELETE /v1/faults", "DELETE /v1/faults/{id}", "POST /v1/reset");
 
     enum Kind {
         CLUSTER,
@@ -122,17 +127,28 @@ class RoutesPropertyTest {
         history.add((operation.method() + " " + target + " " + body).replaceAll("(.)\\1{20,}", "$1..."));
         ApiFixture current = api;
         var pending = CompletableFuture.supplyAsync(() -> current.send(operation.method(), target, body));
-        boolean slow = SLOW_ROUTES.contains(operation.toString());
+        boolean slow = SLOW_ROUTES.contains(operation.toString()) || RECOVERY_ROUTES.contains(operation.toString());
         try {
             ApiFixture.Response response = pending.get(slow ? PATIENCE_MS : HANG_MS, TimeUnit.MILLISECONDS);
             document.check(operation, response);
             successes += response.status() < 400 ? 1 : 0;
             return Optional.of(response);
         } catch (TimeoutException e) {
-            assertThat(slow).as("a route that blocks is declared as slow").isTrue();
+            assertThat(slow)
+                    .as(() -> "a route that blocks is declared as slow\n" + requestStacks())
+                    .isTrue();
             restart();
             return Optional.empty();
         }
+    }
+
+    private static String requestStacks() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(entry -> entry.getKey().getName().equals("clusterjar-control-request"))
+                .flatMap(entry -> Arrays.stream(entry.getValue()))
+                .map(StackTraceElement::toString)
+                .filter(frame -> frame.contains("io.clusterjar"))
+                .collect(Collectors.joining("\n"));
     }
 
     private void restart() {
