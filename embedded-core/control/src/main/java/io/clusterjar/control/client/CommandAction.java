@@ -41,11 +41,13 @@ final class CommandAction {
             if (binary) {
                 imports.add("java.nio.charset.StandardCharsets");
             }
-            if (result.error()) {
+            if (result.error() || CommandPolicy.nameOf(args).endsWith("|kill")) {
                 imports.add("io.clusterjar.RedisErrorException");
-                String code = result.text().split(" ", 3)[1];
+                String reason = result.error()
+                        ? "The recorded reply was an error: " + result.text().split(" ", 3)[1]
+                        : "Its target exists only in the recording.";
                 java = "try {\n" + java.indent(4) + "} catch (RedisErrorException e) {\n    "
-                        + JavaSource.comment("The recorded reply was an error: " + code) + "\n}";
+                        + JavaSource.comment(reason) + "\n}";
             }
         }
         List<String> cli = new ArrayList<>(List.of("exec", node.name(), "--"));

@@ -139,6 +139,7 @@ final class CommandRunner implements SessionState {
         String rules = "reset on >" + password + " allkeys " + channels + " +@all -@admin -migrate +acl|deluser";
         requireOk(connection.call(("ACL SETUSER " + SCRIPT_USER + " " + rules).split(" ", -1)));
         requireOk(connection.call("AUTH", SCRIPT_USER, password));
+        connection.expectScript();
         connection.send(typed);
         connection.send(List.of("ACL", "DELUSER", SCRIPT_USER));
         Result result = receive(connection, args);

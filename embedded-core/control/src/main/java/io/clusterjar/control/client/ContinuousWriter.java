@@ -1,7 +1,7 @@
 package io.clusterjar.control.client;
 
 import io.clusterjar.ClusterClock;
-import io.clusterjar.DeploymentClosedException;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.control.export.WriteRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +20,7 @@ final class ContinuousWriter {
     private final Writer writer;
     private final WriteTarget target;
     private final Duration interval;
+    private final RedisDeployment deployment;
     private final ClusterClock clock;
     private final Consumer<WriteRun> listener;
     private final Thread thread;
@@ -33,12 +34,13 @@ final class ContinuousWriter {
             Writer writer,
             WriteTarget target,
             Duration interval,
-            ClusterClock clock,
+            RedisDeployment deployment,
             Consumer<WriteRun> listener) {
         this.writer = writer;
         this.target = target;
         this.interval = interval;
-        this.clock = clock;
+        this.deployment = deployment;
+        this.clock = deployment.clock();
         this.listener = listener;
         due = clock.now().plus(interval);
         thread = new Thread(this::run, "clusterjar-writer-" + name);
@@ -59,11 +61,16 @@ final class ContinuousWriter {
 
     private void run() {
         try {
-            while (!stopped) {
+            while (!stopped && !deployment.isClosed()) {
                 writeIfDue();
                 LockSupport.parkNanos(POLL.toNanos());
             }
-        } catch (DeploymentClosedException closed) {
+        } catch (IllegalStateException e) {
+            if (!deployment.isClosed()) {
+                throw e;
+            }
+        }
+        if (deployment.isClosed()) {
             writer.close();
         }
     }

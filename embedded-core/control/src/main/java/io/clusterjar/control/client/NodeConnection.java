@@ -51,6 +51,7 @@ final class NodeConnection implements Closeable {
     private Instant sentAt = Instant.EPOCH;
     private long sentAtNs;
     private int idleRounds;
+    private boolean runsScript;
 
     private NodeConnection(ServerNode node, int maxReplyBytes, Duration realTimeLimit) {
         this.node = node;
@@ -138,6 +139,11 @@ final class NodeConnection implements Closeable {
         return Reply.read(in, maxReplyBytes);
     }
 
+    /** Waits for {@link #REPLY_TIMEOUT} of real time from now on, because a node that runs a script can appear idle. */
+    void expectScript() {
+        runsScript = true;
+    }
+
     /** Returns true if the node has closed this idle connection, so that a request would certainly fail. */
     boolean isStale() {
         try {
@@ -162,7 +168,10 @@ final class NodeConnection implements Closeable {
             throw new SocketTimeoutException("no reply within " + realTimeLimit.toSeconds() + "s");
         }
         ClusterClock clock = deployment.clock();
-        boolean frozen = clock.isFrozen();
+        if (runsScript && real.compareTo(REPLY_TIMEOUT) < 0) {
+            return;
+        }
+        boolean frozen = clock.isFrozen() && !runsScript;
         if (frozen || real.compareTo(REPLY_TIMEOUT) >= 0 || !clock.now().isBefore(sentAt.plus(REPLY_TIMEOUT))) {
             if (idleRounds++ == IDLE_ROUNDS) {
                 throw new SocketTimeoutException(
@@ -170,7 +179,16 @@ final class NodeConnection implements Closeable {
                                 ? "no reply while the clock is frozen"
                                 : "no reply within " + REPLY_TIMEOUT.toSeconds() + "s");
             }
-            clock.advanceUntil(() -> false, Duration.ZERO); // runs all work that is due
+            finishDueWork(clock);
+        }
+    }
+
+    private static void finishDueWork(ClusterClock clock) throws IOException {
+        try {
+            // Unlike an advance by zero, this also waits for background tasks, such as TLS handshakes and fsync.
+            clock.advanceUntil(() -> false, Duration.ofNanos(1));
+        } catch (IllegalStateException e) { // the deployment is closed, or linked to a real server
+            throw new IOException("no reply in time", e);
         }
     }
 

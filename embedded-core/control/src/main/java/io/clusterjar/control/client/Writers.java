@@ -111,12 +111,7 @@ public final class Writers implements SessionState {
             throw ApiException.tooMany("At most " + MAX_CONTINUOUS + " clients can write continuously; stop one first");
         }
         ContinuousWriter writer = new ContinuousWriter(
-                view.name(),
-                writer(view),
-                target,
-                interval,
-                session.deployment().clock(),
-                this::recordContinuous);
+                view.name(), writer(view), target, interval, session.deployment(), this::recordContinuous);
         continuous.put(view.name(), writer);
         writer.start();
         activity.setWriting(view.name(), true);

@@ -1,5 +1,6 @@
 package io.clusterjar.control.export;
 
+import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -47,6 +48,7 @@ record Shape(
             """;
 
     private static final long DEFAULT_DETECTION_MS = 15_000;
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
     private static final long DEFAULT_DATABASES = 16;
 
     static Shape of(RedisDeployment deployment) {
@@ -72,7 +74,7 @@ record Shape(
                 nodes.stream().filter(ClusterNode::isRunning).findFirst().orElse(null);
         if (sample != null) {
             calls.add(".version(ServerVersion." + sample.version().name() + ")");
-            config = read(() -> sample.execute("CONFIG", "GET", "*"), notes);
+            config = read(deployment, () -> sample.execute("CONFIG", "GET", "*"), notes);
         }
         long detectionMs = deployment instanceof EmbeddedSentinel sentinels
                 ? addSentinels(sentinels, calls, notes)
@@ -118,7 +120,7 @@ record Shape(
         Map<String, String> settings = deployment.sentinels().stream()
                 .filter(SentinelNode::isRunning)
                 .findFirst()
-                .map(sentinel -> read(() -> sentinel.execute("SENTINEL", "MASTER", name), notes))
+                .map(sentinel -> read(deployment, () -> sentinel.execute("SENTINEL", "MASTER", name), notes))
                 .orElse(Map.of());
         long downAfterMs = number(settings, "down-after-milliseconds", DEFAULT_DETECTION_MS);
         if (!settings.isEmpty()) {
@@ -136,7 +138,22 @@ record Shape(
     }
 
     /** Returns the names and values of a reply, or nothing if the command is disabled or the node is busy. */
-    private static Map<String, String> read(Supplier<@Nullable Object> command, List<String> notes) {
+    private static Map<String, String> read(
+            RedisDeployment deployment, Supplier<@Nullable Object> command, List<String> notes) {
+        Map<String, String> values = new LinkedHashMap<>();
+        try {
+            // The timeout also ends the command's wait for a running script.
+            deployment.await().atMost(READ_TIMEOUT).until("the settings are read", () -> {
+                values.putAll(readNow(command, notes));
+                return true;
+            });
+        } catch (AwaitTimeoutException e) {
+            notes.add("A node was busy, so this test uses the default settings.");
+        }
+        return values;
+    }
+
+    private static Map<String, String> readNow(Supplier<@Nullable Object> command, List<String> notes) {
         Map<String, String> values = new LinkedHashMap<>();
         try {
             Object reply = command.get();

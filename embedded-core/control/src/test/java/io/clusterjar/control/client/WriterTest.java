@@ -10,12 +10,14 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Fault;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.control.ApiFixture;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WriterTest {
@@ -130,6 +132,18 @@ class WriterTest {
     }
 
     @Test
+    void shouldEndTheThreadWhenTheDeploymentIsClosed() {
+        EmbeddedRedis redis = EmbeddedRedis.builder().start();
+        try (ApiFixture own = new ApiFixture(redis)) {
+            redis.clock().freeze();
+            own.put("/v1/clients/a/writer", "{}").ok();
+            Writers writers = Writers.of(own.session());
+            redis.close();
+            cluster.await().until("the thread has ended", () -> !writers.isWriting("a"));
+        }
+    }
+
+    @Test
     void shouldReuseKeysWhenTheirNumbersAreUsedUp() {
         api.put("/v1/clients/a", "{'placeWith':'node-1'}").ok();
         cluster.node("node-1").pause();
@@ -174,6 +188,19 @@ class WriterTest {
                     redis.await().fastForward().masterNamed("mymaster").isNot(old);
             assertThat(counts(write(own, "a", "{'count':2}"))).containsExactly(2, 0, 0);
             assertThat(promoted.keyCount()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void shouldWaitForTheDiskWhenTheClockIsFrozen(@TempDir Path directory) {
+        EmbeddedRedis redis = EmbeddedRedis.builder()
+                .directory(directory)
+                .config("appendonly", "yes")
+                .config("appendfsync", "always")
+                .start();
+        try (ApiFixture own = new ApiFixture(redis)) {
+            redis.clock().freeze();
+            assertThat(counts(write(own, "a", "{'count':3}"))).containsExactly(3, 0, 0);
         }
     }
 

@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("once")
 class ExportTest {
     private static final String AWKWARD = "\"\\\n*/ \\u000a é \u2028 .latency( %s $1";
 
@@ -216,11 +218,13 @@ class ExportTest {
             api.delete("/v1/faults/" + inject(api, "{'kind':'isolate','a':['twemproxy-1']}"))
                     .ok();
             api.post("/v1/clients/a/writes", "{'count':1}").ok();
+            api.post("/v1/nodes/node-1/commands", "{'line':'BLPOP list 0.01'}").ok();
+            api.post("/v1/nodes/node-1/commands", "{'line':'WAIT 2 10'}").ok();
 
             JsonNode actions = api.get("/v1/actions").ok().get("actions");
-            assertThat(actions).hasSize(4);
-            assertThat(api.get("/v1/actions?after=" + actions.at("/2/id")).ok().get("actions"))
-                    .containsExactly(actions.get(3));
+            assertThat(actions).hasSize(6);
+            assertThat(api.get("/v1/actions?after=" + actions.at("/4/id")).ok().get("actions"))
+                    .containsExactly(actions.get(5));
             String source = exportAndRun(api);
             assertThat(source).contains("placeWith(", "concerns a proxy");
             assertThatThrownBy(() -> RecordedTestRunner.run(source.replace("assertEquals(2,", "assertEquals(3,")))
