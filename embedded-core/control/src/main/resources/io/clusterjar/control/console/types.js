@@ -68,6 +68,7 @@
  * @property {Fault[]} faults
  * @property {Client[]} clients
  * @property {Link[]} links
+ * @property {boolean} recording false if requests are not recorded, which leaves the clients' counts at 0
  * @property {number} lostWrites
  * @property {number} cursor
  * @property {number} actions

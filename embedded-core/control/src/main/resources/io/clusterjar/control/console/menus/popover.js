@@ -1,5 +1,5 @@
 // The non-modal dialog beside a node, client, link or button. At most one is open.
-import { h, setAttributes } from '../dom.js';
+import { byId, h, setAttributes } from '../dom.js';
 import { currentState, subscribe } from '../store.js';
 
 /** @import { State } from '../types.js' */
@@ -60,12 +60,14 @@ export function closePopover() {
 }
 
 /**
- * Places the popover to the right of the anchor if it fits, otherwise to the left, and within the window.
+ * Places the popover beside the anchor and within the window. It covers the sidebar only if there is no other room.
  * @param {HTMLElement} element
  * @param {DOMRect} anchor
  */
 function position(element, anchor) {
-  const fitsRight = anchor.right + element.offsetWidth + 2 * GAP_PX <= innerWidth;
+  const fitsLeft = anchor.left >= element.offsetWidth + 2 * GAP_PX;
+  const limit = fitsLeft ? byId('side').offsetLeft : innerWidth - GAP_PX;
+  const fitsRight = anchor.right + GAP_PX + element.offsetWidth <= limit;
   const left = fitsRight ? anchor.right + GAP_PX : anchor.left - element.offsetWidth - GAP_PX;
   element.style.left = `${Math.max(GAP_PX, left)}px`;
   element.style.top = `${Math.max(GAP_PX, Math.min(anchor.top, innerHeight - element.offsetHeight - GAP_PX))}px`;

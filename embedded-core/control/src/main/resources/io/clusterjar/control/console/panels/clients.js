@@ -14,6 +14,7 @@ export function mountClients(panel) {
   const lost = actionButton('', showLostWrites, { 'id': 'lost-writes', 'class': 'small', 'aria-haspopup': 'dialog' });
   lost.hidden = true;
   const empty = h('p', { class: 'empty' }, 'Click a node and add a writer beside it.');
+  const unrecorded = h('p', { class: 'empty', hidden: true }, 'Requests are not recorded, so writes are not counted.');
   const body = h('tbody');
   const table = h('table', { id: 'clients', hidden: true }, h('thead', {}, h('tr', {},
     column('Name'), column('Acked', 'Acknowledged writes'), column('Refused', 'Writes that got an error reply'),
@@ -22,8 +23,9 @@ export function mountClients(panel) {
   const render = keyedList(body, (/** @type {Client} */ client) => client.name, clientRow);
   panel.tabIndex = -1;
   panel.append(h('div', { class: 'panel-head' }, h('h2', {}, 'Clients'), lost),
-    h('div', { class: 'panel-body' }, empty, table));
-  subscribe(({ clients, lostWrites }) => {
+    h('div', { class: 'panel-body' }, unrecorded, empty, table));
+  subscribe(({ clients, lostWrites, recording }) => {
+    unrecorded.hidden = recording;
     setText(lost, plural(lostWrites, 'lost write'));
     lost.hidden = lostWrites === 0;
     empty.hidden = clients.length > 0;
