@@ -12,6 +12,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.Twemproxy;
 import io.clusterjar.control.ApiFixture;
 import io.clusterjar.control.session.Action;
 import java.io.ByteArrayOutputStream;
@@ -143,6 +144,7 @@ class ActionReplayTest {
             """;
 
     private static final String STANDALONE = """
+            DELETE /v1/nodes/twemproxy-1
             PUT /v1/clock {'frozen':true}
             POST /v1/failover {'node':'node-3'}
             POST /v1/failover {'node':'node-2','mode':'force'}
@@ -165,9 +167,7 @@ class ActionReplayTest {
         EmbeddedClusterBuilder clusters =
                 EmbeddedCluster.builder().masters(3).replicas(1).version(ServerVersion.VALKEY_9_1);
         List<Supplier<RedisDeployment>> deployments = List.of(
-                clusters::start,
-                EmbeddedSentinel.builder().replicas(2)::start,
-                EmbeddedRedis.builder().replicas(2)::start);
+                clusters::start, EmbeddedSentinel.builder().replicas(2)::start, ActionReplayTest::standaloneWithProxy);
         EmbeddedCluster cluster = clusters.start();
         cluster.addMaster(); // the reset removes it, so added nodes have other names than in the replay
         record(cluster, CLUSTER + faults);
@@ -221,6 +221,12 @@ class ActionReplayTest {
             assertThat(isolatedAgain.isActive()).isFalse();
             assertThat(again.step()).isEqualTo(ReshardStep.ALL_MOVED);
         }
+    }
+
+    private static RedisDeployment standaloneWithProxy() {
+        EmbeddedRedis redis = EmbeddedRedis.builder().replicas(2).start();
+        redis.proxy(Twemproxy.defaults());
+        return redis;
     }
 
     private void record(RedisDeployment deployment, String script) {

@@ -8,6 +8,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeState;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.SlotRange;
 import io.clusterjar.control.ApiFixture;
@@ -15,6 +16,7 @@ import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Durations;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,24 @@ class OperationRoutesTest {
     }
 
     @Test
+    void shouldKeepDataWhenClusterIsUpgraded() {
+        try (ApiFixture small =
+                new ApiFixture(EmbeddedCluster.builder().masters(1).replicas(1).start())) {
+            RedisDeployment deployment = small.session().deployment();
+            deployment.clock().speed(5);
+            deployment.node(0).execute("SET", KEY, "v");
+
+            assertThat(small.post("/v1/upgrade", "{'version':'redis-7.4'}")
+                            .ok()
+                            .at("/action/java")
+                            .asText())
+                    .isEqualTo("cluster.rollingUpgrade(ServerVersion.REDIS_7_4);");
+            assertThat(deployment.nodes()).extracting(ClusterNode::version).containsOnly(ServerVersion.REDIS_7_4);
+            assertThat(deployment.node(1).execute("GET", KEY)).isEqualTo("v");
+        }
+    }
+
+    @Test
     void shouldExpireKeyWhenFrozenClockIsAdvanced() {
         long startMs = api.put("/v1/clock", "{'frozen':true,'speed':10}")
                 .ok()
@@ -108,17 +128,19 @@ class OperationRoutesTest {
                             .get("timeMs")
                             .asLong())
                     .isEqualTo(startMs + 660_000);
+            Instant before = single.session().deployment().clock().now();
 
             assertThatThrownBy(
                             () -> ClockRoutes.advance(single.session(), ClockRoutes.MAX_ADVANCE, Duration.ofMillis(10)))
                     .isInstanceOfSatisfying(
                             ApiException.class, e -> assertThat(e.code()).isEqualTo("timeout"))
                     .hasMessageContaining("of duration=365d within the limit of 10ms");
-            long passedMs = single.session().timeMs() - startMs - 660_000;
+            Duration passed = Duration.between(
+                    before, single.session().deployment().clock().now());
             assertThat(single.session().actions().all())
                     .last()
                     .extracting(Action::cli)
-                    .isEqualTo("clusterjar advance " + Durations.cli(Duration.ofMillis(passedMs)));
+                    .isEqualTo("clusterjar advance " + Durations.cli(passed));
         }
     }
 
@@ -223,12 +245,12 @@ class OperationRoutesTest {
             jedis.set(KEY, "1");
             jedis.get(KEY);
             jedis.set(KEY, "2");
+            jedis.eval("return redis.call('STRLEN', KEYS[1])", 1, KEY);
             api.delete("/v1/journal").ok();
             jedis.set(KEY, "3");
         }
 
-        JsonNode page =
-                api.get("/v1/journal?access=writes&nodes=node-1&limit=1").ok();
+        JsonNode page = api.get("/v1/journal?commands=SET&nodes=node-1&limit=1").ok();
         assertThat(page.get("count").asInt()).isEqualTo(2);
         assertThat(page.get("entries")).singleElement().satisfies(entry -> assertThat(entry.get("arguments"))
                 .hasToString("[\"SET\",\"b\",\"2\"]"));
@@ -236,6 +258,11 @@ class OperationRoutesTest {
                 .isEqualTo("limit");
         assertThat(api.get("/v1/journal?commands=GTE").error(400).get("field").asText())
                 .isEqualTo("commands");
+        assertThat(api.get("/v1/journal?select=calls&access=reads")
+                        .ok()
+                        .at("/entries/0/command")
+                        .asText())
+                .isEqualTo("STRLEN");
         api.delete("/v1/journal").error(409);
 
         api.post("/v1/reset", "").ok();
