@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.OptionalLong;
 
 /**
  * The event history of a deployment: node starts and crashes, roles, epochs, slot ownership, failure detection,
@@ -104,6 +105,16 @@ public final class Timeline {
      */
     public long generation() {
         return recorder.clearCount();
+    }
+
+    /**
+     * Returns the {@linkplain DeploymentBuilder#seed seed} of the nodes, or empty if they are real servers.
+     *
+     * @since 0.1.0
+     */
+    public OptionalLong seed() {
+        Long seed = recording().seed();
+        return seed == null ? OptionalLong.empty() : OptionalLong.of(seed);
     }
 
     /**

@@ -143,6 +143,8 @@ class DemoRoutesTest {
 
         finishAsExpected();
 
+        // The exported test names the replica that migrated, which depends on the node IDs.
+        assertThat(api.get("/v1/actions/junit?deployment=demo").text()).contains(".seed(1L)");
         assertThat(shard).hasSize(3).allMatch(node -> node.state() == NodeState.DOWN);
         assertThat(cluster.findMasterOf("user").orElseThrow().keyCount()).isEqualTo(20);
     }
