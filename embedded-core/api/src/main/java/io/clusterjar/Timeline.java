@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.OptionalLong;
 
 /**
  * The event history of a deployment: node starts and crashes, roles, epochs, slot ownership, failure detection,
@@ -108,13 +107,12 @@ public final class Timeline {
     }
 
     /**
-     * Returns the {@linkplain DeploymentBuilder#seed seed} of the nodes, or empty if they are real servers.
+     * Returns the {@linkplain DeploymentBuilder#seed seed} of the deployment, also if it was chosen at random.
      *
      * @since 0.1.0
      */
-    public OptionalLong seed() {
-        Long seed = recording().seed();
-        return seed == null ? OptionalLong.empty() : OptionalLong.of(seed);
+    public long seed() {
+        return Objects.requireNonNull(recording().seed(), "seed");
     }
 
     /**

@@ -64,7 +64,7 @@ record Shape(
         calls.add(".masters(" + names + ")");
         calls.add(".replicas(" + (nodes.size() / masters - 1) + ")");
         // The seed determines the node IDs, which decide replica migration and a sentinel's choice of replica.
-        deployment.timeline().seed().ifPresent(seed -> calls.add(".seed(" + seed + "L)"));
+        calls.add(".seed(" + deployment.timeline().seed() + "L)");
         int started = nodes.size() / masters * masters;
         List<String> missing = nodes.stream()
                 .map(ClusterNode::name)
