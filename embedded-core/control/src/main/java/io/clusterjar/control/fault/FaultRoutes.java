@@ -101,7 +101,7 @@ public final class FaultRoutes {
     }
 
     private static ActionResult close(Session session, ActiveFault fault, String verb) {
-        String description = verb + fault.description();
+        String description = verb + FaultDescriptions.shorten(fault.description());
         String java =
                 switch (fault.kind()) {
                     case FREEZE -> session.variable() + ".clock().unfreeze();";

@@ -30,7 +30,7 @@ final class FaultText {
             case ISOLATE -> "Isolate " + names(spec.a(), ", ") + cutDetails();
             case CRASH -> (Fields.isTrue(spec.powerLoss()) ? "Cut the power of " : "Crash ") + node();
             case PAUSE -> "Pause " + node() + (spec.duration() == null ? "" : " for " + Durations.cli(spec.duration()));
-            default -> "Inject " + fault.description();
+            default -> "Inject " + FaultDescriptions.shorten(fault.description());
         };
     }
 

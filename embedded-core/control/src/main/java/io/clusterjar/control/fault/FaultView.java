@@ -61,7 +61,7 @@ public record FaultView(
         return new FaultView(
                 fault.id(),
                 fault.kind(),
-                fault.description(),
+                FaultDescriptions.shorten(fault.description()),
                 fault.sideA(),
                 fault.sideB(),
                 fault.startTime().toMillis(),

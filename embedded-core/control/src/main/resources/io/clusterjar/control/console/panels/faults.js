@@ -31,21 +31,11 @@ function faultRow(first) {
   const heal = actionButton('Heal', () => act('DELETE', `/v1/faults/${first.id}`), { class: 'small' });
   const element = h('li', {}, since, description, heal);
   const update = (/** @type {Fault} */ fault) => {
-    setText(description, shorten(fault.description));
+    setText(description, fault.description);
     setText(since, formatTime(fault.sinceMs));
     setAttributes(description, { title: fault.description });
     setAttributes(heal, { 'aria-label': `Heal ${fault.description}` });
     setAttributes(element, { 'data-level': SEVERE_KINDS.has(fault.kind) ? 'bad' : 'warn' });
   };
   return { element, update };
-}
-
-/**
- * Removes the defaults and the list syntax from the description of a network fault. The tooltip has the full text.
- * @param {string} description
- */
-function shorten(description) {
-  return description.replace(' on [CLIENT, BUS, REPLICATION]', '').replace(' +0s on ', ' on ').replaceAll('client:', '')
-    .replace(' (blackhole)', '').replace(/\[(.*?)\] <> all but \[\1\]/, '$1')
-    .replace(/\[(.*?)\] <> \[(.*?)\]/, '$1 ↔ $2');
 }
