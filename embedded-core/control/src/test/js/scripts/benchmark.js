@@ -1,5 +1,5 @@
 // Measures the console with 6 and with 100 nodes, during a failover with a writer. Run it with `npm run benchmark`.
-import { availableParallelism } from 'node:os';
+import { availableParallelism, loadavg } from 'node:os';
 import { launchBrowser, openPage } from '../support/browser.js';
 import { Tool } from '../support/tool.js';
 import { waitFor } from '../support/wait.js';
@@ -46,6 +46,18 @@ async function openAndCloseMenu(page, node) {
   await page.waitForTimeout(CLICK_INTERVAL_MS);
 }
 
+/**
+ * Returns a function that reads the CPU time of the page's main thread since this call, in seconds.
+ *
+ * @param {Page} page
+ */
+async function startCpuMeter(page) {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  return async () => (await session.send('Performance.getMetrics')).metrics
+    .find(metric => metric.name === 'TaskDuration').value;
+}
+
 /** @param {Tool} tool */
 async function timeStateRequests(tool) {
   const durations = [];
@@ -82,6 +94,7 @@ async function measure(browser, masters) {
     const [replica] = owner.replicas;
     await tool.api('PUT', '/v1/clients/writer/writer', { key: 'benchmark' });
 
+    const cpuSeconds = await startCpuMeter(page);
     await page.evaluate(installProbes);
     const startMs = performance.now();
     await tool.api('POST', '/v1/faults', { kind: 'crash', node: owner.master });
@@ -93,6 +106,7 @@ async function measure(browser, masters) {
     });
     const probes = await page.evaluate(() => window.probes);
     const seconds = (performance.now() - startMs) / 1000;
+    const cpuShare = await cpuSeconds() / seconds;
 
     const state = await timeStateRequests(tool);
     const recording = await tool.api('GET', '/v1/timeline?format=jsonl');
@@ -100,6 +114,7 @@ async function measure(browser, masters) {
     if (problems.length > 0) throw new Error(problems.join('\n'));
     return {
       'measured for, s': Math.round(seconds),
+      'main thread CPU, %': Math.round(cpuShare * 100),
       'frames per second': Math.round(probes.frames.length / seconds),
       'frame interval, ms (p50 / p99 / max)': percentiles(probes.frames, 0.5, 0.99, 1),
       'tasks over 50 ms': probes.tasks.length,
@@ -122,7 +137,8 @@ try {
       (table[name] ??= {})[`${masters * 2} nodes`] = value;
     }
   }
-  console.log(`Chromium ${browser.version()} without a GPU, ${availableParallelism()} cores`);
+  console.log(`Chromium ${browser.version()} without a GPU, ${availableParallelism()} cores,`,
+    `load average ${loadavg()[0].toFixed(1)}`);
   console.table(table);
 } finally {
   await browser.close();

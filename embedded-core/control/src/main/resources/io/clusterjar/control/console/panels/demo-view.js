@@ -118,6 +118,7 @@ export class DemoView {
     setText(this.#announcement, [last?.result, demo.verdict?.text, next && `Next: ${next.text}`].join(' '));
     // Keeps the latest result and the next step in view, with as many earlier steps as fit.
     const row = rows[Math.min(demo.completed, rows.length - 1)];
-    if (row) this.#body.scrollTop = row.offsetTop + row.offsetHeight - this.#body.clientHeight;
+    const neededTop = row ? row.offsetTop + row.offsetHeight - this.#body.clientHeight : 0;
+    this.#body.scrollTop = rows.find(candidate => candidate.offsetTop >= neededTop)?.offsetTop ?? neededTop;
   }
 }
