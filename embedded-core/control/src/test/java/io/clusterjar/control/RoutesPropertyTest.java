@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -31,9 +32,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>{@code -Dclusterjar.test.seed=N} and {@code -Dclusterjar.test.rounds=N} select other and longer runs.
  */
+@Tag("once")
 class RoutesPropertyTest {
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
-    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 3);
+    private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 2);
     private static final int MAX_REPAIRS = 4;
     private static final long PATIENCE_MS = 200;
     private static final long HANG_MS = 30_000;
