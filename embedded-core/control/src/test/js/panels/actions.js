@@ -24,7 +24,8 @@ export function actionsTests(harness) {
     assert.equal(await panel().locator('img').count(), 0);
     for (const [language, line] of [['Java', action.java], ['CLI', action.cli]]) {
       await rowOf(action).getByRole('button', { name: `Copy ${language}` }).press('Enter');
-      await waitFor(`the ${language} line`, async () => await page.evaluate(() => navigator.clipboard.readText()) === line);
+      await waitFor(`the ${language} line`,
+        async () => await page.evaluate(() => navigator.clipboard.readText()) === line);
     }
   });
 

@@ -49,7 +49,8 @@ export function storyTests(harness) {
       step: /two masters now claim/,
       during: () => assertSplitBrain(20, 10),
       async after() {
-        assert.deepEqual(await redis('node-2', 'CONFIG', 'GET', 'min-replicas-to-write'), ['min-replicas-to-write', '1']);
+        assert.deepEqual(await redis('node-2', 'CONFIG', 'GET', 'min-replicas-to-write'),
+          ['min-replicas-to-write', '1']);
         assert.deepEqual(await roles('node-2', 'node-5'), ['slave', 'master']);
         assert.deepEqual(await sizes('node-2', 'node-5'), [10, 10]);
       },

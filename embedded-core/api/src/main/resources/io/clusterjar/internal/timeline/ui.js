@@ -33,7 +33,7 @@ function layout() {
   const base = n <= 8 ? 40 : n <= 14 ? 30 : n <= 30 ? 22 : n <= 60 ? 18 : 15, room = ($('plot').clientHeight - ui.top - 6 * m.shards.length - 20) / Math.max(n, 1), gap = ui.compact ? 2 : 6;
   const h = ui.compact ? Math.floor(Math.max(12, Math.min(26, ($('plot').clientHeight - ui.top - gap * m.shards.length - 10) / Math.max(n, 1)))) : Math.round(Math.max(base, Math.min(grouped ? 30 : 62, room)));
   ui.rows = []; ui.rowOf = new Map(); let y = grouped ? 0 : gap;
-  for (const s of m.shards) {
+  for (const s of ui.compact && ui.quiet ? [...m.shards].sort((a, b) => a.quiet - b.quiet) : m.shards) {
     const closed = ui.closed.has(s);
     if (grouped) { const r = {type: 'group', shard: s, lanes: s.lanes, badges: s.badges, closed, y, h: closed ? Math.max(h, 18) : 16}; ui.rows.push(r); y += r.h; if (closed) s.lanes.forEach(l => ui.rowOf.set(l.name, r)); }
     if (!closed) for (const l of s.lanes) { const r = {type: 'lane', lane: l, y, h}; ui.rows.push(r); ui.rowOf.set(l.name, r); y += h; }
@@ -50,7 +50,7 @@ function headers() {
   for (const r of ui.rows) {
     const d = document.createElement('div'); d.style.top = r.y + 'px'; d.style.height = r.h + 'px';
     if (r.type === 'group') {
-      d.className = 'group'; d.dataset.shard = r.shard.index + 1; d.textContent = (r.closed ? '▸ ' : '▾ ') + 'shard ' + (r.shard.index + 1) + (r.closed ? ' · ' + r.lanes.length + (r.shard.quiet ? ' idle' : '') + ' nodes' : '');
+      d.className = 'group'; d.dataset.shard = r.shard.index + 1; d.textContent = (r.closed ? '▸ ' : '▾ ') + 'shard ' + (r.shard.index + 1) + (r.closed && !ui.compact ? ' · ' + r.lanes.length + (r.shard.quiet ? ' idle' : '') + ' nodes' : '');
       d.onclick = () => { ui.closed.has(r.shard) ? ui.closed.delete(r.shard) : ui.closed.add(r.shard); layout(); paint(); };
     } else {
       const l = r.lane; d.className = 'lane' + (l.follower ? ' replica' : '') + (r.h < 22 ? ' tight' : ''); d.dataset.lane = l.name; d.dataset.type = l.type; d.title = [l.name, l.address, l.id].filter(Boolean).join('\n');

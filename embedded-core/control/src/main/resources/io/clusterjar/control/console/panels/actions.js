@@ -26,7 +26,8 @@ export function mountActions(panel) {
   }, 'Download test');
   const empty = h('p', { class: 'empty' }, 'Each action appears here as a line of Java and as a command line.');
   const list = h('ol', { class: 'actions', reversed: true });
-  const more = h('p', { class: 'empty' }, `These are the latest ${MAX_ROWS} actions. The test also has the earlier ones.`);
+  const more = h('p', { class: 'empty' },
+    `These are the latest ${MAX_ROWS} actions. The test also has the earlier ones.`);
   const body = h('div', { class: 'panel-body', tabindex: -1 }, empty, list, more);
   panel.append(h('div', { class: 'panel-head' }, heading, clear, save), body);
   const renderRows = keyedList(list, (/** @type {Action} */ action) => action.id, actionRow);
@@ -105,7 +106,8 @@ function codeLine(language, text, action) {
   // A chain of calls wraps before a dot instead of inside a name.
   const code = h('code', {}, ...text.split(/(?<=\))(?=\.)/).flatMap(part => [part, h('wbr')]));
   const button = h('button', {
-    class: 'small', 'aria-label': `Copy ${language}: ${action.description}`, onclick: () => { void copy(code, button); },
+    class: 'small', 'aria-label': `Copy ${language}: ${action.description}`,
+    onclick: () => { void copy(code, button); },
   }, 'Copy');
   return h('div', { class: 'action-code', 'data-language': language }, h('span', {}, language), code, button);
 }

@@ -27,8 +27,9 @@ export function mountTimeline(panel) {
   const status = h('span', { class: 'timeline-status', role: 'status' });
   const enlarge = h('button', { class: 'small', 'aria-expanded': false, onclick: () => setEnlarged(!enlarged) },
     'Enlarge');
-  const fit = h('button', { class: 'small', title: 'Show everything and follow the present', onclick: () => page?.fit() },
-    'Fit');
+  const fit = h('button', {
+    class: 'small', title: 'Show everything and follow the present', onclick: () => page?.fit(),
+  }, 'Fit');
   const save = h('button', {
     class: 'small', title: 'Download the timeline as a self-contained page',
     onclick: () => download('/v1/timeline?format=html', 'timeline.html'),
@@ -75,7 +76,9 @@ export function mountTimeline(panel) {
       return;
     }
     inner.addEventListener('pointerdown', event => { dragging = event.button === 0; });
-    for (const type of ['pointerup', 'pointercancel', 'blur']) inner.addEventListener(type, () => { dragging = false; });
+    for (const type of ['pointerup', 'pointercancel', 'blur']) {
+      inner.addEventListener(type, () => { dragging = false; });
+    }
     inner.addEventListener('keydown', event => {
       if (inner.document.querySelector('dialog[open], input:focus')) return;
       // The console owns the theme.
@@ -133,6 +136,8 @@ class RecordingFeed {
       if (!this.#shown) page.fit();
       this.#shown = version;
       this.#report('');
+      // The page draws in the next frame, which is part of the cost.
+      await new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve)));
     } catch (error) {
       // A 404 means that the demo has ended; the store is about to switch back.
       if (!(error instanceof ApiError && error.status === 404)) this.#report(`Not up to date: ${error}`);
