@@ -17,7 +17,7 @@ record Demo(String name, String title, String summary, Supplier<DeploymentBuilde
         return List.of(
                 new Demo(
                         "lost-write",
-                        "Asynchronous replication loses a write",
+                        "Lost write after a crash",
                         "A master acknowledges a write and crashes before its replica receives it.",
                         () -> cluster(1),
                         LostWriteStory::new),
@@ -29,7 +29,7 @@ record Demo(String name, String title, String summary, Supplier<DeploymentBuilde
                         () -> new SplitBrainStory(false)),
                 new Demo(
                         "split-brain-min-replicas",
-                        "Split brain with min-replicas-to-write",
+                        "Split brain with min-replicas",
                         "min-replicas-to-write makes the isolated master refuse writes sooner.",
                         () -> cluster(1),
                         () -> new SplitBrainStory(true)),

@@ -21,7 +21,7 @@ final class LostWriteStory implements Story {
                         "node-2 acknowledges one more write, because a master does not wait for its replicas.",
                         this::write),
                 new Step("node-2 crashes before the write reaches node-5.", this::crash),
-                new Step("After the node timeout, the other masters mark node-2 as failed.", this::fail),
+                new Step("After the node timeout, the other masters mark node-2 as FAIL.", this::fail),
                 new Step("node-5 is elected, although it never received the last write.", this::elect),
                 new Step("node-2 restarts, becomes a replica of node-5, and copies its data.", this::rejoin));
     }
@@ -53,7 +53,7 @@ final class LostWriteStory implements Story {
 
     private String fail(Stage stage) {
         stage.await("sees-failed", REPLICA, MASTER);
-        return "Marked as failed by " + stage.nodesThat(node -> node.seesFailed(stage.node(MASTER))) + " after "
+        return "Marked as FAIL by " + stage.nodesThat(node -> node.seesFailed(stage.node(MASTER))) + " after "
                 + stage.sinceMark() + ".";
     }
 

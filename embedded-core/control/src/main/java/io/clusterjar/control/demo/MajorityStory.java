@@ -25,11 +25,11 @@ final class MajorityStory implements Story {
                 new Step("client-a writes to node-2, one of three masters, which replicates to node-5.", this::fill),
                 new Step("node-2 crashes and node-3 hangs, which leaves one master of three.", this::stopTwo),
                 new Step(
-                        "node-1 suspects both, but only a majority of the masters can mark a node as failed.",
+                        "node-1 suspects both, but only a majority of the masters can mark a node as FAIL.",
                         this::suspect),
                 new Step("Even 30s later no replica is promoted, because no election can start.", this::waitInVain),
                 new Step("node-1 is in a minority, so it refuses writes even to its own slots.", this::refuse),
-                new Step("node-3 resumes, and two masters of three can now mark node-2 as failed.", this::resume),
+                new Step("node-3 resumes, and two masters of three can now mark node-2 as FAIL.", this::resume),
                 new Step("node-1 and node-3 vote for node-5, which replaces node-2.", this::elect),
                 new Step("Every slot has a master again, and the cluster accepts writes.", this::writeAgain));
     }
@@ -57,7 +57,7 @@ final class MajorityStory implements Story {
                 .map(ClusterNode::name)
                 .toList();
         return "After " + stage.sinceMark() + ", node-1 suspects " + String.join(" and ", suspected) + "; "
-                + stage.nodesThat(node -> node.seesFailed(stage.node(CRASHED))) + " marks node-2 as failed.";
+                + stage.nodesThat(node -> node.seesFailed(stage.node(CRASHED))) + " marks node-2 as FAIL.";
     }
 
     private String waitInVain(Stage stage) {
@@ -79,7 +79,7 @@ final class MajorityStory implements Story {
         stage.heal(pause);
         stage.mark();
         stage.await("sees-failed", REPLICA, CRASHED);
-        return "Marked as failed by " + stage.nodesThat(node -> node.seesFailed(stage.node(CRASHED))) + " after "
+        return "Marked as FAIL by " + stage.nodesThat(node -> node.seesFailed(stage.node(CRASHED))) + " after "
                 + stage.sinceMark() + ".";
     }
 

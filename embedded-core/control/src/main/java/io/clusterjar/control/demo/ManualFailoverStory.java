@@ -22,7 +22,9 @@ final class ManualFailoverStory implements Story {
                         "CLUSTER FAILOVER on node-5 makes node-2 pause writes, while node-5 waits for the rest of the"
                                 + " replication stream.",
                         this::request),
-                new Step("node-5 reaches the offset of node-2, and only then asks the masters for votes.", this::elect),
+                new Step(
+                        "node-5 reaches the offset of node-2, and only then requests votes from the masters.",
+                        this::elect),
                 new Step("node-2 becomes a replica of node-5, and the link recovers.", this::demote),
                 new Step("node-2 redirects client-a to the new master with MOVED.", this::redirect));
     }

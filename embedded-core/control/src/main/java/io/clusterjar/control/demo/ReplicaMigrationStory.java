@@ -23,7 +23,7 @@ final class ReplicaMigrationStory implements Story {
         return List.of(
                 new Step("client-a writes to node-2, one of three masters with two replicas each.", this::fill),
                 new Step("Both replicas of node-2 crash, so no node could replace it.", this::crashReplicas),
-                new Step("After the node timeout both are marked as failed, which makes node-2 an orphan.", this::fail),
+                new Step("After the node timeout both are marked as FAIL, which makes node-2 an orphan.", this::fail),
                 new Step(
                         "A replica of another master migrates to node-2, because its own master keeps one replica"
                                 + " (cluster-migration-barrier 1).",
@@ -49,7 +49,7 @@ final class ReplicaMigrationStory implements Story {
 
     private String fail(Stage stage) {
         crashed.forEach(replica -> stage.await("sees-failed", MASTER, replica));
-        return "node-2 marks " + String.join(" and ", crashed) + " as failed after " + stage.sinceMark() + "; "
+        return "node-2 marks " + String.join(" and ", crashed) + " as FAIL after " + stage.sinceMark() + "; "
                 + replicas(stage);
     }
 

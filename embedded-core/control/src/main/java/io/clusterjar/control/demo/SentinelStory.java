@@ -18,17 +18,17 @@ final class SentinelStory implements Story {
     public List<Step> steps() {
         return List.of(
                 new Step(
-                        "client-a asks the sentinels for the master, and writes to node-1, which has two replicas.",
+                        "client-a queries the sentinels for the master, and writes to node-1, which has two replicas.",
                         this::fill),
                 new Step("node-1 crashes.", this::crash),
                 new Step(
                         "After 20s the sentinels still name node-1, because down-after-milliseconds is 30s.",
                         this::waitInVain),
                 new Step(
-                        "A quorum of sentinels finds node-1 down and elects a leader, which promotes a replica.",
+                        "A quorum of sentinels marks node-1 as down and elects a leader, which promotes a replica.",
                         this::promote),
                 new Step("The leader points the other replica at the new master.", this::repoint),
-                new Step("client-a asks the sentinels again, and writes to the new master.", this::write),
+                new Step("client-a queries the sentinels again, and writes to the new master.", this::write),
                 new Step("node-1 restarts as a master, and the sentinels turn it into a replica.", this::rejoin));
     }
 

@@ -39,7 +39,7 @@ final class SplitBrainStory implements Story {
                 new Step(
                         minReplicas
                                 ? "5s later, node-5 still counts as a good replica, so node-2 acknowledges writes that it cannot replicate."
-                                : "5s later, node-2 has not noticed, and acknowledges writes that it cannot replicate.",
+                                : "5s later, node-2 is still a master and acknowledges writes that it cannot replicate.",
                         stage -> writeInIsolation(stage, 5, true)),
                 new Step(
                         minReplicas
@@ -49,18 +49,18 @@ final class SplitBrainStory implements Story {
                 new Step(
                         "When a ping stays unanswered for the node timeout, the sender suspects node-2 (PFAIL).",
                         this::suspect),
-                new Step("Once a majority of the masters suspects node-2, they mark it as failed (FAIL).", this::fail),
+                new Step("Once a majority of the masters suspects node-2, they mark it as FAIL.", this::fail),
                 new Step(
                         "node-5 wins an election with a higher epoch, so two masters now claim the same slots.",
                         this::elect),
                 new Step(
                         minReplicas
                                 ? "Both masters refuse writes: node-2 is in the minority, and node-5 has no replica yet."
-                                : "node-2 has noticed that it is in the minority and refuses writes, while node-5 serves client-b.",
+                                : "node-2 cannot reach a majority and refuses writes, while node-5 serves client-b.",
                         this::writeOnBothSides),
                 new Step("The partition heals, but node-2 still holds writes that no other node has.", this::heal),
                 new Step(
-                        "node-2 sees the higher epoch, becomes a replica of node-5, and replaces its data with a copy.",
+                        "node-2 receives the higher epoch, becomes a replica of node-5, and replaces its data with a copy.",
                         this::rejoin)));
         return steps;
     }
@@ -111,7 +111,7 @@ final class SplitBrainStory implements Story {
 
     private String fail(Stage stage) {
         stage.await("sees-failed", REPLICA, MASTER);
-        return "Marked as failed by " + stage.nodesThat(node -> node.seesFailed(stage.node(MASTER))) + " after "
+        return "Marked as FAIL by " + stage.nodesThat(node -> node.seesFailed(stage.node(MASTER))) + " after "
                 + stage.sinceMark() + ".";
     }
 
@@ -173,9 +173,12 @@ final class SplitBrainStory implements Story {
         stage.expect(
                 stage.node(REPLICA).keyCount() == stage.acknowledged() - acknowledgedInIsolation,
                 "node-5 to have all other writes and nothing else");
-        return lost.size() + " acknowledged writes lost. node-2 acknowledged " + acknowledgedInIsolation
+        return lost.size() + " acknowledged writes lost. node-2 acknowledged "
+                + Stage.count(acknowledgedInIsolation, "write")
                 + " while it was isolated"
-                + (minReplicas ? ", and refused " + refusedEarly + " before the node timeout." : ".");
+                + (minReplicas
+                        ? ", and refused " + Stage.count(refusedEarly, "write") + " before the node timeout."
+                        : ".");
     }
 
     @Override
