@@ -503,11 +503,27 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *     still healed
      */
     public void healAll() {
+        heal(false);
+    }
+
+    /**
+     * Like {@link #healAll}, but keeps the {@linkplain ClusterClock#freeze freeze} and the
+     * {@linkplain ClusterClock#speed(double) speed} of the cluster clock. The clock is advanced only if a held
+     * migration has to wait for restarted nodes.
+     *
+     * @since 0.1.0
+     */
+    public void healAllKeepingClock() {
+        heal(true);
+    }
+
+    private void heal(boolean keepClock) {
         checkOpen();
-        nodeController.healAll();
+        nodeController.healAll(keepClock);
         List<? extends Fault> migrations = faultRegistry.active(Category.MIGRATION);
         if (!migrations.isEmpty()) {
-            await().clusterOk(); // restarted nodes do not accept keys immediately
+            // Restarted nodes do not accept keys immediately, and a frozen or slow clock would prolong that.
+            (keepClock ? await().fastForward() : await()).clusterOk();
             migrations.forEach(Fault::close);
         }
     }

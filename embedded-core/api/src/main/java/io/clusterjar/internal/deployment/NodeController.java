@@ -265,12 +265,12 @@ public final class NodeController {
     }
 
     /** Heals all faults except paused migrations. If nodes cannot start, it starts the others and then throws. */
-    public void healAll() {
+    public void healAll(boolean keepClock) {
         List<ServerNode> down = new ArrayList<>();
         List<ServerNode> released = new ArrayList<>();
         List<RuntimeException> failures = new ArrayList<>();
         InternalCalls.atSafepoint(launcher, () -> {
-            healInPlace();
+            healInPlace(keepClock);
             if (loadingHolds != null) {
                 released.addAll(loadingHolds.releaseAll());
             }
@@ -292,7 +292,7 @@ public final class NodeController {
      * addresses. Called at a safepoint.
      */
     public void healExceptCrashes() {
-        healInPlace();
+        healInPlace(false);
         if (loadingHolds != null) {
             var unused = loadingHolds.releaseAll();
         }
@@ -318,9 +318,9 @@ public final class NodeController {
     }
 
     /** Heals the faults that need no start or load of a node. Called at a safepoint. */
-    private void healInPlace() {
+    private void healInPlace(boolean keepClock) {
         deployment.network().heal();
-        faults.healDisksAndClocks();
+        faults.healDisksAndClocks(keepClock);
         deployment.servers().forEach(this::resume);
     }
 }

@@ -183,9 +183,10 @@ public final class FaultRegistry {
     }
 
     /** Heals the node faults that do not affect a process. Must be called at a safepoint. */
-    public void healDisksAndClocks() {
+    public void healDisksAndClocks(boolean keepClusterClock) {
         for (Fault fault : active(Category.NODE)) {
-            if (!((NodeFault) fault).affectsProcess()) {
+            NodeFault nodeFault = (NodeFault) fault;
+            if (!nodeFault.affectsProcess() && !(keepClusterClock && nodeFault.controlsClusterClock())) {
                 fault.close();
             }
         }

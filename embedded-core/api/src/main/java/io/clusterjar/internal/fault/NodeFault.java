@@ -96,6 +96,10 @@ public final class NodeFault implements Fault {
         return kind == otherKind && node == otherNode;
     }
 
+    boolean controlsClusterClock() {
+        return kind == Kind.FREEZE || kind == Kind.SPEED;
+    }
+
     /** Returns whether healing this fault resumes, starts or restarts the node's process. */
     boolean affectsProcess() {
         return kind == Kind.PAUSE || kind == Kind.CRASH || kind == Kind.ADDRESS || kind == Kind.LOADING;

@@ -51,7 +51,7 @@ public final class FaultRoutes {
                 Route.post("/v1/faults", "Injects a fault")
                         .created()
                         .json(NewFault.class, FaultResult.class, FaultRoutes::inject),
-                Route.delete("/v1/faults", "Heals all faults, restarts stopped nodes and restores the clock's speed")
+                Route.delete("/v1/faults", "Heals all faults and restarts stopped nodes; keeps the clock's settings")
                         .json(ActionResult.class, request -> healAll(request.session())),
                 Route.get("/v1/faults/{id}", "Returns an active fault")
                         .json(FaultView.class, request -> FaultView.of(find(request))),
@@ -87,8 +87,9 @@ public final class FaultRoutes {
 
     private static ActionResult healAll(Session session) {
         return TopologyLock.call(session, () -> {
-            session.deployment().healAll();
-            return Actions.result(session, "Heal all faults", session.variable() + ".healAll();", Quoting.cli("heal"));
+            session.deployment().healAllKeepingClock();
+            return Actions.result(
+                    session, "Heal all faults", session.variable() + ".healAllKeepingClock();", Quoting.cli("heal"));
         });
     }
 
@@ -102,12 +103,7 @@ public final class FaultRoutes {
 
     private static ActionResult close(Session session, ActiveFault fault, String verb) {
         String description = verb + FaultDescriptions.shorten(fault.description());
-        String java =
-                switch (fault.kind()) {
-                    case FREEZE -> session.variable() + ".clock().unfreeze();";
-                    case SPEED -> session.variable() + ".clock().speed(1);";
-                    default -> FaultVariables.of(session).statement(fault, Fault.class, "close");
-                };
+        String java = FaultVariables.of(session).statement(fault, Fault.class, "close");
         fault.close();
         return Actions.result(session, description, java, Quoting.cli("heal", Long.toString(fault.id())));
     }
@@ -180,7 +176,7 @@ public final class FaultRoutes {
 
     private static ActiveFault find(Request request) {
         long id = request.pathLong("id");
-        return request.session().deployment().activeFaults().stream()
+        return FaultView.listed(request.session().deployment())
                 .filter(fault -> fault.id() == id)
                 .findFirst()
                 .orElseThrow(() -> new ApiException(404, "not-found", "No active fault has id=" + id, "id"));

@@ -10,6 +10,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.RequestFault;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An active fault in a response. */
@@ -52,7 +53,13 @@ public record FaultView(
 
     /** Returns the active faults of a deployment, oldest first. */
     public static List<FaultView> of(RedisDeployment deployment) {
-        return deployment.activeFaults().stream().map(FaultView::of).toList();
+        return listed(deployment).map(FaultView::of).toList();
+    }
+
+    /** Omits a freeze and a speed, which belong to the clock resource. */
+    static Stream<ActiveFault> listed(RedisDeployment deployment) {
+        return deployment.activeFaults().stream()
+                .filter(fault -> fault.kind() != ActiveFault.Kind.FREEZE && fault.kind() != ActiveFault.Kind.SPEED);
     }
 
     /** Returns the view of one fault. */

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -91,6 +93,26 @@ class OperationRoutesTest {
             assertThat(deployment.nodes()).extracting(ClusterNode::version).containsOnly(ServerVersion.REDIS_7_4);
             assertThat(deployment.node(1).execute("GET", KEY)).isEqualTo("v");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"opened", "taken"})
+    void shouldKeepClockSettingsWhenAllFaultsAreHealed(String step) {
+        cluster.masterOf(KEY).execute("SET", KEY, "v");
+        api.put("/v1/clock", "{'frozen':true,'speed':10}").ok();
+        assertThat(api.get("/v1/faults").ok().get("faults")).isEmpty();
+        assertThat(api.get("/v1/state").ok().get("faults")).isEmpty();
+        api.post("/v1/reshard", "{'to':'node-2','key':'b','holdAt':'" + step + "'}")
+                .ok();
+        api.post("/v1/faults", "{'kind':'crash','node':'node-3'}").ok();
+
+        assertThat(api.delete("/v1/faults").ok().at("/action/java").asText())
+                .isEqualTo("cluster.healAllKeepingClock();");
+
+        assertThat(api.get("/v1/faults").ok().get("faults")).isEmpty();
+        assertThat(cluster.masterOf(KEY).name()).isEqualTo("node-2");
+        assertThat(cluster.clock().isFrozen()).isTrue();
+        assertThat(cluster.clock().speed()).isEqualTo(10);
     }
 
     @Test
