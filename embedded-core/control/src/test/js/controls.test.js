@@ -234,18 +234,22 @@ test('shouldFreezeStepAndSpeedUpTheClock', async () => {
     return Number(seconds) * 1000 + Math.floor(Number(microseconds) / 1000);
   };
   await click('Freeze');
-  await clock.locator('[aria-pressed=true]').waitFor();
+  await button('Unfreeze').waitFor();
+  assert.equal(await page.getByLabel('Clock speed').inputValue(), 'frozen');
   const frozenAtMs = await serverTimeMs();
   await click('Step', clock);
   assert.equal(await serverTimeMs(), frozenAtMs + 1000);
   await page.getByLabel('Step size').selectOption('5s');
   await expectRequest(() => button('Step', clock).press('Enter'));
   assert.equal(await serverTimeMs(), frozenAtMs + 6000);
-  await click('Freeze');
+  await click('Unfreeze');
   await waitFor('the clock to run', async () => await serverTimeMs() > frozenAtMs + 6000);
 
+  await click('Freeze');
+  await button('Unfreeze').waitFor();
   await expectRequest(() => page.getByLabel('Clock speed').selectOption('5'));
-  assert.equal((await api('GET', '/v1/clock')).speed, 5);
+  const { frozen, speed } = await api('GET', '/v1/clock');
+  assert.deepEqual({ frozen, speed }, { frozen: false, speed: 5 });
   await api('PUT', '/v1/clock', { speed: 1 });
   await waitFor('the speed to follow the server',
     async () => await page.getByLabel('Clock speed').inputValue() === '1');
@@ -282,6 +286,8 @@ test('shouldLoseWritesWhenALineIsDraggedAroundAMasterAndItsWriter', async () => 
   await page.locator('#slots [data-claim=contested]', { hasText: 'node-1 and node-4' }).waitFor();
   await page.locator('#health', { hasText: 'split brain' }).waitFor();
   await fastForward({ condition: 'cluster-down', node: 'node-1' });
+  await card('node-1', '[aria-label*="cluster down"][aria-label*=suspects]').waitFor();
+  assert.doesNotMatch(await card('node-2').textContent(), /suspected|FAIL/);
   await click('Write 10 keys');
   await page.locator('#clients .refused', { hasText: '10' }).waitFor();
 

@@ -74,6 +74,14 @@ export function timelineTests(harness) {
     assert.equal(await page.locator(':focus').textContent(), 'Enlarge');
   });
 
+  test('shouldExplainTheMarksWhenLegendIsPressed', async () => {
+    await button(panel(), 'Legend').press('Enter');
+    await frame().locator('#legend').getByText('elected master').waitFor();
+
+    await frame().locator('#legend button').press('Enter');
+    await button(panel(), 'Shrink').press('Enter');
+  });
+
   test('shouldFollowTheConsoleWhenTheThemeChanges', async () => {
     for (const theme of ['dark', 'light']) {
       await button(harness.page.locator('#header'), 'Theme').press('Enter');

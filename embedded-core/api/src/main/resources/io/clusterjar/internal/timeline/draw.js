@@ -110,11 +110,37 @@ class Picture {
       const col = hsl(f.hue, 78, c.dark ? 62 : 47);
       g.globalAlpha = dim; g.fillStyle = hsl(f.hue, 78, c.dark ? 60 : 50, c.dark ? .26 : .2); g.fillRect(x0, y, x1 - x0, hgt - 4);
       g.fillStyle = col; g.fillRect(x0, y, 3, hgt - 4); if (!f.open) g.fillRect(x1 - 1.5, y, 1.5, hgt - 4);
-      const l = Math.max(x0, 0) + 8, room = Math.min(x1, this.w) - l - 4;
-      if (room > 24) { g.save(); g.beginPath(); g.rect(l, y, room, hgt); g.clip(); g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(f.fault + '  ' + f.label + (f.stopped ? '  ·  ' + f.stopped + ' packets blocked' : ''), l, y + (hgt - 4) / 2 + .5); g.restore(); }
+      this.faultLabel(f, x0, x1, y + (hgt - 4) / 2 + .5);
       g.globalAlpha = 1;
       this.hits.push({x: x0, y, w: x1 - x0, h: hgt - 4, fault: f, t: f.t});
     }
+  }
+
+  /** Draws a fault's label inside its bar, else before the bar if that space is free, else with an ellipsis. */
+  faultLabel(f, x0, x1, y) {
+    const {g, c, m, ui} = this, left = Math.max(x0, 0) + 8, room = Math.min(x1, this.w) - left - 4;
+    const short = f.fault + '  ' + f.label, full = short + (f.stopped ? '  ·  ' + f.stopped + ' packets blocked' : '');
+    const width = text => g.measureText(text).width, inside = [full, short].find(text => width(text) <= room);
+    g.fillStyle = c.text; g.textAlign = 'left';
+    if (inside) return g.fillText(inside, left, y);
+    const before = x0 - 5 - width(short), rows = Math.max(ui.faultRows, 1);
+    const covers = o => o !== f && o.row % rows === f.row % rows && o.t <= f.t && this.x(o.t1) > before - 8;
+    if (before > 0 && !m.faults.some(covers)) return g.fillText(short, before, y);
+    if (room <= 24) return;
+    let text = short.slice(0, Math.floor(short.length * room / width(short)));
+    while (text && width(text + '…') > room) text = text.slice(0, -1);
+    g.fillText(text + '…', left, y);
+  }
+
+  /** Returns the first x at or after `from` where a label covers none of the lane's marks, or null if it ends after `to`. */
+  labelStart(lane, from, to, width) {
+    const margin = 13; let x = from;
+    for (let i = lower(lane.badges, this.warp.from(this.v0 + (from - margin) / this.k)); i < lane.badges.length && x + width <= to; i++) {
+      if (!this.ui.shows(lane.badges[i])) continue;
+      const at = this.x(lane.badges[i].t); if (at - margin > x + width) break;
+      x = Math.max(x, at + margin);
+    }
+    return x + width <= to ? x : null;
   }
 
   tints() {
@@ -163,10 +189,14 @@ class Picture {
         if (b.life === 'paused') this.hatch(a, yb, z - a, bar, c.warn, 8, true);
       }
       if (z - a > 64 && r.h >= 15) {
-        const label = b.life === 'down' ? 'down' : (b.life === 'paused' ? 'paused · ' : '') + (b.role || 'starting') + (b.epoch ? ' · epoch ' + b.epoch : '');
+        const label = b.life === 'down' ? 'down' : (b.life === 'paused' ? 'paused · ' : '') + (b.role || (l.bars.some(o => o.role) ? 'starting' : 'running')) + (b.epoch ? ' · epoch ' + b.epoch : '');
         g.fillStyle = b.life === 'down' ? c.muted : b.role === 'master' ? '#fff' : c.text; g.globalAlpha = b.role === 'master' ? .95 : .72;
         g.font = (bar > 16 ? 11 : 9) + 'px system-ui, sans-serif'; g.textAlign = 'left';
-        g.save(); g.beginPath(); g.rect(a, yb, z - a - 4, bar); g.clip(); g.fillText(label, Math.max(a, 0) + 13, yb + bar / 2 + .5); g.restore(); g.globalAlpha = 1;
+        for (const text of [label, label.replace(/ · epoch.*/, '')]) {
+          const x = this.labelStart(l, Math.max(a, 0) + 13, z - 4, g.measureText(text).width);
+          if (x !== null) { g.fillText(text, x, yb + bar / 2 + .5); break; }
+        }
+        g.globalAlpha = 1;
       }
       this.hits.push({x: a, y: yb, w: z - a, h: bar, bar: b, lane: l, t: b.t0, low: true});
     }
@@ -195,7 +225,7 @@ class Picture {
       g.fillStyle = g.strokeStyle = c.bad; g.globalAlpha = c.dark ? .2 : .13; g.fillRect(a, y, z - a, hgt); g.globalAlpha = 1; g.fillRect(x1 - 1, y, 2, hgt);
       if (node !== null) { g.lineWidth = 1.2; g.beginPath(); for (const x of [x0, x1]) { g.moveTo(x, y); g.lineTo(x, node); } g.stroke(); }
       const ops = r.lane.ops, last = ops[lower(ops, e.discarded) - 1], left = Math.max(this.x(Math.max(band[band.length - 1].t, last ? last.t : 0)), 0) + 14;
-      const label = (band.length > 1 ? band.length + ' writes' : 'write') + ' discarded by ' + e.other;
+      const label = (m.head.omitted?.['lost-write'] ? 'writes' : band.length > 1 ? band.length + ' writes' : 'write') + ' to ' + e.other + ' lost';
       g.font = '600 11px system-ui, sans-serif'; g.textAlign = 'right'; if (g.measureText(label).width < z - left - 8) g.fillText(label, z - 8, y + hgt / 2 + .5);
       this.hits.push({x: a, y, w: z - a, h: hgt, ev: band, t: e.t, low: true});
     }
@@ -247,7 +277,7 @@ class Picture {
     const {g, ui, c, m} = this; const t0 = this.warp.from(this.v0 - 20 / this.k), t1 = this.warp.from(this.v0 + (this.w + 20) / this.k);
     for (const r of ui.rows) {
       if (!this.seen(r) || r.type === 'group' && !r.closed) continue;
-      const list = r.type === 'group' ? r.badges : r.lane.badges, cy = this.y(r) + r.h / 2, rad = Math.max(4, Math.min(8, r.h * .3)); let bunch = null;
+      const list = r.type === 'group' ? r.badges : r.lane.badges, cy = this.y(r) + r.h / 2, rad = Math.max(ui.compact ? 5.8 : 4, Math.min(8, r.h * .3)); let bunch = null;
       const flush = () => { if (bunch) { this.badge(bunch, cy, rad); bunch = null; } };
       for (let i = lower(list, t0); i < list.length; i++) {
         const e = list[i]; if (e.t > t1) break; if (!ui.shows(e)) continue;

@@ -104,7 +104,7 @@ function nameFaults(m) {
 
 function shortFault(f) {
   const some = a => a.length > 4 ? a.slice(0, 3).join(', ') + ' +' + (a.length - 3) : a.join(', ');
-  const head = f.what.split(/ (?:on )?\[| (?:on )?all but/)[0].trim();
+  const head = f.what.split(/ (?:on )?\[| (?:on )?all but/)[0].trim().replace(/ \+0s$/, '');
   const a = f.from ? some(f.from) : f.fromAllBut && f.fromAllBut.length ? 'all but ' + some(f.fromAllBut) : 'all';
   const b = f.to ? some(f.to) : null;
   const planes = f.planes.length === 3 ? '' : ' · ' + f.planes.join('+');
@@ -258,7 +258,7 @@ function words(e) {
     case 'fault-ended': return 'fault ' + e.fault + ' ends, ' + e.stopped + ' packets blocked: ' + e.what;
     case 'message': return e.type + ' to ' + e.other + ', epoch ' + e.epoch + (e.t > e.sent ? ', ' + span(e.t - e.sent) + ' in transit' : '');
     case 'drop': return e.what + ' to ' + e.other + ' blocked by fault ' + e.fault + (e.nth > 1 ? ' (' + e.nth + ' on this link)' : '');
-    case 'lost-write': return 'LOST ' + e.write + ': acknowledged by ' + e.other + ', discarded at ' + clock(e.discarded);
+    case 'lost-write': return 'LOST ' + e.write + ': acknowledged by ' + e.other + ', lost at ' + clock(e.discarded);
     case 'operation': if (e.other) return 'to ' + e.other + ': ' + e.operation + (e.outcome === 2 ? ' (no reply)' : '');
       return e.operation + ' (' + span(e.t - e.began) + ['', ', refused', ', outcome unknown'][e.outcome] + ')';
     case 'request': return 'request to ' + e.other + ': ' + e.request + ' (' + span(e.took) + ')';

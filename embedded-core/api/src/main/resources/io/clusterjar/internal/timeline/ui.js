@@ -155,7 +155,7 @@ function list() {
 function listLosses() {
   const MOST = 200, items = model.lost.slice(0, MOST).map(e => {
     const li = document.createElement('li'), b = document.createElement('b'), s = document.createElement('small'); b.textContent = e.write;
-    s.textContent = 'from ' + e.lane + ', acknowledged by ' + e.other + ' at ' + clock(e.t) + ', discarded at ' + clock(e.discarded); li.append(b, s);
+    s.textContent = 'from ' + e.lane + ', acknowledged by ' + e.other + ' at ' + clock(e.t) + ', lost at ' + clock(e.discarded); li.append(b, s);
     li.onclick = () => { setTimes(e.t, e.discarded, .1); reveal(e.lane); flash(li); }; return li;
   });
   if (model.lost.length > MOST) { const li = document.createElement('li'); li.textContent = '… and ' + (model.lost.length - MOST) + ' more; search for a key to find its write'; items.push(li); }
@@ -199,7 +199,7 @@ function tip(h, x, y) {
   if (h.ev) { h.ev.slice(0, 12).forEach(e => add(line(e))); if (h.ev.length > 12) add('… and ' + (h.ev.length - 12) + ' more'); }
   else if (h.fault) stoppedText(h.fault).split('\n').forEach((l, i) => add(i ? l : 'fault ' + h.fault.fault + ': ' + l + ', ' + span(h.fault.t1 - h.fault.t)));
   else if (h.slots) { const [a, b, n, k] = h.slots; add('slots ' + a + '–' + b + ': ' + (k === 0 ? 'no owner' : k === 1 ? n : h.lanes.join(' and ') + ' both claim them')); add(clock(h.t) + ' to ' + clock(h.t1)); }
-  else if (h.bar) { add(h.lane.name + ': ' + (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role yet') + (h.bar.follows ? ' of ' + h.bar.follows : '') + ', epoch ' + h.bar.epoch); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
+  else if (h.bar) { add(h.lane.name + ': ' + (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role') + (h.bar.follows ? ' of ' + h.bar.follows : '') + ', epoch ' + h.bar.epoch); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
   else add(h.text);
   t.hidden = false; const w = t.offsetWidth, hh = t.offsetHeight; t.style.left = Math.max(4, x + 14 + w > picture.w ? x - w - 12 : x + 14) + 'px'; t.style.top = Math.max(4, y + 14 + hh > picture.h ? y - hh - 10 : y + 14) + 'px';
 }
@@ -247,7 +247,7 @@ function legend() {
     [pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 9, 60, 3); }), say('below a lane: cluster_state:fail'), pic((p, g) => { g.fillStyle = c.warn; for (let x = 2; x < 60; x += 6) g.fillRect(x, 7, 3, 3); }), say('above a lane: link to master down')]]);
   h3('Marks'); grid([['elected', 'elected master', 'election-asked', 'requests votes'], ['vote-granted', 'votes', 'vote-refused', 'denies a vote'], ['suspected', 'suspects (PFAIL)', 'fail', 'marks as FAIL'], ['state', 'cluster_state changed', 'crashed', 'crashed'], ['role', 'role changed', 'violation', 'violation']].map(r => [badge(r[0]), say(r[1]), badge(r[2]), say(r[3])]));
   const request = color => pic((p, g) => { g.fillStyle = color; g.fillRect(30, 2, 4, 14); });
-  h3('Clients'); grid([[request(c.good), say('request succeeded'), request(c.warn), say('error reply')], [request(c.muted), say('no reply, or unknown outcome'), badge('lost-write'), say('lost write; the red band ends where it was discarded')]]);
+  h3('Clients'); grid([[request(c.good), say('request succeeded'), request(c.warn), say('error reply')], [request(c.muted), say('no reply, or unknown outcome'), badge('lost-write'), say('lost write; the red band ends when it was lost')]]);
   h3('Between lanes'); grid([[pic((p, g) => { g.strokeStyle = c.violet; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('vote requests and votes'), pic((p, g) => { g.strokeStyle = c.bad; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('FAIL message; blue: UPDATE message')],
     [pic((p, g) => { g.strokeStyle = hsl(12, 80, 50); g.lineWidth = 1.3; g.beginPath(); g.moveTo(4, 9); g.lineTo(36, 9); g.stroke(); g.lineWidth = 2; g.beginPath(); g.moveTo(33, 6); g.lineTo(39, 12); g.moveTo(39, 6); g.lineTo(33, 12); g.stroke(); }), say('blocked by the fault of that colour; dashed: replication, dotted: client'), pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 3, 60, 12); }), say('slots with two owners')]]);
   h3('Keys'); grid([['wheel, + −', 'zoom'], ['drag, ← →', 'pan (also shift + wheel)'], ['↑ ↓, wheel on names', 'scroll lanes'], ['N P', 'next, previous major event'], ['V', 'events that led to the violation'], ['C', 'compress idle periods'], ['F', 'show everything'], ['/', 'search; Enter goes to the next match'], ['E', 'event list'], ['Q', 'collapse idle shards'], ['T', 'light or dark theme'], ...(model.failure ? [['R', 'full report']] : []), ['?', 'this help']].reduce((a, r, i) => { const cells = [key(r[0]), say(r[1])]; i % 2 ? a[a.length - 1].push(...cells) : a.push(cells); return a; }, []));
@@ -288,4 +288,4 @@ if (asked.get('side') === 'no') document.body.classList.add('noside');
 model.violations.length ? toViolation() : fit();
 if (asked.has('from')) setTimes(+asked.get('from') * 1e6, +asked.get('to') * 1e6, 0);
 paintNow(); list();
-window.timeline = {get model() { return model; }, load, compact, theme, ui, view, setTimes, fit, toViolation, squeeze, stats: () => picture.stats, search: q => { $('search').value = q; search(); }};
+window.timeline = {get model() { return model; }, load, compact, theme, legend, ui, view, setTimes, fit, toViolation, squeeze, stats: () => picture.stats, search: q => { $('search').value = q; search(); }};

@@ -67,7 +67,7 @@ function detailsOf(state, node) {
     ['Slots', listOf((node.slots ?? []).map(([from, to]) => from === to ? `${from}` : `${from}–${to}`))],
     ['cluster_state', state.kind !== 'cluster' || node.clusterOk === null ? '' : node.clusterOk ? 'ok' : 'fail'],
     ['Suspects', listOf(node.suspects ?? [])],
-    ['Sees as failed', listOf(node.seesFailed ?? [])],
+    ['Marks as failed', listOf(node.seesFailed ?? [])],
     ['Suspected by', listOf(reportersOf(state, 'suspects').get(node.name) ?? [])],
     ['Marked failed by', listOf(reportersOf(state, 'seesFailed').get(node.name) ?? [])],
   ].filter(([, value]) => value !== '');

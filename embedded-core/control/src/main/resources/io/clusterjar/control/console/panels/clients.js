@@ -18,7 +18,7 @@ export function mountClients(panel) {
   const body = h('tbody');
   const table = h('table', { id: 'clients', hidden: true }, h('thead', {}, h('tr', {},
     column('Name'), column('Acked', 'Acknowledged writes'), column('Refused', 'Writes that got an error reply'),
-    column('Lost', 'Acknowledged writes that were discarded'),
+    column('Lost', 'Acknowledged writes that the current master does not have'),
     h('th', { scope: 'col' }, h('span', { class: 'visually-hidden' }, 'Writer')))), body);
   const render = keyedList(body, (/** @type {Client} */ client) => client.name, clientRow);
   panel.tabIndex = -1;
@@ -80,7 +80,7 @@ async function showLostWrites() {
     !report.complete && h('p', { class: 'muted' }, 'Tracking is incomplete, so more writes may have been lost.'),
     h('div', { 'class': 'scroll', 'tabindex': 0, 'role': 'group', 'aria-label': 'List of lost writes' }, h('table', {},
       h('thead', {}, h('tr', {},
-        ...['Request', 'Client', 'Node', 'Acknowledged', 'Discarded', 'Cause'].map(text => column(text)))),
+        ...['Request', 'Client', 'Node', 'Acknowledged', 'Lost', 'Cause'].map(text => column(text)))),
       h('tbody', {}, ...writes.map(write => h('tr', {},
         h('td', {}, h('code', {}, write.request)), h('td', {}, write.client), h('td', {}, write.node),
         h('td', {}, formatTime(write.acknowledgedAtMs)), h('td', {}, formatTime(write.discardedAtMs)),

@@ -11,6 +11,8 @@ import { groupsOf, mastersOf, networkFaults, rivalMasters, slotRanges } from '..
 
 const STEPS = ['100ms', '1s', '5s', '30s'];
 const SPEEDS = ['0.25', '0.5', '1', '2', '5', '10'];
+/** The entry that the speed list shows while the clock is frozen. */
+const FROZEN = 'frozen';
 
 /** @param {HTMLElement} header */
 export function mountHeader(header) {
@@ -62,19 +64,23 @@ function clockControls() {
   let shownSpeed = null;
   speed.addEventListener('change', async () => {
     pendingChanges++;
-    await act('PUT', '/v1/clock', { speed: Number(speed.value) });
+    const change = { speed: Number(speed.value) };
+    await act('PUT', '/v1/clock', currentState()?.clock.frozen ? { ...change, frozen: false } : change);
     pendingChanges--;
     shownSpeed = null;
   });
   subscribe(({ clock }) => {
     setText(time, formatTime(clock.timeMs));
     setAttributes(time, { 'data-frozen': clock.frozen });
-    setAttributes(freeze, { 'aria-pressed': clock.frozen });
+    setText(freeze, clock.frozen ? 'Unfreeze' : 'Freeze');
+    setAttributes(freeze, { 'data-frozen': clock.frozen });
+    const current = clock.frozen ? FROZEN : String(clock.speed);
     // Assigning the value on every poll would undo the user's choice while the list is open.
-    if (pendingChanges > 0 || String(clock.speed) === shownSpeed) return;
-    shownSpeed = String(clock.speed);
+    if (pendingChanges > 0 || current === shownSpeed) return;
+    shownSpeed = current;
     speed.options[SPEEDS.length]?.remove();
-    if (!SPEEDS.includes(shownSpeed)) speed.append(h('option', { value: shownSpeed }, `${shownSpeed}× speed`));
+    if (clock.frozen) speed.append(h('option', { value: FROZEN }, FROZEN));
+    else if (!SPEEDS.includes(shownSpeed)) speed.append(h('option', { value: shownSpeed }, `${shownSpeed}× speed`));
     speed.value = shownSpeed;
   });
   return h('div', { 'id': 'clock', 'class': 'needs-server', 'role': 'group', 'aria-label': 'Clock' },

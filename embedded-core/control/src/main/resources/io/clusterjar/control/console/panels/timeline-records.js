@@ -1,25 +1,45 @@
-// Parses a recording in slices, so that several megabytes of JSON Lines do not block the page.
+// Reads the part of a recording that the live timeline draws, in slices, so that a long one does not block the page.
 
-const SLICE_CHARS = 256 * 1024;
+/** The limit is per kind, so that a flood of requests or dropped packets does not displace failovers. */
+export const MAX_EVENTS_PER_KIND = 2000;
+
+const SLICE_LINES = 4000;
+/** Records that describe the recording and are not events. */
+const HEADER_KINDS = new Set(['recording', 'failure', 'lane', 'fault', 'packets']);
+// Quotes inside JSON strings are escaped, so these patterns only match fields.
+const KIND = /"kind":"([^"]*)"/;
+const LANE = /"lane":"([^"]*)"/;
 
 /**
- * Reads a response in the JSON Lines format.
+ * Reads a response in the JSON Lines format. Beyond the limit, only each lane's latest event of a kind is kept,
+ * because it determines the lane's state, such as its role. The field `omitted` of the first record counts the others
+ * by kind.
  * @param {Response} response
- * @returns {Promise<unknown[]>}
+ * @returns {Promise<{records: unknown[], complete: boolean}>}
  */
 export async function readRecords(response) {
-  const text = await response.text();
+  const lines = (await response.text()).split('\n');
+  /** @type {Map<string, {count: number, olderLanes: Set<string>}>} */
+  const kinds = new Map();
+  /** @type {Record<string, number>} */
+  const omitted = {};
   const records = [];
-  let sliceStart = 0;
-  for (let start = 0; start < text.length;) {
-    const newline = text.indexOf('\n', start);
-    const end = newline < 0 ? text.length : newline;
-    if (end > start) records.push(JSON.parse(text.slice(start, end)));
-    start = end + 1;
-    if (start - sliceStart > SLICE_CHARS) {
-      await new Promise(resolve => setTimeout(resolve));
-      sliceStart = start;
+  for (let index = lines.length - 1; index >= 0; index--) {
+    if (index > 0 && index % SLICE_LINES === 0) await new Promise(resolve => setTimeout(resolve));
+    const line = lines[index];
+    if (!line) continue;
+    const kind = KIND.exec(line)?.[1] ?? '';
+    const seen = kinds.get(kind) ?? { count: 0, olderLanes: new Set() };
+    kinds.set(kind, seen);
+    if (++seen.count > MAX_EVENTS_PER_KIND && !HEADER_KINDS.has(kind)) {
+      const lane = LANE.exec(line)?.[1] ?? '';
+      if (seen.olderLanes.has(lane)) {
+        omitted[kind] = (omitted[kind] ?? 0) + 1;
+        continue;
+      }
+      seen.olderLanes.add(lane);
     }
+    records.push(kind === 'recording' ? { ...JSON.parse(line), omitted } : JSON.parse(line));
   }
-  return records;
+  return { records: records.reverse(), complete: Object.keys(omitted).length === 0 };
 }

@@ -1,9 +1,10 @@
 // The growing timeline: the page of Timeline.html() in a frame, which receives each new recording.
 import { ApiError, send } from '../api.js';
 import { h, setAttributes, setText } from '../dom.js';
+import { formatCount } from '../format.js';
 import { currentState, subscribe } from '../store.js';
 import { download } from './actions-download.js';
-import { readRecords } from './timeline-records.js';
+import { MAX_EVENTS_PER_KIND, readRecords } from './timeline-records.js';
 
 /** @import { State } from '../types.js' */
 
@@ -13,6 +14,7 @@ import { readRecords } from './timeline-records.js';
  * @property {(on: boolean) => void} compact
  * @property {(name: string) => void} theme
  * @property {() => void} fit
+ * @property {() => void} legend
  */
 
 const MIN_PAUSE_MS = 400;
@@ -20,6 +22,11 @@ const MAX_PAUSE_MS = 10_000;
 /** The pause after an update is this multiple of its duration, so a long recording is updated less often. */
 const PAUSE_FACTOR = 6;
 const REQUEST_TIMEOUT_MS = 30_000;
+/** The most frequent marks of the timeline: glyph, colour and meaning. */
+const MARKS = [
+  ['▸', 'good', 'started'], ['S', 'good', 'cluster state'], ['●', 'warn', 'suspects'], ['⚑', 'bad', 'FAIL'],
+  ['★', 'warn', 'elected'], ['✕', 'bad', 'blocked'], ['L', 'bad', 'lost write'], ['⌁', 'good', 'replication link'],
+];
 
 /** @param {HTMLElement} panel */
 export function mountTimeline(panel) {
@@ -34,13 +41,27 @@ export function mountTimeline(panel) {
     class: 'small', title: 'Download the timeline as a self-contained page',
     onclick: () => download('/v1/timeline?format=html', 'timeline.html'),
   }, 'Download');
-  panel.append(h('div', { class: 'panel-head' }, h('h2', {}, 'Timeline'), status, fit, save, enlarge), frame);
+  const key = h('span', { class: 'timeline-key' },
+    ...MARKS.map(([glyph, color, meaning]) => h('span', { 'data-color': color }, h('b', {}, glyph), meaning)));
+  const legend = h('button', { class: 'small', title: 'List all symbols and keys', onclick: showLegend }, 'Legend');
+  const partial = h('span', {
+    class: 'timeline-partial', hidden: true,
+    title: `Shows the latest ${formatCount(MAX_EVENTS_PER_KIND)} events of each kind. The download has all events.`,
+  }, 'Older events omitted');
+  panel.append(
+    h('div', { class: 'panel-head' }, h('h2', {}, 'Timeline'), key, status, partial, legend, fit, save, enlarge),
+    frame);
 
   /** @type {TimelinePage | undefined} */
   let page;
   let enlarged = false;
   let dragging = false;
-  const feed = new RecordingFeed(message => setText(status, message));
+  const feed = new RecordingFeed(message => setText(status, message), complete => { partial.hidden = complete; });
+
+  function showLegend() {
+    setEnlarged(true);
+    page?.legend();
+  }
 
   /** @param {boolean} on */
   function setEnlarged(on) {
@@ -100,14 +121,19 @@ export function mountTimeline(panel) {
 /** Fetches recordings one at a time, only after a change, and at a rate that depends on their cost. */
 class RecordingFeed {
   #report;
+  #loaded;
   #busy = false;
   #notBeforeMs = 0;
   /** Identifies the state that the page shows. Empty before the first recording of a deployment. */
   #shown = '';
   #restarts = 0;
 
-  /** @param {(problem: string) => void} report called with an error message, or an empty string after a success */
-  constructor(report) {
+  /**
+   * @param {(problem: string) => void} report called with an error message, or an empty string after a success
+   * @param {(complete: boolean) => void} loaded called after each update, with false if events were omitted
+   */
+  constructor(report, loaded) {
+    this.#loaded = loaded;
     this.#report = report;
   }
 
@@ -130,9 +156,11 @@ class RecordingFeed {
     this.#busy = true;
     try {
       const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
-      const records = await readRecords(await send('GET', '/v1/timeline?format=jsonl', undefined, { signal }));
+      const response = await send('GET', '/v1/timeline?format=jsonl', undefined, { signal });
+      const { records, complete } = await readRecords(response);
       if (restarts !== this.#restarts) return;
       page.load(records);
+      this.#loaded(complete);
       if (!this.#shown) page.fit();
       this.#shown = version;
       this.#report('');

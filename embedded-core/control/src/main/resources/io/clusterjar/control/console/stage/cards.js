@@ -42,24 +42,28 @@ function badgeFactory(state, cutOff) {
   const suspected = reportersOf(state, 'suspects');
   const failed = reportersOf(state, 'seesFailed');
   const rivals = rivalMasters(state);
-  const [suspicion, failure] = state.kind === 'cluster' ? ['PFAIL', 'FAIL'] : ['SDOWN', 'ODOWN'];
+  const failure = state.kind === 'cluster' ? 'FAIL' : 'ODOWN';
   return node => {
-    const reporters = failed.has(node.name) ? [] : suspected.get(node.name) ?? [];
-    // The small side of a partition suspects every other node, which is no reason to highlight them all.
-    const credible = reporters.some(reporter => !cutOff.has(reporter));
+    // The small side of a partition suspects every other node, which does not mean that those are failing.
+    const reporters = (suspected.get(node.name) ?? []).filter(reporter => !cutOff.has(reporter));
+    const suspects = (node.suspects ?? []).filter(name => !failed.has(name));
     /** @type {[unknown, string, Badge['level']][]} */
     const candidates = [
       [failed.has(node.name), failure, 'bad'],
-      [credible, `${suspicion} ×${reporters.length}`, 'warn'],
+      [!failed.has(node.name) && reporters.length, `suspected by ${nameOrCount(reporters)}`, 'warn'],
       [state.kind === 'cluster' && node.clusterOk === false, 'cluster down', 'bad'],
       [rivals.has(node.name), 'contested', 'bad'],
       [node.role === 'replica' && node.linkUp === false, 'link down', 'warn'],
       [node.migrating?.length, 'migrating', 'warn'],
-      [!credible && reporters.length, `${suspicion} ×${reporters.length}`, 'note'],
-      [node.suspects?.length, `suspects ${node.suspects?.length}`, 'note'],
+      [suspects.length, `suspects ${nameOrCount(suspects)}`, 'note'],
     ];
     return candidates.filter(([applies]) => applies).map(([, text, level]) => ({ text, level }));
   };
+}
+
+/** @param {string[]} names */
+function nameOrCount(names) {
+  return names.length === 1 ? names[0] : plural(names.length, 'node');
 }
 
 /**

@@ -16,7 +16,7 @@ export function createFooter() {
   dismiss.addEventListener('click', () => toggle(true, help));
   help.addEventListener('click', () => toggle(false, dismiss));
   const hint = h('div', { id: 'hint' }, h('span', {},
-    h('b', {}, 'Drag a line'), ' across the stage to partition. ',
+    h('b', {}, 'Drag a line'), ' across the diagram to partition. ',
     h('b', {}, 'Click a node'), ' to crash it, start a writer or run commands. ',
     h('b', {}, 'Click a link'), ' to slow it.'), dismiss);
   legend.append(help);
