@@ -84,7 +84,7 @@ public final class Main {
 
     private static int reportUsage(ParameterException e, Context context) {
         CommandLine command = e.getCommandLine();
-        String message = String.valueOf(e.getMessage());
+        String message = withoutJavaTerms(String.valueOf(e.getMessage()));
         List<String> suggestions = List.of();
         if (e instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
@@ -93,18 +93,34 @@ public final class Main {
             message = isCommand
                     ? "unknown command '" + word + "'"
                     : (unmatched.isUnknownOption() ? "unknown option '" : "unexpected argument '") + word + "'";
+            if (word.endsWith(".conf") && command.getCommandSpec().findOption("--config-file") != null) {
+                message += "; to apply a configuration file, use --config-file " + word;
+            }
             suggestions = Suggestions.closest(
                     word,
                     isCommand
                             ? Commands.names()
                             : command.getCommandSpec().optionsMap().keySet());
         }
-        context.err().println("clusterjar: " + Text.line(message));
+        context.err().println("clusterjar: " + Text.line(message.replaceAll("#token=[^\\s']+", "#...")));
         if (!suggestions.isEmpty()) {
             context.err().println("Did you mean " + String.join(" or ", suggestions) + "?");
         }
         context.err().println("Run '" + command.getCommandSpec().qualifiedName() + " --help' for usage.");
         return ExitCode.USAGE;
+    }
+
+    /** Rewords picocli's conversion errors, which name Java types and parameter indexes. */
+    private static String withoutJavaTerms(String message) {
+        return message.replaceFirst("^Invalid value for positional parameter at index \\S+ \\((.*?)\\)", "invalid $1")
+                .replaceFirst("^Invalid value for option '(.*?)'( \\(\\S+\\))?", "invalid $1")
+                .replaceFirst("('[-+]?[0-9]+') is not (an int|a long)$", "$1 is out of range")
+                .replaceFirst("is not (an int|a long)$", "is not a whole number")
+                .replaceFirst("is not a double$", "is not a number")
+                .replaceFirst("is not a boolean$", "is neither true nor false")
+                .replaceFirst(
+                        "expected one of .*?\\[([^\\[]*)] \\(case-insensitive\\) but was ('.*')$",
+                        "$2 is not one of $1");
     }
 
     private static int reportFailure(Exception e, Context context) throws Exception {

@@ -58,7 +58,14 @@ class MainTest {
             up --replica=2                          | Did you mean --replicas?
             crash node-1 node-2                     | unexpected argument 'node-2'
             partition node-1                        | Missing required parameter: 'C,D'
-            heal all                                | 'all' is not a long
+            heal all                                | without an argument
+            clock speed fast                        | invalid FACTOR: 'fast' is not a number
+            up --masters x                          | invalid --masters: 'x' is not a whole number
+            up --masters 99999999999                | '99999999999' is out of range
+            simulate --workload x                   | invalid --workload: 'x' is not one of
+            up redis.conf                           | use --config-file redis.conf
+            status --url htp://h/#token=secret      | url=htp://h/#... must have the form
+            status http://h/#token=secret           | unexpected argument 'http://h/#...'
             failover --force --takeover             | exclude each other
             reshard --to node-1                     | exactly one of --slots, --key and --range
             reshard --to node-1 --range 5-x         | --range=5-x must be a slot or a range

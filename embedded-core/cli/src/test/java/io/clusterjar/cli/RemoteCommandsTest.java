@@ -49,7 +49,7 @@ class RemoteCommandsTest {
                 .containsPattern("node-4 .* replica of node-1 ")
                 .containsPattern("node-6 .* down ")
                 .containsPattern("\n1 +crash ")
-                .doesNotContain("null");
+                .doesNotContain("null", "Split brain");
         JsonNode json = Json.parse(run("status --json").succeeds());
         assertThat(json.path("nodes")).hasSize(6);
         assertThat(json.path("faults")).hasSize(1);
@@ -58,6 +58,7 @@ class RemoteCommandsTest {
     @Test
     void shouldInjectAndHealFaultsWhenTheirCommandsRun() {
         assertThat(run("partition node-1,node-4 node-2 --one-way --planes bus").succeeds())
+                .startsWith("Partitioned node-1")
                 .endsWith("(fault 1)\n")
                 .hasLineCount(1);
         ActiveFault partition = cluster.activeFaults().get(0);
@@ -87,8 +88,11 @@ class RemoteCommandsTest {
         assertThat(run("write shop --count 10").succeeds()).isEqualTo("shop: 10 acknowledged, 0 refused, 0 unknown\n");
         assertThat(run("await master-changed node-1 --slot 0 --fast-forward").succeeds())
                 .endsWith("the master is node-4\n");
-        assertThat(run("status").succeeds()).containsPattern("node-2 .*sees failed node-1");
-        run("heal").succeeds();
+        assertThat(run("status").succeeds())
+                .containsPattern("node-2 .*marks node-1 as FAIL")
+                .contains("Split brain: node-1 and node-4 both claim 5461 slots");
+        assertThat(run("heal node-2").fails(1)).contains("no active fault names 'node-2'");
+        assertThat(run("heal node-1").succeeds()).startsWith("Healed ").hasLineCount(1);
         run("await converged --fast-forward").succeeds();
 
         assertThat(run("lost-writes").succeeds())

@@ -3,9 +3,13 @@ package io.clusterjar.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterjar.cli.api.Json;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -97,10 +101,15 @@ class UpCommandTest {
 
     @Test
     void shouldListTheSentinelsWhenSentinelIsSelected() throws Exception {
-        try (Invocation up = up("--json", "--sentinel", "orders", "--node-timeout", "3s")) {
+        try (Invocation up = up("--json", "--sentinel", "orders", "--node-timeout", "3s", "--password", "pw")) {
             JsonNode sentinels = up.awaitJson().path("sentinelAddresses");
 
             assertThat(sentinels).hasSize(3);
+            assertThat(up.err())
+                    .containsPattern(
+                            "Master orders: +redis-cli -p " + port(address(up.awaitJson(), 0)) + " --askpass\n")
+                    .containsPattern(
+                            "Sentinel: +redis-cli -p " + port(sentinels.path(0).asText()) + "\n");
             try (Jedis jedis = new Jedis("127.0.0.1", port(sentinels.path(0).asText()))) {
                 assertThat(jedis.sentinelMaster("orders")).containsEntry("down-after-milliseconds", "3000");
             }
@@ -110,7 +119,9 @@ class UpCommandTest {
             run("crash", "node-1").succeeds();
             run("await", "master-is", "node-2", "--master-name", "orders", "--fast-forward")
                     .succeeds();
-            assertThat(up.awaitOutput("+switch-master orders").err()).containsOnlyOnce("+odown master orders");
+            assertThat(up.awaitOutput("+switch-master orders").err())
+                    .containsOnlyOnce("+odown master orders")
+                    .contains("is a master\n");
         }
     }
 
@@ -148,7 +159,16 @@ class UpCommandTest {
                             .succeeds())
                     .contains(address(ready, 0));
 
-            run("down", "--name", "default").succeeds();
+            assertThat(runWith("CLUSTERJAR_TOKEN", "wrong", "status", "--name", "default")
+                            .fails(1))
+                    .contains("rejected the token");
+            assertThat(runWith("CLUSTERJAR_URL", "http://elsewhere.invalid:1", "down")
+                            .fails(1))
+                    .contains("matches no deployment");
+            String firstUrl = Json.parse(Files.readString(home.resolve("default.json")))
+                    .path("url")
+                    .asText();
+            assertThat(runWith("CLUSTERJAR_URL", firstUrl, "down").succeeds()).isEqualTo("Stopped default\n");
             assertThat(first.exitCode()).isZero();
             assertThat(run("status").succeeds()).contains(address(ready, 0));
         }
@@ -213,8 +233,53 @@ class UpCommandTest {
                                 "--standalone",
                                 "--initial-data",
                                 files.resolve("missing.rdb").toString())
-                        .fails(1))
+                        .fails(2))
                 .contains("missing.rdb");
+    }
+
+    @Test
+    void shouldKeepTheStateFileWhenItsProcessLivesButDoesNotRespond() throws IOException {
+        Path file = Files.createDirectories(home).resolve("default.json");
+        ProcessHandle self = ProcessHandle.current();
+        // A socket that is bound but does not listen reserves a port that refuses connections.
+        try (Socket reserved = new Socket()) {
+            reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+            ObjectNode state = Json.object()
+                    .put("url", "http://127.0.0.1:" + reserved.getLocalPort())
+                    .put("token", "t")
+                    .put("pid", self.pid());
+            long startedAtMs = self.info().startInstant().orElseThrow().toEpochMilli();
+
+            Files.writeString(file, Json.write(state.put("startedAtMs", startedAtMs)));
+            assertThat(run("status").fails(1)).contains("is not responding");
+            assertThat(file).exists();
+
+            Files.writeString(file, Json.write(state.put("startedAtMs", startedAtMs - 60_000)));
+            assertThat(run("status").fails(1)).contains("ended without cleaning up");
+            assertThat(file).doesNotExist();
+        }
+    }
+
+    @Test
+    void shouldServeClientsThroughTheProxyWhenPredixyIsSelected() throws Exception {
+        Path config = Files.writeString(files.resolve("predixy.conf"), """
+                ClusterServerPool {
+                    Servers {
+                        + 127.0.0.1:7000
+                    }
+                }
+                """);
+        try (Invocation up = up("--json", "--replicas=0", "--predixy=" + config)) {
+            int port = port(up.awaitJson().path("proxyAddresses").path(0).asText());
+            try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+                assertThat(List.of(jedis.set("a", "1"), jedis.set("b", "2"))).containsOnly("OK");
+            }
+            assertThat(up.err()).contains("redis-cli -p " + port);
+        }
+    }
+
+    private Invocation runWith(String variable, String value, String... args) {
+        return Invocation.start(Map.of("CLUSTERJAR_HOME", home.toString(), variable, value), args);
     }
 
     private Invocation up(String... options) {

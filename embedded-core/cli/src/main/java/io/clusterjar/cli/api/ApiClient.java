@@ -13,8 +13,10 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
 
-    /** The time limit of a GET. Other requests, such as waits, take as long as the server's own limits allow. */
-    private static final int QUERY_TIMEOUT_MS = 60_000;
-
-    private static final int NO_TIMEOUT = 0;
     private static final int MAX_RESPONSE_BYTES = 256 << 20;
     private static final String DATA_FIELD = "data:";
 
@@ -82,38 +80,45 @@ public final class ApiClient {
 
     /** Sends a request with an optional JSON body, and returns the response as text. */
     public String send(String method, String path, @Nullable String body) {
-        int timeoutMs = requireNonNull(method, "method").equals("GET") ? QUERY_TIMEOUT_MS : NO_TIMEOUT;
-        try (InputStream response = open(method, path, body, timeoutMs)) {
+        return send(
+                method,
+                path,
+                body,
+                ReadTimeouts.of(requireNonNull(method, "method"), requireNonNull(path, "path"), body));
+    }
+
+    String send(String method, String path, @Nullable String body, Duration timeout) {
+        try (InputStream response = open(method, path, body, timeout)) {
             return read(response);
         } catch (IOException e) {
-            throw unreachable(e);
+            throw unreachable(e, timeout);
         }
     }
 
     /** Passes each server-sent event of {@code path} to the listener, until the server ends the stream. */
     public void events(String path, Consumer<JsonNode> listener) {
         requireNonNull(listener, "listener");
+        Duration timeout = ReadTimeouts.of("GET", requireNonNull(path, "path"), null);
         try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(open("GET", path, null, NO_TIMEOUT), UTF_8))) {
+                new BufferedReader(new InputStreamReader(open("GET", path, null, timeout), UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(DATA_FIELD)) {
                     listener.accept(parse(line.substring(DATA_FIELD.length())));
                 }
             }
         } catch (IOException e) {
-            throw unreachable(e);
+            throw unreachable(e, timeout);
         }
     }
 
-    private InputStream open(String method, String path, @Nullable String body, int timeoutMs) throws IOException {
-        requireNonNull(path, "path");
+    private InputStream open(String method, String path, @Nullable String body, Duration timeout) throws IOException {
         String target = demo ? path + (path.contains("?") ? "&" : "?") + "deployment=demo" : path;
         // The token is for this server only, so the client uses no proxy and follows no redirect.
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(origin() + target).toURL().openConnection(Proxy.NO_PROXY);
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-        connection.setReadTimeout(timeoutMs);
+        connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
         connection.setRequestMethod(method);
         connection.setRequestProperty("Authorization", "Bearer " + token);
         connection.setRequestProperty("Accept", "*/*");
@@ -165,7 +170,14 @@ public final class ApiClient {
         }
     }
 
-    private CommandException unreachable(IOException e) {
+    private CommandException unreachable(IOException e, Duration timeout) {
+        if (e instanceof SocketTimeoutException) {
+            return new CommandException(
+                    origin() + " is not responding (limits: " + CONNECT_TIMEOUT_MS / 1000 + "s to connect, "
+                            + timeout.toSeconds()
+                            + "s to reply); its process may be suspended, and may still execute the request",
+                    e);
+        }
         return new CommandException(
                 e instanceof ConnectException
                         ? "nothing listens at " + origin() + "; start a deployment with 'clusterjar up', or check"

@@ -2,7 +2,9 @@ package io.clusterjar.cli.api;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -50,6 +52,23 @@ public final class ConnectionOptions {
         return demo ? client.forDemo() : client;
     }
 
+    /**
+     * Returns the state file of the deployment that the name or the environment selects, in the same order of precedence.
+     *
+     * @throws CommandException if there is none, or if {@code CLUSTERJAR_URL} refers to a deployment without a state file
+     */
+    public static StateFile findStateFile(Context context, @Nullable String name) {
+        StateDirectory states = new StateDirectory(requireNonNull(context, "context"));
+        Optional<String> address = context.variable("CLUSTERJAR_URL");
+        if (name != null || address.isEmpty()) {
+            return states.find(
+                    name != null ? name : context.variable("CLUSTERJAR_NAME").orElse(null));
+        }
+        return states.findAt(parseUrl(address.get()))
+                .orElseThrow(() -> new CommandException("CLUSTERJAR_URL=" + Text.withoutSecrets(address.get())
+                        + " matches no deployment that 'up' started here; unset it, or use --name"));
+    }
+
     private ApiClient locate(Context context) {
         if (name != null && url != null) {
             throw new UsageException("--name and --url both select a deployment; remove one of them");
@@ -59,9 +78,15 @@ public final class ConnectionOptions {
                 name != null ? Optional.empty() : Optional.ofNullable(url).or(() -> context.variable("CLUSTERJAR_URL"));
         Optional<String> given = Optional.ofNullable(token);
         if (address.isEmpty()) {
-            StateFile file = states.find(
-                    name != null ? name : context.variable("CLUSTERJAR_NAME").orElse(null));
-            return client(file.url(), given.orElse(file.token()));
+            StateFile file = findStateFile(context, name);
+            if (!file.isResponding()) {
+                throw new CommandException("the deployment " + file + " is not responding; retry, or end its process");
+            }
+            // Beside CLUSTERJAR_URL, the variable is the token of that URL and not of the deployment that --name
+            // selects.
+            Optional<String> variable = context.variable("CLUSTERJAR_TOKEN")
+                    .filter(ignored -> context.variable("CLUSTERJAR_URL").isEmpty());
+            return client(file.url(), given.or(() -> variable).orElse(file.token()));
         }
         URI uri = parseUrl(address.get());
         return client(
@@ -69,8 +94,8 @@ public final class ConnectionOptions {
                 given.or(() -> tokenOfConsoleUrl(uri))
                         .or(() -> context.variable("CLUSTERJAR_TOKEN"))
                         .or(() -> storedToken(states, uri))
-                        .orElseThrow(() ->
-                                new UsageException(uri + " requires a token; set CLUSTERJAR_TOKEN or use --token")));
+                        .orElseThrow(() -> new UsageException(Text.withoutSecrets(uri.toString())
+                                + " requires a token; set CLUSTERJAR_TOKEN or use --token")));
     }
 
     private static ApiClient client(URI uri, String token) {
@@ -88,14 +113,11 @@ public final class ConnectionOptions {
 
     /** A stored token is only ever sent to the address that it was stored with. */
     private static Optional<String> storedToken(StateDirectory states, URI uri) {
-        return states.list().stream()
-                .filter(file -> file.url().getRawAuthority().equals(uri.getRawAuthority()) && file.isLive())
-                .map(StateFile::token)
-                .findFirst();
+        return states.findAt(uri).filter(StateFile::isResponding).map(StateFile::token);
     }
 
     private static URI parseUrl(String text) {
-        String invalid = "url=" + text + " must have the form http://HOST:PORT";
+        String invalid = "url=" + Text.withoutSecrets(text) + " must have the form http://HOST:PORT";
         try {
             URI uri = new URI(text);
             boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());

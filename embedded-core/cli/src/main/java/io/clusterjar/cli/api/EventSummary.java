@@ -36,12 +36,18 @@ public final class EventSummary implements Predicate<JsonNode> {
 
     /** Formats an event as one line: cluster time, node or client, and description. */
     public static String line(JsonNode event) {
+        String text = requireNonNull(event, "event")
+                .path("text")
+                .asText(event.path("kind").asText());
+        if (event.path("kind").asText().equals("role")) {
+            text = text.replaceFirst(", epoch 0$", ""); // nodes outside a cluster have no epoch
+        }
         return Text.line(String.format(
                 Locale.ROOT,
                 "%10s  %-10s  %s",
-                Text.seconds(requireNonNull(event, "event").path("timeMs").asDouble()),
+                Text.seconds(event.path("timeMs").asDouble()),
                 event.path("lane").asText(""),
-                event.path("text").asText(event.path("kind").asText())));
+                text));
     }
 
     @Override

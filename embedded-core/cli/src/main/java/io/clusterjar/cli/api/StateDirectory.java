@@ -124,8 +124,15 @@ public final class StateDirectory {
                 + (running.isEmpty() ? "; start one with 'clusterjar up'" : "; running: " + choices));
     }
 
+    /** Returns the running deployment whose control API has the host and port of this URL. */
+    Optional<StateFile> findAt(URI url) {
+        return list().stream()
+                .filter(file -> file.url().getRawAuthority().equals(url.getRawAuthority()) && file.isLive())
+                .findFirst();
+    }
+
     /** Returns all state files, including stale ones, ordered by name. Other files in the directory are ignored. */
-    List<StateFile> list() {
+    private List<StateFile> list() {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
@@ -143,10 +150,13 @@ public final class StateDirectory {
 
     private Optional<StateFile> create(String name, URI url, String token) throws IOException {
         read(name).filter(old -> !old.isLive()).ifPresent(StateFile::delete);
-        StateFile file = new StateFile(
-                name, fileOf(name), url, token, ProcessHandle.current().pid());
-        JsonNode json =
-                Json.object().put("url", url.toString()).put("token", token).put("pid", file.pid());
+        ProcessHandle process = ProcessHandle.current();
+        StateFile file = new StateFile(name, fileOf(name), url, token, process.pid(), StateFile.startOf(process));
+        JsonNode json = Json.object()
+                .put("url", url.toString())
+                .put("token", token)
+                .put("pid", file.pid())
+                .put("startedAtMs", file.startedAtMs());
         try (OutputStream out = Channels.newOutputStream(Files.newByteChannel(
                 file.path(),
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -174,7 +184,8 @@ public final class StateDirectory {
                             fileOf(name),
                             url,
                             json.path("token").asText(),
-                            json.path("pid").asLong()))
+                            json.path("pid").asLong(),
+                            json.path("startedAtMs").asLong()))
                     : Optional.empty();
         } catch (IOException | URISyntaxException notAStateFile) {
             return Optional.empty();

@@ -11,6 +11,8 @@ import java.net.URI;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The file through which other commands find a deployment that {@code up} started.
@@ -20,9 +22,13 @@ import java.nio.file.Path;
  * @param url the address of the control API
  * @param token the token of the control API
  * @param pid the process that runs the deployment
+ * @param startedAtMs the start of that process since the epoch, or 0 if it is unknown
  */
-public record StateFile(String name, Path path, URI url, String token, long pid) {
+public record StateFile(String name, Path path, URI url, String token, long pid, long startedAtMs) {
     private static final int PROBE_TIMEOUT_MS = 2_000;
+
+    /** Two processes can compute slightly different start times for the same process. */
+    private static final long START_TOLERANCE_MS = 2_000;
 
     /** Checks the components. */
     public StateFile {
@@ -32,11 +38,24 @@ public record StateFile(String name, Path path, URI url, String token, long pid)
         requireNonNull(token, "token");
     }
 
-    /** Returns false if the process is gone. A process ID can be reused, so the port must be open as well. */
+    static long startOf(ProcessHandle process) {
+        return process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
+    }
+
+    /** Returns false if the process is gone or its ID has been reused. A process that does not respond is live. */
     boolean isLive() {
-        if (ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty()) {
+        Optional<ProcessHandle> process = ProcessHandle.of(pid).filter(ProcessHandle::isAlive);
+        if (process.isEmpty()) {
             return false;
         }
+        long actualMs = startOf(process.get());
+        boolean differs = startedAtMs != 0 && actualMs != 0 && Math.abs(actualMs - startedAtMs) > START_TOLERANCE_MS;
+        // On Linux, a step of the system clock also shifts the start time, so an open port keeps the file.
+        return !differs || isResponding();
+    }
+
+    /** Returns whether the port of the control API accepts a connection. */
+    boolean isResponding() {
         try (Socket probe = new Socket(Proxy.NO_PROXY)) {
             probe.connect(new InetSocketAddress(url.getHost(), url.getPort()), PROBE_TIMEOUT_MS);
             return true;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
+import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
@@ -78,12 +79,12 @@ public final class DemoCommand implements Callable<Integer> {
         try (EmbeddedRedis idle = EmbeddedRedis.builder().start();
                 ControlServer server = ControlServer.start(idle)) {
             ApiClient api = new ApiClient(server.uri(), server.token());
-            StoryPrinter printer = new StoryPrinter(context, commands);
             if (chosen == null) {
-                printer.printCatalogue(api.get("/v1/demos").path("demos"));
+                new StoryPrinter(context, commands)
+                        .printCatalogue(api.get("/v1/demos").path("demos"));
                 return ExitCode.OK;
             }
-            return play(api, chosen, printer);
+            return play(api, start(api, chosen));
         }
     }
 
@@ -112,8 +113,11 @@ public final class DemoCommand implements Callable<Integer> {
         return api.put("/v1/demo", Json.object().put("name", demo));
     }
 
-    private int play(ApiClient api, String demo, StoryPrinter printer) {
-        JsonNode status = start(api, demo);
+    /** Runs the remaining steps of a started demo, and returns the exit code. */
+    int play(ApiClient api, JsonNode started) {
+        StoryPrinter printer = new StoryPrinter(context, commands);
+        String demo = started.path("name").asText();
+        JsonNode status = started;
         printer.printHeading(status);
         while (!status.hasNonNull("verdict")) {
             status = api.post("/v1/demo/next", Json.object());
@@ -124,7 +128,7 @@ public final class DemoCommand implements Callable<Integer> {
         return status.path("verdict").path("asExpected").asBoolean() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    /** Returns the page's path, or null after a warning. */
+    /** Returns the page's path, or null after a warning. A page that was requested with -o must be written. */
     private @Nullable Path writeTimeline(ApiClient api, String demo) {
         Path page = (output != null ? output : Path.of("clusterjar-" + demo + ".html")).toAbsolutePath();
         String html = api.forDemo().send("GET", "/v1/timeline?format=html", null);
@@ -135,6 +139,9 @@ public final class DemoCommand implements Callable<Integer> {
             }
             return Files.writeString(page, html);
         } catch (IOException e) {
+            if (output != null) {
+                throw new CommandException("cannot write the timeline to " + page + ": " + e, e);
+            }
             context.err().println(Text.line("clusterjar: warning: cannot write the timeline to " + page + ": " + e));
             return null;
         }

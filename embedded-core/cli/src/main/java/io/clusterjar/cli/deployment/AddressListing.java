@@ -64,6 +64,17 @@ public final class AddressListing {
                 : deployment instanceof EmbeddedSentinel redis
                         ? redis.sentinels().get(0)
                         : servers.get(0);
+        return redisCli(deployment, target, login);
+    }
+
+    /**
+     * Returns a {@code redis-cli} command for one server.
+     *
+     * @param login whether the command asks for the password
+     */
+    public static String redisCli(RedisDeployment deployment, ServerNode target, boolean login) {
+        requireNonNull(deployment, "deployment");
+        requireNonNull(target, "target");
         StringBuilder command = new StringBuilder("redis-cli");
         if (deployment.usesTls()) {
             command.append(" --tls --cacert ").append(deployment.tls().caCertificate());

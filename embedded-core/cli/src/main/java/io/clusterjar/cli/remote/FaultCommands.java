@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
+import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Table;
 import io.clusterjar.cli.support.Text;
 import java.io.PrintStream;
@@ -158,15 +159,55 @@ final class FaultCommands {
 
     @Command(
             name = "heal",
-            description = {"Remove one fault, or all of them.", "Crashed nodes restart, and paused nodes resume."},
-            footer = {"", "Examples:", "  clusterjar heal", "  clusterjar heal 3"})
+            description = {
+                "Remove one fault, the faults of a node or client, or all faults.",
+                "Crashed nodes restart, and paused nodes resume."
+            },
+            footer = {"", "Examples:", "  clusterjar heal", "  clusterjar heal 3", "  clusterjar heal node-1"})
     static final class Heal extends JsonCommand {
-        @Parameters(arity = "0..1", paramLabel = "ID", description = "An ID from 'faults' (default: all faults).")
-        private @Nullable Long id;
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "ID|NAME",
+                description = "An ID from 'faults', or the name of a node or client (default: all faults).")
+        private @Nullable String target;
+
+        @Override
+        void validate() {
+            require(!"all".equals(target), "to heal all faults, run 'clusterjar heal' without an argument");
+        }
 
         @Override
         JsonNode request(ApiClient api) {
-            return api.delete(id == null ? FAULTS : FAULTS + "/" + id);
+            if (target == null) {
+                return api.delete(FAULTS);
+            }
+            return target.matches("[0-9]+") ? api.delete(FAULTS + "/" + target) : healNamed(api, target);
+        }
+
+        private static JsonNode healNamed(ApiClient api, String name) {
+            ObjectNode result = Json.object();
+            for (JsonNode fault : api.get(FAULTS).path("faults")) {
+                if (Json.strings(fault.path("a")).contains(name)
+                        || Json.strings(fault.path("b")).contains(name)) {
+                    result.withArrayProperty("actions")
+                            .add(api.delete(FAULTS + "/" + fault.path("id").asLong())
+                                    .path("action"));
+                }
+            }
+            if (result.isEmpty()) {
+                throw new CommandException(
+                        "no active fault names '" + name + "'; pass an ID or a name from 'clusterjar faults'");
+            }
+            return result;
+        }
+
+        @Override
+        void print(JsonNode response, PrintStream out) {
+            if (response.has("actions")) {
+                response.path("actions").forEach(action -> out.println(Text.line(Results.of(action))));
+            } else {
+                super.print(response, out);
+            }
         }
     }
 

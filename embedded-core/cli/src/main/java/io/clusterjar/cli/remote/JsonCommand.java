@@ -23,7 +23,7 @@ abstract class JsonCommand extends RemoteCommand {
 
     /** Returns the result in one line: by default the action, with the ID of the fault that it created. */
     String summary(JsonNode response) {
-        String description = response.path("action").path("description").asText();
+        String description = Results.of(response.path("action"));
         return response.hasNonNull("fault")
                 ? description + " (fault " + response.path("fault").path("id").asText() + ")"
                 : description;

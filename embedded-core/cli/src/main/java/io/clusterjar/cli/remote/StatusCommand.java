@@ -8,7 +8,10 @@ import io.clusterjar.cli.support.Table;
 import io.clusterjar.cli.support.Text;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 
 /** The {@code status} command: a table of the nodes, followed by the active faults. */
@@ -42,10 +45,37 @@ final class StatusCommand extends JsonCommand {
         Table table = new Table().row(header(cluster));
         topology.path("nodes").forEach(node -> table.row(row(node, cluster)));
         table.print(out);
+        if (cluster) {
+            splitBrains(topology.path("nodes")).forEach(line -> out.println(Text.line(line)));
+        }
         if (!topology.path("faults").isEmpty()) {
             out.println();
             FaultCommands.printFaults(topology.path("faults"), out);
         }
+    }
+
+    /** Returns a line for each pair of masters that claim the same slots. */
+    private static List<String> splitBrains(JsonNode nodes) {
+        Map<String, BitSet> claims = new LinkedHashMap<>();
+        List<String> lines = new ArrayList<>();
+        for (JsonNode node : nodes) {
+            if (!node.path("role").asText().equals("master")) {
+                continue;
+            }
+            String name = node.path("name").asText();
+            BitSet slots = new BitSet();
+            node.path("slots")
+                    .forEach(range ->
+                            slots.set(range.path(0).asInt(), range.path(1).asInt() + 1));
+            claims.forEach((other, claimed) -> {
+                if (claimed.intersects(slots)) {
+                    long shared = slots.stream().filter(claimed::get).count();
+                    lines.add("Split brain: " + other + " and " + name + " both claim " + Text.count(shared, "slot"));
+                }
+            });
+            claims.put(name, slots);
+        }
+        return lines;
     }
 
     private static String[] header(boolean cluster) {
@@ -116,15 +146,16 @@ final class StatusCommand extends JsonCommand {
         List<String> failed = Json.strings(node.path("seesFailed"));
         List<String> suspected = new ArrayList<>(Json.strings(node.path("suspects")));
         suspected.removeAll(failed);
-        addPeers(notes, "suspects ", suspected);
-        addPeers(notes, "sees failed ", failed);
+        addPeers(notes, "suspects %s", suspected);
+        addPeers(notes, "marks %s as FAIL", failed);
         return String.join("; ", notes);
     }
 
-    private static void addPeers(List<String> notes, String relation, List<String> peers) {
+    private static void addPeers(List<String> notes, String template, List<String> peers) {
         if (!peers.isEmpty()) {
-            notes.add(relation
-                    + (peers.size() > MAX_LISTED_PEERS ? Text.count(peers.size(), "node") : String.join(",", peers)));
+            notes.add(template.replace(
+                    "%s",
+                    peers.size() > MAX_LISTED_PEERS ? Text.count(peers.size(), "node") : String.join(",", peers)));
         }
     }
 }

@@ -87,7 +87,6 @@ final class TimeCommands {
                 "  running, down, master, replica NODE   The state or role of a node",
                 "  suspected NODE                        A running node marks NODE as PFAIL or FAIL",
                 "  node-cluster-ok, cluster-down NODE    The cluster_state that a node reports",
-                "  suspected NODE                        A running node marks NODE as PFAIL or FAIL",
                 "  replica-of, sees-failed NODE OTHER    How a node relates to another",
                 "  master-is, master-changed NODE        NODE is, or is no longer, the master of --key,",
                 "                                        --slot or --master-name",
@@ -154,8 +153,8 @@ final class TimeCommands {
 
         @Override
         String summary(JsonNode response) {
-            return super.summary(response) + ": done after "
-                    + Text.seconds(response.path("waitedMs").asDouble())
+            return super.summary(response) + " ("
+                    + Text.seconds(response.path("waitedMs").asDouble()) + ")"
                     + (response.hasNonNull("master")
                             ? "; the master is " + response.path("master").asText()
                             : "");

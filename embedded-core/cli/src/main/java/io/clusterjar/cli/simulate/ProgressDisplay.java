@@ -1,5 +1,6 @@
 package io.clusterjar.cli.simulate;
 
+import io.clusterjar.cli.support.Text;
 import io.clusterjar.simulation.Progress;
 import java.io.PrintStream;
 import java.util.function.Consumer;
@@ -25,7 +26,7 @@ final class ProgressDisplay implements Consumer<Progress>, AutoCloseable {
     public void accept(Progress progress) {
         long done = progress.done();
         long total = progress.total();
-        String counts = done + "/" + total + " seeds, " + progress.failed() + " failed";
+        String counts = done + " of " + Text.count(total, "seed") + ", " + progress.failed() + " failed";
         if (terminal) {
             int filled = (int) (done * BAR_WIDTH / total);
             String line = "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + counts;

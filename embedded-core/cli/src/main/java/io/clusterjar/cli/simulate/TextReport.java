@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Prints the result of a sweep for a person. */
 final class TextReport {
@@ -16,6 +17,8 @@ final class TextReport {
     private static final int MAX_MESSAGE_LINE_CHARS = 300;
     private static final int MAX_PLAN_STEPS = 20;
     private static final int MAX_SEEDS_LISTED = 20;
+
+    private static final Pattern PLANES = Pattern.compile("on \\[((?:(?:CLIENT|BUS|REPLICATION)(?:, )?)+)]");
 
     private final PrintStream out;
     private final UnaryOperator<String> replayCommand;
@@ -50,7 +53,8 @@ final class TextReport {
         out.println();
         out.println(headline(failure));
         printMessage(failure.run());
-        out.println("  Replay: " + replayCommand.apply(failure.run().replayLine()));
+        out.println("  Replay the original run: "
+                + replayCommand.apply(failure.run().replayLine()));
         Shrunk shrunk = failure.shrunk();
         if (shrunk == null) {
             out.println("  Plan of " + faults(failure.run()) + ":");
@@ -60,7 +64,11 @@ final class TextReport {
                     + Text.count(shrunk.runs(), "run") + ":");
             printPlan(shrunk.after());
             printMessage(shrunk.after());
-            out.println("  Replay: " + replayCommand.apply(shrunk.after().replayLine()));
+            out.println("  Replay the shrunk run: "
+                    + replayCommand.apply(shrunk.after().replayLine()));
+        }
+        if (String.valueOf(failure.violation().getMessage()).contains("beside-")) {
+            out.println("  Client beside-NODE is on the same side of every partition as NODE.");
         }
         if (failure.timeline() != null) {
             out.println("  Timeline: " + Text.line(failure.timeline().toString()));
@@ -76,12 +84,20 @@ final class TextReport {
     private void printMessage(SeedResult run) {
         List<String> lines = String.valueOf(run.violation().orElseThrow().getMessage())
                 .lines()
+                .map(TextReport::tidy)
                 .toList();
         for (String line : lines.subList(0, Math.min(lines.size(), MAX_MESSAGE_LINES))) {
             boolean isLong = line.length() > MAX_MESSAGE_LINE_CHARS;
             out.println("    " + Text.line(isLong ? line.substring(0, MAX_MESSAGE_LINE_CHARS) + "..." : line));
         }
         printOmitted("    ", lines.size() - MAX_MESSAGE_LINES, "line");
+    }
+
+    /** Removes the column gap of a lost write's description, and spells out a list such as {@code [BUS, CLIENT]}. */
+    private static String tidy(String line) {
+        return PLANES.matcher(line.replaceFirst("(?<=\\S)  from (?=\\S+, )", " from client "))
+                .replaceAll(planes ->
+                        "on " + planes.group(1).toLowerCase(Locale.ROOT).replace(", ", " and ") + " links");
     }
 
     private void printPlan(SeedResult run) {

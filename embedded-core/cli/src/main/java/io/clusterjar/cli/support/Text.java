@@ -49,6 +49,13 @@ public final class Text {
         return escaped.toString();
     }
 
+    /** Hides the parts of a URL that can contain a token, even if the URL is malformed. */
+    public static String withoutSecrets(String url) {
+        return requireNonNull(url, "url")
+                .replaceFirst("(?is)([#?]|token=).+", "$1...")
+                .replaceFirst("//[^/]*@", "//...@");
+    }
+
     /** Formats milliseconds as seconds, such as {@code 15.250s}. */
     public static String seconds(double millis) {
         return String.format(Locale.ROOT, "%.3fs", millis / 1000);

@@ -25,12 +25,7 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
         }
         servers.print(out);
         out.println();
-        boolean login = !(deployment instanceof EmbeddedSentinel redis
-                        ? redis.sentinelPassword()
-                        : deployment.password())
-                .isEmpty();
-        Table hints = new Table()
-                .row("Connect with:", AddressListing.redisCli(deployment, login))
+        Table hints = connectionHints()
                 .row(
                         "Control with:",
                         "clusterjar status" + (state.name().equals("default") ? "" : " --name " + state.name()))
@@ -41,6 +36,28 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
         hints.print(out);
         out.println("Press Ctrl-C to stop.");
         out.flush();
+    }
+
+    private Table connectionHints() {
+        Table hints = new Table();
+        boolean login = !deployment.password().isEmpty();
+        if (!(deployment instanceof EmbeddedSentinel redis)) {
+            return hints.row("Connect with:", AddressListing.redisCli(deployment, login));
+        }
+        for (ServerNode node : redis.servers()) {
+            if (node instanceof ProxyNode) {
+                hints.row("Proxy:", AddressListing.redisCli(redis, node, login));
+            }
+        }
+        for (String name : redis.masterNames()) {
+            hints.row("Master " + name + ":", AddressListing.redisCli(redis, redis.masterNamed(name), login));
+        }
+        return hints.row(
+                "Sentinel:",
+                AddressListing.redisCli(
+                        redis,
+                        redis.sentinels().get(0),
+                        !redis.sentinelPassword().isEmpty()));
     }
 
     String json() {

@@ -2,7 +2,7 @@ package io.clusterjar.cli.up;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterjar.cli.api.StateDirectory;
+import io.clusterjar.cli.api.ConnectionOptions;
 import io.clusterjar.cli.api.StateFile;
 import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
@@ -28,7 +28,7 @@ public final class DownCommand implements Callable<Integer> {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "The deployment to stop if several are running (default: CLUSTERJAR_NAME).")
+            description = "The deployment to stop (default: CLUSTERJAR_URL, CLUSTERJAR_NAME or the only one).")
     private @Nullable String name;
 
     /** Creates the command. */
@@ -38,8 +38,7 @@ public final class DownCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        StateFile state = new StateDirectory(context)
-                .find(name != null ? name : context.variable("CLUSTERJAR_NAME").orElse(null));
+        StateFile state = ConnectionOptions.findStateFile(context, name);
         state.requestStop();
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
         while (state.exists()) {

@@ -5,6 +5,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.cli.deployment.DeploymentOptions;
 import io.clusterjar.cli.support.UsageException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +54,15 @@ final class NodeOptions {
         }
         if (nodeTimeout != null && !shape.isCluster() && shape.getSentinel().isEmpty()) {
             throw new UsageException("--node-timeout requires a cluster or --sentinel");
+        }
+        configFiles.forEach(file -> requireExists("--config-file", file));
+        requireExists("--acl-file", aclFile);
+        requireExists("--initial-data", initialData);
+    }
+
+    private static void requireExists(String option, @Nullable Path file) {
+        if (file != null && Files.notExists(file)) {
+            throw new UsageException(option + "=" + file + " does not exist");
         }
     }
 

@@ -3,9 +3,13 @@ package io.clusterjar.cli.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.cli.Main;
 import io.clusterjar.cli.api.ApiClient;
+import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
+import io.clusterjar.control.ControlServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class DemoCommandTest {
     private final CompletableFuture<String> announced = new CompletableFuture<>();
@@ -40,13 +45,16 @@ class DemoCommandTest {
     Path directory;
 
     private int run(String... args) {
-        Context context = new Context(
+        return Main.run(context(), args);
+    }
+
+    private Context context() {
+        return new Context(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 Map.of("CLUSTERJAR_HOME", directory.toString()),
                 false,
                 stop);
-        return Main.run(context, args);
     }
 
     @Test
@@ -74,16 +82,30 @@ class DemoCommandTest {
     }
 
     @Test
-    void shouldOnlyWarnWhenTheTimelineCannotBeWritten() throws IOException {
+    void shouldFailWhenTheRequestedTimelineCannotBeWritten() throws IOException {
         Path page = Files.createFile(directory.resolve("file")).resolve("page.html");
 
         assertThat(run("demo", "resharding", "--commands", "-o", page.toString()))
-                .isZero();
+                .isEqualTo(1);
 
-        assertThat(err.toString(UTF_8)).contains("warning: cannot write the timeline to " + page);
+        assertThat(err.toString(UTF_8)).contains("clusterjar: cannot write the timeline to " + page);
         assertThat(out.toString(UTF_8))
                 .contains("$ clusterjar reshard", "Verdict:")
                 .doesNotContain("Timeline:");
+    }
+
+    @Test
+    void shouldExitWithOneWhenTheVerdictIsUnexpected() {
+        try (EmbeddedRedis idle = EmbeddedRedis.builder().start();
+                ControlServer server = ControlServer.start(idle)) {
+            ApiClient api = new ApiClient(server.uri(), server.token());
+            JsonNode started = api.put("/v1/demo", Json.object().put("name", "resharding"));
+            api.forDemo().post("/v1/faults", Json.object().put("kind", "crash").put("node", "node-1"));
+            DemoCommand command = CommandLine.populateCommand(new DemoCommand(context()), "--no-timeline");
+
+            assertThat(command.play(api, started)).isEqualTo(1);
+        }
+        assertThat(out.toString(UTF_8)).contains("UNEXPECTED: The demo stopped");
     }
 
     @Test

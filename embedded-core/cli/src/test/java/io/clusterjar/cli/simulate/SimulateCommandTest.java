@@ -62,7 +62,7 @@ class SimulateCommandTest {
 
         assertThat(result.exitCode()).isZero();
         assertThat(result.out()).contains("valkey-8.1 cluster, 4 masters", "PASSED: 2 seeds");
-        assertThat(result.err().lines()).containsExactly("1/2 seeds, 0 failed", "2/2 seeds, 0 failed");
+        assertThat(result.err().lines()).containsExactly("1 of 2 seeds, 0 failed", "2 of 2 seeds, 0 failed");
     }
 
     @Test
@@ -70,7 +70,7 @@ class SimulateCommandTest {
         Result result = simulate(true, "--standalone --seeds 1..2 --duration 1s --faults none --workload none");
 
         assertThat(result.err())
-                .contains("\r[" + "#".repeat(15) + "-".repeat(15) + "] 1/2 seeds")
+                .contains("\r[" + "#".repeat(15) + "-".repeat(15) + "] 1 of 2 seeds")
                 .doesNotContain("\n")
                 .endsWith(" \r");
     }
@@ -86,16 +86,17 @@ class SimulateCommandTest {
         assertThat(result.exitCode()).isEqualTo(1);
         Path page = directory.resolve("clusterjar-seed-7-shrunk.html");
         assertThat(result.out())
-                .contains(
-                        "Seed 7 violates no-lost-writes", "to 1 fault in", "Timeline: " + page, "FAILED: 1 of 1 seed");
+                .contains("Seed 7 violates no-lost-writes", "to 1 fault in", "Timeline: " + page, "FAILED: 1 of 1 seed")
+                .contains("SADD s5 from client beside-node-3", "on replication links", "Client beside-NODE is");
         assertThat(Files.readString(page)).contains("acknowledged writes lost");
         List<String> commands = result.out()
                 .lines()
-                .filter(line -> line.startsWith("  Replay: clusterjar simulate "))
+                .filter(line -> line.startsWith("  Replay the "))
                 .toList();
         assertThat(commands).hasSize(2);
 
-        Result replay = simulate(commands.get(1).replace("Replay: clusterjar simulate", "") + " --json --no-timeline");
+        Result replay = simulate(
+                commands.get(1).replace("Replay the shrunk run: clusterjar simulate", "") + " --json --no-timeline");
 
         assertThat(replay.exitCode()).isEqualTo(1);
         JsonNode json = Json.parse(replay.out());

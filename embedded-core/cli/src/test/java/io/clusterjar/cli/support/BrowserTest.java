@@ -9,7 +9,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,7 +33,9 @@ class BrowserTest {
         "Windows 11, HOME, 'rundll32 url.dll,FileProtocolHandler'"
     })
     void shouldSelectALauncherOnlyWhenThereIsADesktop(String os, String variable, String launcher) {
-        assertThat(String.join(" ", Browser.launcher(context(Map.of(variable, "value")), os)))
+        assertThat(Browser.launchers(context(Map.of(variable, "value")), os).stream()
+                        .flatMap(List::stream)
+                        .collect(Collectors.joining(" ")))
                 .isEqualTo(launcher);
     }
 
@@ -45,11 +49,14 @@ class BrowserTest {
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
 
         Browser browser = Browser.open(
-                context(Map.of("BROWSER", program.toString())), URI.create("http://console.invalid/#token=secret"));
+                context(Map.of(
+                        "BROWSER", directory.resolve("missing") + ":" + program + " %s", "HOME", directory.toString())),
+                URI.create("http://console.invalid/#token=secret"));
         assertThat(err.toString(UTF_8)).isEmpty();
         Path page = Path.of(Files.readString(pipe).strip());
 
         assertThat(page.toString()).doesNotContain("secret");
+        assertThat(page.startsWith(directory)).isEqualTo(OS.LINUX.isCurrentOs());
         assertThat(page).content().contains("url=http://console.invalid/#token=secret");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(page)))
                 .isEqualTo("rw-------");

@@ -94,13 +94,16 @@ final class Stage {
     }
 
     JsonNode await(String condition, Map<String, Object> fields) {
-        // Without its fault, a condition never holds, and the wait would play a full hour of cluster time.
+        // Without its fault, a condition never holds, so the step fails without advancing the clock.
         openFaults.forEach((id, description) -> {
             if (!isActive(id)) {
                 throw new IllegalStateException(
                         "The fault \"" + description + "\" has been healed, but this step needs it");
             }
         });
+        if (otherActions() > 0) {
+            new BoundedWait(this, fields).advanceUntil(condition);
+        }
         Map<String, Object> body = new HashMap<>(fields);
         body.put("condition", condition);
         body.put("fastForward", true);

@@ -202,6 +202,21 @@ class DemoRoutesTest {
     }
 
     @Test
+    void shouldLimitTheWaitWhenTheViewerPreventsTheFailover() {
+        start("lost-write");
+        next(4);
+        api.post("/v1/faults?deployment=demo", "{'kind':'crash','node':'node-3'}")
+                .ok();
+
+        JsonNode status = next(1);
+
+        assertThat(status.at("/steps/4/result").asText()).contains("sees-failed did not hold within 120s");
+        assertThat(status.at("/steps/4/timeMs").asLong()
+                        - status.at("/steps/3/timeMs").asLong())
+                .isEqualTo(BoundedWait.LIMIT.toMillis());
+    }
+
+    @Test
     void shouldRunEachStepOnceWhenNextIsCalledConcurrently() throws Exception {
         RedisDeployment cluster = start("split-brain");
         Callable<Integer> next = () -> api.post("/v1/demo/next", "{}").status();
