@@ -14,7 +14,12 @@ import java.net.HttpURLConnection;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -25,6 +30,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Main {
     private static final int HELP_WIDTH = 100;
     private static final int HELP_OPTIONS_WIDTH = 28;
+    private static final Pattern ENUM_ERROR =
+            Pattern.compile("expected one of .*?\\[([^\\[]*)] \\(case-insensitive\\) but was ('.*')$");
 
     private Main() {}
 
@@ -112,15 +119,23 @@ public final class Main {
 
     /** Rewords picocli's conversion errors, which name Java types and parameter indexes. */
     private static String withoutJavaTerms(String message) {
-        return message.replaceFirst("^Invalid value for positional parameter at index \\S+ \\((.*?)\\)", "invalid $1")
+        return ENUM_ERROR
+                .matcher(message)
+                .replaceFirst(
+                        error -> Matcher.quoteReplacement(error.group(2) + " is not one of " + choices(error.group(1))))
+                .replaceFirst("^Invalid value for positional parameter at index \\S+ \\((.*?)\\)", "invalid $1")
                 .replaceFirst("^Invalid value for option '(.*?)'( \\(\\S+\\))?", "invalid $1")
                 .replaceFirst("('[-+]?[0-9]+') is not (an int|a long)$", "$1 is out of range")
                 .replaceFirst("is not (an int|a long)$", "is not a whole number")
                 .replaceFirst("is not a double$", "is not a number")
-                .replaceFirst("is not a boolean$", "is neither true nor false")
-                .replaceFirst(
-                        "expected one of .*?\\[([^\\[]*)] \\(case-insensitive\\) but was ('.*')$",
-                        "$2 is not one of $1");
+                .replaceFirst("is not a boolean$", "is neither true nor false");
+    }
+
+    /** Returns enum constants as they are typed. picocli lists some in two spellings. */
+    private static String choices(String constants) {
+        return Stream.of(constants.toLowerCase(Locale.ROOT).replace('_', '-').split(", "))
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     private static int reportFailure(Exception e, Context context) throws Exception {

@@ -62,7 +62,7 @@ class MainTest {
             clock speed fast                        | invalid FACTOR: 'fast' is not a number
             up --masters x                          | invalid --masters: 'x' is not a whole number
             up --masters 99999999999                | '99999999999' is out of range
-            simulate --workload x                   | invalid --workload: 'x' is not one of
+            simulate --workload x                   | invalid --workload: 'x' is not one of writes, set,
             up redis.conf                           | use --config-file redis.conf
             status --url htp://h/#token=secret      | url=htp://h/#... must have the form
             status http://h/#token=secret           | unexpected argument 'http://h/#...'

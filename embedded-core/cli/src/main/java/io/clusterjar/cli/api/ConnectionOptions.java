@@ -53,9 +53,9 @@ public final class ConnectionOptions {
     }
 
     /**
-     * Returns the state file of the deployment that the name or the environment selects, in the same order of precedence.
+     * Returns the state file of the deployment that the name or the environment selects.
      *
-     * @throws CommandException if there is none, or if {@code CLUSTERJAR_URL} refers to a deployment without a state file
+     * @throws CommandException if there is none, or if none matches {@code CLUSTERJAR_URL}
      */
     public static StateFile findStateFile(Context context, @Nullable String name) {
         StateDirectory states = new StateDirectory(requireNonNull(context, "context"));

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The directory with one {@link StateFile} per running deployment: {@code CLUSTERJAR_HOME} or {@code ~/.clusterjar}. */
+/** The directory with one {@link StateFile} per deployment: {@code CLUSTERJAR_HOME} or {@code ~/.clusterjar}. */
 public final class StateDirectory {
     private static final String DEFAULT_NAME = "default";
     private static final String SUFFIX = ".json";

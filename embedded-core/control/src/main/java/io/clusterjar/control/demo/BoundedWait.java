@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Limits the cluster time of a story's wait. After an action of the viewer the condition may never hold, and {@code POST
- * /v1/await} would fast-forward a full hour.
+ * Limits the cluster time of a story's wait. After an action of the viewer the condition may never hold, and
+ * {@code POST /v1/await} would fast-forward a full hour.
  */
 final class BoundedWait {
     /** Long enough for failure detection and a repeated election with the default timeouts. */
