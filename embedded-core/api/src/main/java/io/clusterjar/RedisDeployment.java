@@ -25,6 +25,7 @@ import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.simulation.plan.FaultSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class RedisDeployment implements AutoCloseable
         permits EmbeddedCluster, EmbeddedRedis, EmbeddedSentinel {
+    /** The cluster time that {@link #healAllKeepingClock} allows the nodes to recover in. */
+    private static final Duration MAX_RECOVERY = Duration.ofMinutes(10);
+
     private final Launcher launcher;
     /** Includes removed servers, so that a restored node keeps its identity. */
     private final List<ServerNode> allServers = new CopyOnWriteArrayList<>();
@@ -522,8 +526,13 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         nodeController.healAll(keepClock);
         List<? extends Fault> migrations = faultRegistry.active(Category.MIGRATION);
         if (!migrations.isEmpty()) {
-            // Restarted nodes do not accept keys immediately, and a frozen or slow clock would prolong that.
-            (keepClock ? await().fastForward() : await()).clusterOk();
+            // A restarted master can keep its FAIL flag for two node timeouts, and a frozen clock never ends that.
+            if (!keepClock || engine() != NodeEngine.EMBEDDED) {
+                await().clusterOk();
+            } else if (!isClusterOk() && !clock().advanceUntil(this::clusterOk, MAX_RECOVERY)) {
+                throw new IllegalStateException("The other faults are healed, but a held migration cannot complete: "
+                        + "the cluster is still down after " + MAX_RECOVERY.toMinutes() + " minutes of cluster time");
+            }
             migrations.forEach(Fault::close);
         }
     }

@@ -169,6 +169,8 @@ public final class Timeline {
      *       the affected endpoints; {@code fromAllBut} and {@code toAllBut} list the excluded ones. {@code bothWays}
      *       includes the reverse direction. {@code stopped} counts blocked segments and packets, and {@code links}
      *       breaks that count down for up to 256 links. In the lists of endpoints, {@code *} means all clients.
+     *       Events refer to it by the number {@code fault}. {@code faultId} is its {@link ActiveFault#id}, or 0 if it
+     *       is a side effect, as of a power loss.
      *   <li>{@code packets}: the bus packets that a lane received, by type. Pings appear only here.
      *   <li>{@code failure}: only in the file of a failed test. {@code test} is its name, {@code assertion} the message
      *       of its failure, and {@code report} the unabridged {@linkplain FailureReport failure report}.

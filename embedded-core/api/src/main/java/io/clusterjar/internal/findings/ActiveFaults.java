@@ -1,6 +1,7 @@
 package io.clusterjar.internal.findings;
 
 import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.FaultNames;
 import io.clusterjar.internal.timeline.FaultSpan;
 import io.clusterjar.internal.timeline.RecordedEvent;
 import io.clusterjar.internal.timeline.Recording;

@@ -1,6 +1,7 @@
 package io.clusterjar.internal.timeline;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *               1 2 3 4 5 6
- *  00:02.000    M M M r r r 1    fault 1 begins: isolation of [node-2] ...
+ *  00:02.000    M M M r r r 1    fault 1 begins: isolation of node-2
  *  00:18.120    M M M r r r 1    node-1 node-3: suspects node-2
  * </pre>
  */
@@ -38,6 +39,7 @@ public final class AsciiTimeline {
     private final Map<TimelineLane, LaneState> states = new LinkedHashMap<>();
     private final Set<TimelineLane> known = new LinkedHashSet<>();
     private final Set<Long> faults = new LinkedHashSet<>();
+    private final Map<Long, Long> faultIds = new HashMap<>();
     private final List<Row> rows = new ArrayList<>();
     private final Map<RowKey, Row> open = new LinkedHashMap<>();
     private final Map<TimelineLane, Row> lastOperation = new LinkedHashMap<>();
@@ -64,6 +66,7 @@ public final class AsciiTimeline {
     private AsciiTimeline(Recording recording, int width) {
         this.recording = recording;
         this.width = width;
+        recording.faults().forEach(fault -> faultIds.put(fault.number(), fault.id()));
         for (TimelineLane lane : recording.lanes()) {
             if (lane.type() == TimelineLane.Type.NODE) {
                 states.put(lane, new LaneState());
@@ -215,13 +218,30 @@ public final class AsciiTimeline {
         int shown = 0;
         for (long fault : faults) {
             if (shown++ < MAX_FAULT_COLUMNS) {
-                text.append(shown == MAX_FAULT_COLUMNS && faults.size() > shown ? "+" : Long.toString(fault % 10));
+                text.append(shown == MAX_FAULT_COLUMNS && faults.size() > shown ? "+" : digit(fault));
             }
         }
         while (shown++ < MAX_FAULT_COLUMNS) {
             text.append(' ');
         }
         return text.toString();
+    }
+
+    /** Returns the last digit of the fault's ID, or an asterisk if it has none. */
+    private String digit(long fault) {
+        long id = faultIds.getOrDefault(fault, 0L);
+        return id == 0 ? "*" : Long.toString(id % 10);
+    }
+
+    /** Names a network fault by the ID with which it can be healed, and shortens its description. */
+    private String describe(RecordedEvent event) {
+        if (event.kind() != EventKind.FAULT_BEGUN && event.kind() != EventKind.FAULT_ENDED) {
+            return EventFormatter.describe(event);
+        }
+        long id = faultIds.getOrDefault(event.a(), 0L);
+        return (id == 0 ? "network outage" : "fault " + id)
+                + (event.kind() == EventKind.FAULT_BEGUN ? " begins: " : " ends, " + event.b() + " packets blocked: ")
+                + FaultNames.shorten(event.text());
     }
 
     private String text() {
@@ -265,8 +285,8 @@ public final class AsciiTimeline {
                 .append('\n');
     }
 
-    private static String describe(Row row) {
-        String description = EventFormatter.describe(row.first);
+    private String describe(Row row) {
+        String description = describe(row.first);
         if (row.others.size() > 1) {
             description = switch (row.first.kind()) {
                 case LINK_UP -> row.first.a() == 1 ? "full sync from their masters" : "in sync with their masters";

@@ -73,6 +73,7 @@ public final class JsonLines {
         if (fault.endNs() >= 0) {
             json.field("ended", fault.endNs());
         }
+        json.field("faultId", fault.id());
         side("from", fault.links().from());
         side("to", fault.links().to());
         json.strings(

@@ -401,6 +401,7 @@ public final class TimelineRecorder {
                 });
                 all.add(new FaultSpan(
                         fault.number,
+                        fault.id,
                         fault.description,
                         fault.links,
                         fault.startNs,

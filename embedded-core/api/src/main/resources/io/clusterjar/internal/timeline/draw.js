@@ -119,7 +119,7 @@ class Picture {
   /** Draws a fault's label inside its bar, else before the bar if that space is free, else with an ellipsis. */
   faultLabel(f, x0, x1, y) {
     const {g, c, m, ui} = this, left = Math.max(x0, 0) + 8, room = Math.min(x1, this.w) - left - 4;
-    const short = f.fault + '  ' + f.label, full = short + (f.stopped ? '  ·  ' + f.stopped + ' packets blocked' : '');
+    const short = faultPrefix(f) + f.label, full = short + (f.stopped ? '  ·  ' + f.stopped + ' packets blocked' : '');
     const width = text => g.measureText(text).width, inside = [full, short].find(text => width(text) <= room);
     g.fillStyle = c.text; g.textAlign = 'left';
     if (inside) return g.fillText(inside, left, y);

@@ -5,16 +5,21 @@ const S = 1e9;
 
 const parseLines = text => text.split('\n').filter(line => line.trim()).map(line => JSON.parse(line));
 
+// A fault, or one of its events, is shown with the ID that heals it. A side effect of another fault has none.
+const faultName = o => o.faultId ? 'fault ' + o.faultId : 'network outage';
+const faultPrefix = f => f.faultId ? f.faultId + '  ' : '';
+
 function readRecording(records) {
   const m = {head: {}, lanes: [], byName: new Map(), faults: [], faultById: new Map(), packets: new Map(), events: []};
   for (const o of records) {
     if (o.kind === 'recording') m.head = o;
     else if (o.kind === 'failure') m.failure = o;
     else if (o.kind === 'lane') { const l = {...o, name: o.lane, index: m.lanes.length, events: []}; m.lanes.push(l); m.byName.set(l.name, l); }
-    else if (o.kind === 'fault') { m.faults.push(o); m.faultById.set(o.fault, o); }
+    else if (o.kind === 'fault') { if (o.faultId === undefined) o.faultId = o.fault; m.faults.push(o); m.faultById.set(o.fault, o); }
     else if (o.kind === 'packets') m.packets.set(o.lane, o);
     else { o.group = groupOf[o.kind] || 'life'; o.i = m.events.length; m.events.push(o); }
   }
+  for (const e of m.events) if (m.faultById.has(e.fault)) e.faultId = m.faultById.get(e.fault).faultId;
   m.end = Math.max(m.head.endedAt || 0, m.events.length ? m.events[m.events.length - 1].t : 0, 1);
   for (const e of m.events) {
     e.from = e.kind === 'message' ? e.sent : e.kind === 'operation' ? e.began : e.t;
@@ -254,10 +259,10 @@ function words(e) {
     case 'manual-failover': return 'manual failover: ' + e.step;
     case 'link-up': return (e.full ? 'full sync from ' : 'in sync with ') + e.other + ' at offset ' + e.offset;
     case 'link-down': return 'loses the link to its master ' + (e.other || '') + ' at offset ' + e.offset;
-    case 'fault-begun': return 'fault ' + e.fault + ' begins: ' + e.what;
-    case 'fault-ended': return 'fault ' + e.fault + ' ends, ' + e.stopped + ' packets blocked: ' + e.what;
+    case 'fault-begun': return faultName(e) + ' begins: ' + e.what;
+    case 'fault-ended': return faultName(e) + ' ends, ' + e.stopped + ' packets blocked: ' + e.what;
     case 'message': return e.type + ' to ' + e.other + ', epoch ' + e.epoch + (e.t > e.sent ? ', ' + span(e.t - e.sent) + ' in transit' : '');
-    case 'drop': return e.what + ' to ' + e.other + ' blocked by fault ' + e.fault + (e.nth > 1 ? ' (' + e.nth + ' on this link)' : '');
+    case 'drop': return e.what + ' to ' + e.other + ' blocked by ' + faultName(e) + (e.nth > 1 ? ' (' + e.nth + ' on this link)' : '');
     case 'lost-write': return 'LOST ' + e.write + ': acknowledged by ' + e.other + ', lost at ' + clock(e.discarded);
     case 'operation': if (e.other) return 'to ' + e.other + ': ' + e.operation + (e.outcome === 2 ? ' (no reply)' : '');
       return e.operation + ' (' + span(e.t - e.began) + ['', ', refused', ', outcome unknown'][e.outcome] + ')';

@@ -136,7 +136,7 @@ function crowd(run) {
   const li = document.createElement('li'), a = run[0], z = run[run.length - 1], lanes = [...new Set(run.map(e => e.lane))], who = lanes.length > 3 ? lanes.length + ' lanes' : lanes.join(', ');
   li.style.setProperty('--dot', palette()[DOTS[a.group]] || ''); li.dataset.kind = a.kind; li.dataset.count = run.length; const t = document.createElement('time'), s = document.createElement('small'); t.textContent = clock(a.t);
   const part = (o, text) => { const k = run.filter(e => e.outcome === o).length; return k ? [k + text] : []; };
-  li.append(t, a.kind === 'drop' ? run.length + ' drops by fault ' + a.fault : run.filter(e => e.kind === 'operation').length + ' operations: ' + [...part(0, ' succeeded'), ...part(1, ' refused'), ...part(2, ' with unknown outcome'), ...part(undefined, ' lost')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
+  li.append(t, a.kind === 'drop' ? run.length + ' drops by ' + faultName(a) : run.filter(e => e.kind === 'operation').length + ' operations: ' + [...part(0, ' succeeded'), ...part(1, ' refused'), ...part(2, ' with unknown outcome'), ...part(undefined, ' lost')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
 }
 
 function list() {
@@ -168,7 +168,7 @@ function listFaults() {
   $('faultCount').textContent = model.faults.length;
   $('faults').replaceChildren(...model.faults.map(f => {
     const li = document.createElement('li'); li.className = 'fault'; li.dataset.fault = f.fault; li.style.setProperty('--dot', hsl(f.hue, 78, 55));
-    const b = document.createElement('b'); b.textContent = f.fault + '  ' + f.label; const s = document.createElement('small');
+    const b = document.createElement('b'); b.textContent = faultPrefix(f) + f.label; const s = document.createElement('small');
     s.textContent = clock(f.t) + ' to ' + (f.open ? 'the end' : clock(f.t1)) + ' (' + span(f.t1 - f.t) + '), ' + f.stopped + ' packets blocked'; li.append(b, s); li.title = stoppedText(f);
     li.onclick = () => { setTimes(f.t, f.t1, .1); flash(li); }; return li;
   }));
@@ -197,7 +197,7 @@ function tip(h, x, y) {
   const t = $('tip'); if (!h) { t.hidden = true; return; }
   t.textContent = ''; const add = n => { const d = document.createElement('div'); d.append(n); t.append(d); };
   if (h.ev) { h.ev.slice(0, 12).forEach(e => add(line(e))); if (h.ev.length > 12) add('… and ' + (h.ev.length - 12) + ' more'); }
-  else if (h.fault) stoppedText(h.fault).split('\n').forEach((l, i) => add(i ? l : 'fault ' + h.fault.fault + ': ' + l + ', ' + span(h.fault.t1 - h.fault.t)));
+  else if (h.fault) stoppedText(h.fault).split('\n').forEach((l, i) => add(i ? l : faultName(h.fault) + ': ' + l + ', ' + span(h.fault.t1 - h.fault.t)));
   else if (h.slots) { const [a, b, n, k] = h.slots; add('slots ' + a + '–' + b + ': ' + (k === 0 ? 'no owner' : k === 1 ? n : h.lanes.join(' and ') + ' both claim them')); add(clock(h.t) + ' to ' + clock(h.t1)); }
   else if (h.bar) { add(h.lane.name + ': ' + (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role') + (h.bar.follows ? ' of ' + h.bar.follows : '') + ', epoch ' + h.bar.epoch); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
   else add(h.text);

@@ -63,7 +63,7 @@ final class AllowLists {
             acllog-max-len aof-disable-auto-gc aof-load-corrupt-tail-max-size aof-load-truncated
             aof-rewrite-incremental-fsync aof-timestamp-enabled aof-use-rdb-preamble appendfsync appendonly
             array-slice-size array-sparse-kmax auto-aof-rewrite-min-size auto-aof-rewrite-percentage
-            availability-zone busy-reply-threshold client-output-buffer-limit client-query-buffer-limit
+            busy-reply-threshold client-output-buffer-limit client-query-buffer-limit
             cluster-allow-pubsubshard-when-down cluster-allow-reads-when-down cluster-allow-replica-migration
             cluster-blacklist-ttl cluster-link-sendbuf-limit cluster-manual-failover-timeout
             cluster-migration-barrier cluster-node-timeout cluster-replica-no-failover

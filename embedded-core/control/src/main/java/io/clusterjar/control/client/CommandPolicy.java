@@ -1,11 +1,13 @@
 package io.clusterjar.control.client;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides which commands the API sends. A command must not choose a file, run a program, or make a node connect to an
@@ -63,7 +65,14 @@ final class CommandPolicy {
                         ? Optional.empty()
                         : checkAddress(args, 1);
             case "migrate" -> checkAddress(args, 1);
-            case "sentinel|monitor" -> checkAddress(args, 3);
+            case "sentinel|monitor" ->
+                args.size() > 2
+                                && (hasControlCharacter(args.get(2))
+                                        || args.get(2).contains(","))
+                        ? Optional.of("a master name must not contain a comma or a control character")
+                        : checkAddress(args, 3);
+            case "acl|setuser" -> checkUsers(args.stream().skip(2).limit(1));
+            case "acl|deluser" -> checkUsers(args.stream().skip(2));
             case "cluster|meet" ->
                 args.size() > 4 ? Optional.of(OUTSIDE + "; omit the bus port") : checkAddress(args, 2);
             case "publish" ->
@@ -95,8 +104,30 @@ final class CommandPolicy {
             if (!allowed.contains(option)) {
                 return Optional.of(RedisCli.join(List.of(option)) + " cannot be set: " + reasonForOption(option));
             }
+            if (i + 1 < args.size() && hasControlCharacter(args.get(i + 1))) {
+                return Optional.of("the value of " + option + " contains a control character");
+            }
         }
         return Optional.empty();
+    }
+
+    /** Checks for ASCII control characters, which could add lines to INFO or to a configuration file. */
+    private static boolean hasControlCharacter(String bytes) {
+        return bytes.chars().anyMatch(c -> c < ' ' || c == 0x7f);
+    }
+
+    private Optional<String> checkUsers(Stream<String> users) {
+        List<String> reserved = Stream.of(
+                        "default",
+                        CommandRunner.SCRIPT_USER,
+                        deployment.username(),
+                        deployment instanceof EmbeddedSentinel sentinels ? sentinels.sentinelUsername() : "")
+                .filter(user -> !user.isEmpty())
+                .map(NodeConnection::bytesOf)
+                .toList();
+        return users.filter(reserved::contains)
+                .findFirst()
+                .map(user -> "the API or the nodes connect as " + RedisCli.join(List.of(user)) + "; use another user");
     }
 
     private static String reasonForOption(String option) {

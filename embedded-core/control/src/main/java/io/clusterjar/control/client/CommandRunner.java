@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +33,10 @@ final class CommandRunner implements SessionState {
     static final int MAX_REPLY_BYTES = 256 << 10;
 
     /** The ACL user that exists while a script runs. */
-    private static final String SCRIPT_USER = "clusterjar-script";
+    static final String SCRIPT_USER = "clusterjar-script";
 
     private static final Duration REAL_TIME_LIMIT = Duration.ofSeconds(5);
     private static final Duration MAX_QUEUE_TIME = Duration.ofSeconds(15);
-    private static final Pattern NUMBER = Pattern.compile("\\b[0-9]{1,5}\\b");
 
     /**
      * The result of a command.
@@ -183,15 +181,9 @@ final class CommandRunner implements SessionState {
 
     /** Replaces the view's ports in redirects and topology replies, so that they match what the user sees elsewhere. */
     private Result withOwnPorts(Result result, ClientView view) {
-        if (!result.text().matches("(?s)\\(error\\) (MOVED|ASK|REDIRECT) .*")
-                && !CommandPolicy.nameOf(result.args())
-                        .matches("info|role|sentinel\\|.*|cluster\\|(nodes|slots|shards|replicas|slaves)")) {
-            return result;
-        }
         Map<String, String> ports = new HashMap<>();
         deployment.servers().forEach(node -> ports.put(String.valueOf(view.portOf(node)), String.valueOf(node.port())));
-        String text =
-                NUMBER.matcher(result.text()).replaceAll(match -> ports.getOrDefault(match.group(), match.group()));
+        String text = ReplyPorts.replace(CommandPolicy.nameOf(result.args()), result.text(), ports);
         return new Result(result.args(), text, result.error(), result.answered());
     }
 }

@@ -5,7 +5,6 @@ import io.clusterjar.ClusterClock;
 import io.clusterjar.control.export.Recording;
 import io.clusterjar.control.export.WriteRun;
 import io.clusterjar.control.session.ApiException;
-import io.clusterjar.control.session.Durations;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.SessionState;
 import io.clusterjar.control.state.WriterActivity;
@@ -15,16 +14,19 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /** The built-in writers of a session. Thread-safe. */
 public final class Writers implements SessionState {
     /** The number of clients that can write continuously at the same time. */
     static final int MAX_CONTINUOUS = 8;
 
-    /** The number of writes per writer in one {@link #advance}. */
+    /** The number of writes per writer in one {@link #advanceUntil}. */
     static final int MAX_WRITES_PER_ADVANCE = 300;
 
-    /** The real time after which {@link #advance} no longer waits for the writers. */
+    /** The real time after which {@link #advanceUntil} no longer waits for the writers. */
     private static final Duration MAX_ADVANCE_DELAY = Duration.ofSeconds(10);
 
     private final Session session;
@@ -32,6 +34,10 @@ public final class Writers implements SessionState {
     private final WriterActivity activity;
     private final Map<String, Writer> writers = new LinkedHashMap<>();
     private final Map<String, ContinuousWriter> continuous = Collections.synchronizedMap(new LinkedHashMap<>());
+
+    /** Writers whose threads may still be in their last write. */
+    private final List<ContinuousWriter> stopping = new CopyOnWriteArrayList<>();
+
     private boolean closed;
 
     private Writers(Session session) {
@@ -51,13 +57,16 @@ public final class Writers implements SessionState {
         return writer != null && writer.isRunning();
     }
 
-    /** Advances the clock, and stops on the way whenever a continuous writer is due. */
-    public void advance(Duration duration) {
+    /**
+     * Advances the clock, and stops on the way whenever a continuous writer is due. Adds no timeline event.
+     *
+     * @return true if {@code abort} ended the advance early
+     */
+    public boolean advanceUntil(BooleanSupplier abort, Duration duration) {
         ClusterClock clock = session.deployment().clock();
         List<ContinuousWriter> running = running();
         if (running.isEmpty()) {
-            clock.advance(duration);
-            return;
+            return clock.advanceUntil(abort, duration);
         }
         Duration shortest =
                 Collections.min(running.stream().map(ContinuousWriter::interval).toList());
@@ -66,11 +75,12 @@ public final class Writers implements SessionState {
         long startNs = System.nanoTime();
         for (Duration left = duration; left.compareTo(Duration.ZERO) > 0; left = Duration.between(clock.now(), end)) {
             boolean late = System.nanoTime() - startNs > MAX_ADVANCE_DELAY.toNanos();
-            // Unlike advance, advanceUntil adds no timeline event for each step.
-            clock.advanceUntil(() -> false, late ? left : Collections.min(List.of(step, left)));
+            if (clock.advanceUntil(abort, late ? left : Collections.min(List.of(step, left)))) {
+                return true;
+            }
             running.forEach(ContinuousWriter::writeIfDue);
         }
-        session.deployment().timeline().note("clock advanced by " + Durations.cli(duration));
+        return false;
     }
 
     /** Adds a batch to the timeline, the client's counts and the recording. */
@@ -105,39 +115,60 @@ public final class Writers implements SessionState {
     }
 
     /** Starts continuous writing, or changes its target and interval. */
-    synchronized void start(ClientView view, WriteTarget target, Duration interval) {
+    void start(ClientView view, WriteTarget target, Duration interval) {
         stop(view);
-        if (continuous.size() >= MAX_CONTINUOUS) {
-            throw ApiException.tooMany("At most " + MAX_CONTINUOUS + " clients can write continuously; stop one first");
+        synchronized (this) {
+            requestStop(view.name()); // a concurrent request may have started one since
+            if (continuous.size() >= MAX_CONTINUOUS) {
+                throw ApiException.tooMany(
+                        "At most " + MAX_CONTINUOUS + " clients can write continuously; stop one first");
+            }
+            ContinuousWriter writer = new ContinuousWriter(
+                    view.name(), writer(view), target, interval, session.deployment(), this::recordContinuous);
+            continuous.put(view.name(), writer);
+            writer.start();
+            activity.setWriting(view.name(), true);
         }
-        ContinuousWriter writer = new ContinuousWriter(
-                view.name(), writer(view), target, interval, session.deployment(), this::recordContinuous);
-        continuous.put(view.name(), writer);
-        writer.start();
-        activity.setWriting(view.name(), true);
     }
 
-    synchronized void stop(ClientView view) {
-        ContinuousWriter writer = continuous.remove(view.name());
+    /** Stops continuous writing. It waits for the current write without the monitor, which other clients need. */
+    void stop(ClientView view) {
+        requestStop(view.name()).ifPresent(this::awaitStopped);
+    }
+
+    private synchronized Optional<ContinuousWriter> requestStop(String name) {
+        ContinuousWriter writer = continuous.remove(name);
         if (writer != null) {
-            writer.stop();
-            activity.setWriting(view.name(), false);
+            writer.requestStop();
+            stopping.add(writer);
+            activity.setWriting(name, false);
         }
+        return Optional.ofNullable(writer);
+    }
+
+    private void awaitStopped(ContinuousWriter writer) {
+        writer.stop();
+        stopping.remove(writer);
     }
 
     @Override
-    public synchronized void beforeReset() {
-        var active = running();
-        active.forEach(ContinuousWriter::requestStop); // so that the timeouts of their current writes overlap
-        active.forEach(ContinuousWriter::stop);
-        continuous.clear();
-        writers.values().forEach(Writer::close);
-        writers.clear();
+    public void beforeReset() {
+        List<Writer> open;
+        synchronized (this) {
+            // All are asked first, so that the timeouts of their current writes overlap.
+            List.copyOf(continuous.keySet()).forEach(this::requestStop);
+            open = List.copyOf(writers.values());
+            writers.clear();
+        }
+        stopping.forEach(this::awaitStopped);
+        open.forEach(Writer::close);
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
         beforeReset();
     }
 }

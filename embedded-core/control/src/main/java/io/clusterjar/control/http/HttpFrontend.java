@@ -27,7 +27,7 @@ public final class HttpFrontend implements AutoCloseable {
     private static final int MAX_SERVICE_THREADS = 16;
 
     /** Contains the watchdog, and the dispatcher and timers that the JDK starts without exposing them. */
-    private final ThreadGroup services = new ThreadGroup("clusterjar-control");
+    private final ThreadGroup services = newServiceGroup();
 
     private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(services, task, "clusterjar-control-watchdog");
@@ -77,6 +77,15 @@ public final class HttpFrontend implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    @SuppressWarnings("removal") // Before JDK 19, the parent keeps a group forever unless it is a daemon group.
+    private static ThreadGroup newServiceGroup() {
+        ThreadGroup group = new ThreadGroup("clusterjar-control");
+        if (Runtime.version().feature() < 19) {
+            group.setDaemon(true);
+        }
+        return group;
     }
 
     private HttpServer start(InetSocketAddress address, RequestHandler handler) {

@@ -6,7 +6,7 @@ import java.time.Duration;
  * The limits on concurrent requests.
  *
  * @param requests handlers that run at one time, not counting waits and streams
- * @param waits handlers of {@linkplain Route#slow() slow} routes
+ * @param waits waits for a condition and, counted separately, handlers of other {@linkplain Route#slow() slow} routes
  * @param streams open event streams
  * @param ioTimeout the time that a client has to send its whole request, or to read one block of the response
  */
@@ -16,6 +16,6 @@ public record Limits(int requests, int waits, int streams, Duration ioTimeout) {
 
     /** Returns the number of threads: a third more than handlers can occupy, so that some are left to refuse. */
     int threads() {
-        return (requests + waits + streams) * 4 / 3;
+        return (requests + 2 * waits + streams) * 4 / 3;
     }
 }

@@ -28,6 +28,7 @@ final class RequestHandler implements HttpHandler {
     private final TimelineFrame timelineFrame;
     private final Quota requests;
     private final Quota waits;
+    private final Quota operations;
     private final Quota streams;
 
     RequestHandler(Guard guard, Router router, Session session, Workers workers, Limits limits) {
@@ -37,7 +38,8 @@ final class RequestHandler implements HttpHandler {
         this.workers = workers;
         timelineFrame = new TimelineFrame(() -> session.deployment().timeline().html());
         requests = new Quota("requests", limits.requests());
-        waits = new Quota("waits and other long operations", limits.waits());
+        waits = new Quota("waits", limits.waits());
+        operations = new Quota("long operations", limits.waits());
         streams = new Quota("event streams", limits.streams());
     }
 
@@ -73,7 +75,7 @@ final class RequestHandler implements HttpHandler {
         allow(http, router.methods(target));
         Route route = router.find(method, target);
         String body = exchange.readBody();
-        Quota quota = route.streams() ? streams : route.slow() ? waits : requests;
+        Quota quota = quotaOf(route);
         if (!quota.free().tryAcquire()) {
             throw ApiException.tooMany("At most " + quota.limit() + " " + quota.what() + " can run at one time");
         }
@@ -88,6 +90,14 @@ final class RequestHandler implements HttpHandler {
             quota.free().release();
         }
         exchange.send(route.status(), reply);
+    }
+
+    /** Waits have their own quota, so that they cannot block the operations that would end them. */
+    private Quota quotaOf(Route route) {
+        if (route.path().equals(Route.AWAIT_PATH)) {
+            return waits;
+        }
+        return route.streams() ? streams : route.slow() ? operations : requests;
     }
 
     private static List<String> allow(HttpExchange http, List<String> methods) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param requestType the record of the request body, or null if the route takes none
  * @param responseType the record of a JSON response or of one event, or null for text
  * @param serverWide true if the route does not take {@code ?deployment=demo}
- * @param slow true if the route can wait for a long time, and therefore counts against the limit on waits
+ * @param slow true if the route can wait for a long time, and therefore counts against {@link Limits#waits}
  */
 public record Route(
         String method,
@@ -27,6 +27,9 @@ public record Route(
         boolean serverWide,
         boolean slow,
         Function<Request, Reply> handler) {
+    /** The path of the route that waits for a condition. */
+    public static final String AWAIT_PATH = "/v1/await";
+
     static final String JSON = "application/json";
     static final String EVENT_STREAM = "text/event-stream";
 

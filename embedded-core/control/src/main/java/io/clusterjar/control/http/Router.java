@@ -62,13 +62,22 @@ public final class Router {
         if (!allowed.isEmpty()) {
             checkMethod(method, path, allowed);
         }
-        throw ApiException.notFound(
-                "There is no route " + ApiException.quote(path) + "; GET /v1/openapi.json lists the routes");
+        throw ApiException.notFound("There is no route " + ApiException.quote(path) + hint(method, path)
+                + "; GET /v1/openapi.json lists the routes");
+    }
+
+    /** Returns the right route for a common wrong guess, or an empty string. */
+    private static String hint(String method, String path) {
+        if (path.matches("/?v1/nodes/[^/]+/(crash|kill|pause|isolate|partition)")) {
+            return "; inject a fault with POST /v1/faults, such as {\"kind\":\"crash\",\"node\":\"node-1\"}";
+        }
+        return method.equals("GET") && path.matches("/?v1/nodes(/[^/]+)?") ? "; GET /v1/topology lists the nodes" : "";
     }
 
     static void checkMethod(String method, String path, List<String> allowed) {
         if (!allowed.contains(method)) {
-            String message = ApiException.quote(path) + " allows " + allowed + ", not " + ApiException.quote(method);
+            String message = ApiException.quote(path) + " allows " + allowed + ", not " + ApiException.quote(method)
+                    + hint(method, path);
             throw new ApiException(405, "method-not-allowed", message, null);
         }
     }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that read, freeze, accelerate and advance the cluster clock. */
@@ -27,10 +28,10 @@ final class ClockRoutes {
     static final int MAX_SPEED = 10_000;
     static final Duration MAX_ADVANCE = Duration.ofDays(365);
 
-    /** The real time after which a long advance stops. Its cost grows with the number of nodes and events. */
+    /** The real time after which an advance stops. Its cost grows with the number of nodes and events. */
     static final Duration MAX_ADVANCE_REAL_TIME = Duration.ofSeconds(60);
 
-    /** An advance up to this length always completes. */
+    /** An advance up to this length lets the continuous writers write on the way. */
     private static final Duration SHORT_ADVANCE = Duration.ofMinutes(10);
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -116,13 +117,12 @@ final class ClockRoutes {
     static ClockResult advance(Session session, Duration duration, Duration maxRealTime) {
         Durations.atMost("duration", duration, MAX_ADVANCE);
         ClusterClock clock = session.deployment().clock();
-        if (duration.compareTo(SHORT_ADVANCE) <= 0) {
-            Writers.of(session).advance(duration);
-            return result(session, logAdvance(session, duration));
-        }
         Instant start = clock.now();
         long endNs = System.nanoTime() + maxRealTime.toNanos();
-        boolean stopped = clock.advanceUntil(() -> System.nanoTime() - endNs > 0, duration);
+        BooleanSupplier late = () -> System.nanoTime() - endNs > 0;
+        boolean stopped = duration.compareTo(SHORT_ADVANCE) <= 0
+                ? Writers.of(session).advanceUntil(late, duration)
+                : clock.advanceUntil(late, duration);
         Duration passed = stopped ? Duration.between(start, clock.now()) : duration;
         session.deployment().timeline().note("clock advanced by " + Durations.cli(passed));
         Action action = logAdvance(session, passed);

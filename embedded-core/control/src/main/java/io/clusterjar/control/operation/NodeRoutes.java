@@ -3,6 +3,7 @@ package io.clusterjar.control.operation;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.NodeState;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.ServerNode;
@@ -60,7 +61,10 @@ final class NodeRoutes {
                 Route.post("/v1/nodes", "Adds a master or replica to a cluster")
                         .created()
                         .slow()
-                        .json(AddNode.class, AddedNode.class, NodeRoutes::add),
+                        .json(
+                                AddNode.class,
+                                AddedNode.class,
+                                (request, body) -> add(request.session(), body, EmbeddedClusterBuilder.MAX_NODES)),
                 Route.delete("/v1/nodes/{node}", "Removes a cluster node after migrating its slots, or a proxy")
                         .slow()
                         .json(ActionResult.class, NodeRoutes::remove),
@@ -119,11 +123,13 @@ final class NodeRoutes {
                 Quoting.cli("api", "POST", "/v1/nodes/" + name + "/stop"));
     }
 
-    private static AddedNode add(Request request, AddNode body) {
-        Session session = request.session();
+    static AddedNode add(Session session, AddNode body, int maxNodes) {
         Expression<EmbeddedCluster> cluster = cluster(session, "Adding a node");
         ClusterNode master = body.replicaOf() == null ? null : session.node("replicaOf", body.replicaOf());
         return TopologyLock.call(session, () -> {
+            if (cluster.value().nodes().size() >= maxNodes) {
+                throw ApiException.tooMany("A cluster can have at most " + maxNodes + " nodes; remove one first");
+            }
             Expression<ClusterNode> added = master == null
                     ? cluster.call(EmbeddedCluster::addMaster, "addMaster")
                     : Fields.attribute(

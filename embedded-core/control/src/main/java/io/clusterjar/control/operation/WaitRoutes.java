@@ -75,7 +75,7 @@ final class WaitRoutes {
     private WaitRoutes() {}
 
     static List<Route> routes() {
-        return List.of(Route.post("/v1/await", "Waits until a condition holds")
+        return List.of(Route.post(Route.AWAIT_PATH, "Waits until a condition holds")
                 .slow()
                 .json(WaitRequest.class, WaitResult.class, (request, body) -> await(request.session(), body)));
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -204,6 +205,10 @@ class CommandTest {
                     own,
                     "sentinel-1",
                     "SENTINEL CONFIG SET announce-port " + outside.socket().getLocalPort());
+            for (String name : List.of("a,b", "\"a\\nb\"")) {
+                assertThat(refusal(own, "sentinel-1", "SENTINEL MONITOR " + name + " " + address + " 1"))
+                        .contains("a comma or a control character");
+            }
             assertThat(refusal(own, "node-1", "PUBLISH __sentinel__:hello x")).contains("outside");
             assertThat(send(own, "node-1", "EVAL \"return redis.call('publish', '__sentinel__:hello', 'x')\" 0")
                             .ok()
@@ -215,6 +220,21 @@ class CommandTest {
                             .get("text")
                             .asText())
                     .isEqualTo("OK");
+        }
+    }
+
+    @Test
+    void shouldRefuseWhenCommandCouldAddLinesOrLockTheApiOut(@TempDir Path directory) throws IOException {
+        assertThat(refusal(api, node.name(), "CONFIG SET availability-zone a")).contains("cannot be set");
+        assertThat(refusal(api, node.name(), "CONFIG SET hz 10 save \"1\\r\\n1\""))
+                .contains("control character");
+        for (String line : List.of("ACL SETUSER default off", "acl deluser alice clusterjar-script")) {
+            assertThat(refusal(api, node.name(), line)).contains("use another user");
+        }
+        Path users = Files.writeString(directory.resolve("users.acl"), "user default off\nuser app on >pw ~* +@all");
+        try (ApiFixture own = new ApiFixture(
+                EmbeddedRedis.builder().aclFile(users).password("pw").start())) {
+            assertThat(refusal(own, "node-1", "ACL DELUSER app")).contains("connect as app");
         }
     }
 

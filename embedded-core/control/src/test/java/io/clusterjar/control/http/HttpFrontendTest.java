@@ -170,12 +170,13 @@ class HttpFrontendTest {
     @Test
     void shouldServeOthersWhenWaitsAndStreamsAreAtTheirLimits() throws Exception {
         start(NEVER);
-        Socket waiting = open(request("GET /v1/wait", HEADERS, ""));
+        Socket waiting = open(request("GET /v1/await", HEADERS, ""));
         open(request("GET /v1/idle", HEADERS, ""));
         entered.acquire(2);
 
-        assertThat(send("GET /v1/wait", HEADERS, "")).contains(" 429 ", "At most 1 waits");
+        assertThat(send("GET /v1/await", HEADERS, "")).contains(" 429 ", "At most 1 waits");
         assertThat(send("GET /v1/idle", HEADERS, "")).contains(" 429 ", "At most 1 event streams");
+        assertThat(send("GET /v1/slow", HEADERS, "")).startsWith("HTTP/1.1 200");
         assertThat(send("GET /v1/ping", HEADERS, "")).startsWith("HTTP/1.1 200");
         open(request("GET /v1/busy", HEADERS, ""));
         entered.acquire();
@@ -183,7 +184,7 @@ class HttpFrontendTest {
 
         release.countDown();
         assertThat(status(waiting)).isEqualTo(200);
-        assertThat(send("GET /v1/wait", HEADERS, "")).startsWith("HTTP/1.1 200");
+        assertThat(send("GET /v1/await", HEADERS, "")).startsWith("HTTP/1.1 200");
     }
 
     @Test
@@ -201,7 +202,7 @@ class HttpFrontendTest {
         start(Duration.ofMillis(200));
         Socket head = open("GET /v1/ping HTTP/1.1\r\nHo");
         Socket body = open(request("POST /v1/echo", HEADERS + JSON + "Content-Length: 10\r\n", "{"));
-        Socket waiting = open(request("GET /v1/wait", HEADERS, ""));
+        Socket waiting = open(request("GET /v1/await", HEADERS, ""));
         open(request("GET /v1/flood", HEADERS, ""));
 
         assertThat(head.getInputStream().read()).isEqualTo(-1);
@@ -216,7 +217,7 @@ class HttpFrontendTest {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         start(NEVER);
         open("GET /v1/ping HTTP/1.1\r\nHo");
-        open(request("GET /v1/wait", HEADERS, ""));
+        open(request("GET /v1/await", HEADERS, ""));
         open(request("GET /v1/flood", HEADERS, ""));
         entered.acquire(2);
         List<Thread> started = Thread.getAllStackTraces().keySet().stream()
@@ -235,7 +236,8 @@ class HttpFrontendTest {
         List<Route> routes = List.of(
                 Route.get("/v1/ping", "").query("n", Long.class, "").json(Echo.class, request -> new Echo("pong")),
                 Route.post("/v1/echo", "").json(Echo.class, Echo.class, (request, body) -> body),
-                Route.get("/v1/wait", "").slow().json(Echo.class, request -> block()),
+                Route.get("/v1/await", "").slow().json(Echo.class, request -> block()),
+                Route.get("/v1/slow", "").slow().json(Echo.class, request -> new Echo("done")),
                 Route.get("/v1/busy", "").json(Echo.class, request -> block()),
                 Route.get("/v1/bug", "").json(Echo.class, request -> {
                     throw new AssertionError("broken");

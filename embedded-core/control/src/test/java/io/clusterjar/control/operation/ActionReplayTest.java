@@ -148,9 +148,10 @@ class ActionReplayTest {
             PUT /v1/clock {'frozen':true}
             POST /v1/failover {'node':'node-3'}
             POST /v1/failover {'node':'node-2','mode':'force'}
-            DELETE /v1/faults/LAST
+            DELETE /v1/faults
+            PUT /v1/clock {'frozen':false}
             PUT /v1/clock {'speed':3}
-            DELETE /v1/faults/LAST
+            PUT /v1/clock {'speed':1}
             """;
 
     private record Step(String request, String state) {}

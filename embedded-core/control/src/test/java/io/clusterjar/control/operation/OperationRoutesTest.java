@@ -78,6 +78,25 @@ class OperationRoutesTest {
     }
 
     @Test
+    void shouldRefuseNodeWhenClusterIsAtTheLimit() {
+        assertThatThrownBy(() -> NodeRoutes.add(api.session(), new NodeRoutes.AddNode(null), 6))
+                .hasMessageContaining("at most 6 nodes");
+        assertThat(cluster.nodes()).hasSize(6);
+    }
+
+    @Test
+    void shouldNameTheRightRouteWhenNodeRouteIsGuessed() {
+        assertThat(api.post("/v1/nodes/node-1/crash", "").error(404).toString()).contains("POST /v1/faults");
+        assertThat(api.get("/v1/nodes").error(405).toString()).contains("GET /v1/topology");
+    }
+
+    @Test
+    void shouldStopShortAdvanceWhenRealTimeLimitHasPassed() {
+        assertThatThrownBy(() -> ClockRoutes.advance(api.session(), Duration.ofMinutes(10), Duration.ZERO))
+                .hasMessageContaining("advanced by only");
+    }
+
+    @Test
     void shouldKeepDataWhenClusterIsUpgraded() {
         try (ApiFixture small =
                 new ApiFixture(EmbeddedCluster.builder().masters(1).replicas(1).start())) {
@@ -104,7 +123,9 @@ class OperationRoutesTest {
         assertThat(api.get("/v1/state").ok().get("faults")).isEmpty();
         api.post("/v1/reshard", "{'to':'node-2','key':'b','holdAt':'" + step + "'}")
                 .ok();
-        api.post("/v1/faults", "{'kind':'crash','node':'node-3'}").ok();
+        cluster.replicas().forEach(ClusterNode::crash);
+        cluster.node("node-3").crash();
+        cluster.await().fastForward().node(cluster.node("node-1")).isClusterDown();
 
         assertThat(api.delete("/v1/faults").ok().at("/action/java").asText())
                 .isEqualTo("cluster.healAllKeepingClock();");
@@ -113,6 +134,15 @@ class OperationRoutesTest {
         assertThat(cluster.masterOf(KEY).name()).isEqualTo("node-2");
         assertThat(cluster.clock().isFrozen()).isTrue();
         assertThat(cluster.clock().speed()).isEqualTo(10);
+    }
+
+    @Test
+    void shouldRefuseToCompleteMigrationWhenClusterStaysDown() {
+        api.post("/v1/reshard", "{'to':'node-2','key':'b','holdAt':'opened'}").ok();
+        cluster.node("node-3").execute("CLUSTER", "DELSLOTS", "16383");
+        cluster.await().fastForward().node(cluster.node("node-3")).isClusterDown();
+
+        assertThat(api.delete("/v1/faults").error(409).toString()).contains("a held migration cannot complete");
     }
 
     @Test

@@ -1,6 +1,6 @@
-package io.clusterjar.internal.findings;
+package io.clusterjar.internal.timeline;
 
-/** Shortens the descriptions of faults for findings and reports. */
+/** Shortens the descriptions of faults for the text timeline, findings and reports. */
 public final class FaultNames {
     private FaultNames() {}
 
