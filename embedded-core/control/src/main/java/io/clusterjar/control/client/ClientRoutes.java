@@ -260,7 +260,8 @@ public final class ClientRoutes {
         Action action = session.actions()
                 .add(
                         "Start writing as " + view.name() + " every " + Durations.cli(interval),
-                        JavaSource.comment("The exported test has a write(..) call for each stretch of these writes."),
+                        JavaSource.comment(
+                                "Start a write loop with a client of " + session.java(view) + ".addresses()"),
                         interval.equals(DEFAULT_INTERVAL)
                                 ? cli(body.key(), "write", view.name(), "--start")
                                 : Json.cli("PUT", "/v1/clients/" + view.name() + "/writer", body));
@@ -278,7 +279,7 @@ public final class ClientRoutes {
         Action action = session.actions()
                 .add(
                         "Stop writing as " + name,
-                        JavaSource.comment("No further write(..) calls follow for " + name + "."),
+                        JavaSource.comment("Stop the write loop of " + name),
                         Quoting.cli("write", name, "--stop"));
         return new ClientChanged(describe(session, view), action);
     }

@@ -19,7 +19,7 @@ import java.util.Map;
  * replay waits for it.
  */
 final class Expectations {
-    private static final double EARLIEST = 0.6;
+    static final double EARLIEST = 0.6;
     private static final double LATEST = 3;
 
     private final Session session;
@@ -29,6 +29,7 @@ final class Expectations {
     /** When the first write of each run was acknowledged, for the runs that a replay certainly gets acknowledged. */
     private final Map<String, Long> certainWrites = new HashMap<>();
 
+    private final WriteOutcomes outcomes;
     private Snapshot state;
     private long faultSinceMs;
     private boolean promotedSinceFault;
@@ -36,7 +37,8 @@ final class Expectations {
     private boolean rolesUncertain;
     private boolean lossUncertain;
 
-    Expectations(Session session, long detectionMs, Snapshot initial) {
+    Expectations(Session session, long detectionMs, Snapshot initial, WriteOutcomes outcomes) {
+        this.outcomes = outcomes;
         this.session = session;
         this.detectionMs = detectionMs;
         state = initial;
@@ -159,6 +161,12 @@ final class Expectations {
         String lostWrites = session.variable() + ".lostWrites()";
         if (lost.isEmpty() && all.isComplete() && !lossUncertain && !(replicationRaces && !replaced.isEmpty())) {
             lines.add("assertEquals(List.of(), " + lostWrites + ");");
+        } else if (!lost.isEmpty() && all.isComplete() && outcomes.losesExactly(lost, replaced.keySet())) {
+            if (!state.converged() || !state.networkHealthy()) {
+                lines.add(session.variable() + ".await().fastForward().until(\"writes are lost\", () -> " + lostWrites
+                        + ".size() >= " + lost.size() + ");");
+            }
+            lines.add("assertEquals(" + lost.size() + ", " + lostWrites + ".size());");
         } else if (!replicationRaces && lost.stream().anyMatch(this::isCertain)) {
             if (!state.converged() || !state.networkHealthy()) {
                 lines.add(session.variable() + ".await().fastForward().until(\"writes are lost\", () -> !" + lostWrites

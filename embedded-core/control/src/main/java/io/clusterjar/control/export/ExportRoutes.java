@@ -55,7 +55,15 @@ public final class ExportRoutes {
                 route.mediaTypes(),
                 route.serverWide(),
                 route.slow(),
-                request -> handleObserved(route, request));
+                request -> handleInOrder(route, request));
+    }
+
+    private static Reply handleInOrder(Route route, Request request) {
+        AdvanceGate gate =
+                request.session().state(AdvanceGate.class, session -> new AdvanceGate(AdvanceGate.MAX_DELAY));
+        return route.path().equals("/v1/clock/advance")
+                ? gate.advance(() -> handleObserved(route, request))
+                : gate.change(() -> handleObserved(route, request));
     }
 
     private static Reply handleObserved(Route route, Request request) {

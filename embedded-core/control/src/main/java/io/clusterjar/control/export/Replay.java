@@ -37,6 +37,7 @@ final class Replay {
     private final Set<ClusterNode> demoted = new HashSet<>();
     private final Promotion.Detector promotions;
     private final Expectations expectations;
+    private final WriteOutcomes outcomes;
     private final long startMs;
 
     /** Whether the test freezes the clock, which makes it independent of the machine's speed. */
@@ -69,8 +70,12 @@ final class Replay {
         startMs = state.timeMs();
         replayedMs = startMs;
         promotions = new Promotion.Detector(session);
-        expectations = new Expectations(session, recording.shape().detectionMs(), state);
+        outcomes = new WriteOutcomes(session, recording.shape(), state);
+        expectations = new Expectations(session, recording.shape().detectionMs(), state, outcomes);
         frozen = !anyActionCalls(DELAYS + "|" + TOPOLOGY_CHANGES);
+        if (!frozen) {
+            outcomes.giveUp();
+        }
     }
 
     /** Returns the statements, one per line. */
@@ -96,12 +101,7 @@ final class Replay {
             } else if (entry instanceof Recording.Acted action) {
                 act(action.action(), action.interleaved());
             } else if (entry instanceof Recording.Wrote wrote) {
-                expectations.onWrites(wrote.run());
-                unsettled |= wrote.run().node() != null;
-                String java = wrote.run().java(session);
-                if (wrote.continuous() && canRepeat(java)) {
-                    lines.add(java);
-                }
+                repeatWrites(wrote.run(), wrote.continuous());
             }
         }
         boolean running = snapshots().stream().anyMatch(at -> !at.faults().isEmpty() && !at.frozen());
@@ -116,6 +116,21 @@ final class Replay {
                         .count(),
                 running && anyActionCalls(DELAYS)));
         return lines;
+    }
+
+    /** Adds a continuous writer's run. The statement of a batch is already there, and gets its assertion. */
+    private void repeatWrites(WriteRun run, boolean continuous) {
+        expectations.onWrites(run);
+        boolean determined = outcomes.onWrites(run, continuous);
+        unsettled |= run.node() != null;
+        String java = run.java(session);
+        if (continuous && run.node() != null && canRepeat(java)) {
+            lines.add("");
+            lines.add(JavaSource.comment(run.client().name() + " writes continuously"));
+            lines.add(java);
+        } else if (!continuous && determined && lines.lastIndexOf(java) >= actionLine) {
+            lines.set(lines.lastIndexOf(java), run.assertion(session));
+        }
     }
 
     private List<Snapshot> snapshots() {
@@ -137,13 +152,23 @@ final class Replay {
         if (java.equals(session.variable() + ".reset();")) {
             return; // the recording starts with it
         }
+        outcomes.onAction(action);
+        List<String> statements = java.lines()
+                .filter(line -> !setsClockRate(line))
+                .map(this::adapt)
+                .toList();
+        if (statements.isEmpty()
+                || action.description().matches("(Start|Stop) writing as .*")
+                || (interleaved && Statements.isAdvance(action))) {
+            return; // the test repeats the resulting writes and gaps instead
+        }
+        if (Statements.isWait(action) && statements.equals(List.of(lastLine()))) {
+            timeCovered = true;
+            return;
+        }
         lines.add("");
         actionLine = lines.size();
         lines.add(JavaSource.comment(action.description()));
-        if (interleaved && Statements.isAdvance(action)) {
-            lines.add("// The writes above were made meanwhile, so only the rest of that time follows.");
-            return;
-        }
         if (!canRepeat(java)) {
             Matcher declaration = DECLARATION.matcher(java);
             if (declaration.find()) {
@@ -174,7 +199,7 @@ final class Replay {
                     "}"));
             return;
         }
-        java.lines().map(this::adapt).forEach(lines::add);
+        lines.addAll(statements);
     }
 
     private boolean canRepeat(String java) {
@@ -187,12 +212,14 @@ final class Replay {
                         .noneMatch(name -> java.contains(".node(" + Quoting.java(name)));
     }
 
-    /** Makes a statement independent of real time. */
-    private String adapt(String line) {
+    /** Returns true for a statement that the test replaces by advancing the clock by the recorded time. */
+    private boolean setsClockRate(String line) {
         String clock = session.variable() + ".clock().";
-        if (line.startsWith(clock + "speed(") || (frozen && line.matches(Pattern.quote(clock) + "(un)?freeze.*"))) {
-            return "// The test advances the clock by the recorded time instead.";
-        }
+        return line.startsWith(clock + "speed(") || (frozen && line.matches(Pattern.quote(clock) + "(un)?freeze.*"));
+    }
+
+    /** Makes a wait independent of real time. */
+    private String adapt(String line) {
         String await = session.variable() + ".await()";
         return line.startsWith(await) && !Statements.calls(line, "fastForward")
                 ? await + ".fastForward()" + line.substring(await.length())
@@ -202,6 +229,7 @@ final class Replay {
     private void diverge(String reason) {
         diverged = true;
         expectations.giveUp();
+        outcomes.giveUp();
         lines.add(JavaSource.comment(reason));
     }
 
@@ -233,6 +261,7 @@ final class Replay {
             awaitRecovery(next);
         }
         expectations.onState(next);
+        outcomes.onState(next);
         state = next;
         acted = false;
         timeCovered = false;
@@ -294,8 +323,10 @@ final class Replay {
     }
 
     private void awaitRecovery(Snapshot next) {
+        boolean awaited =
+                next.converged() && next.networkHealthy() && lastLine().endsWith(".converged();");
         for (Snapshot.Node node : next.nodes()) {
-            if (node.running() && !node.master() && demoted.remove(node.node())) {
+            if (node.running() && !node.master() && demoted.remove(node.node()) && !awaited) {
                 await(".node(" + session.java(node.node()) + ").isReplica()");
             }
         }
@@ -312,8 +343,18 @@ final class Replay {
     /** Adds a wait, unless the preceding statement is the same one. */
     private void await(String condition) {
         String statement = session.variable() + ".await().fastForward()" + condition + ";";
-        if (lines.isEmpty() || !lines.get(lines.size() - 1).equals(statement)) {
+        outcomes.onWait();
+        if (!lastLine().equals(statement)
+                && !lastLine().startsWith(statement.replace("isReplica();", "isReplicaOf("))) {
             lines.add(statement);
         }
+    }
+
+    /** Returns the last line. A gap does not count while the deployment is healthy, because it changes nothing. */
+    private String lastLine() {
+        boolean idle =
+                gapEnd == lines.size() && state.converged() && state.faults().isEmpty();
+        int index = lines.size() - (idle ? 2 : 1);
+        return index < 0 ? "" : lines.get(index);
     }
 }

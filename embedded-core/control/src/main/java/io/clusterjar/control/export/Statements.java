@@ -14,6 +14,13 @@ final class Statements {
         return TEXT.matcher(java).replaceAll("");
     }
 
+    /** Returns a line of the same length in which string literals and the text of a comment are underscores. */
+    static String masked(String line) {
+        return TEXT.matcher(line)
+                .replaceAll(text -> (text.group().startsWith("//") ? "//" : "__")
+                        + "_".repeat(text.group().length() - 2));
+    }
+
     static boolean isWait(Action action) {
         return code(action.java()).matches("\\w+\\.await\\(\\).*");
     }

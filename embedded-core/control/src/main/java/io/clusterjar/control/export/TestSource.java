@@ -24,7 +24,8 @@ final class TestSource {
         if (recording.overflowed()) {
             throw tooLong();
         }
-        String body = String.join("\n", Replay.of(session, recording)).strip();
+        String body =
+                String.join("\n", Layout.tidy(Replay.of(session, recording))).strip();
         if (Statements.code(body).chars().filter(c -> c == '(' || c == ',').count() > MAX_CALLS_AND_ARGUMENTS) {
             throw tooLong();
         }

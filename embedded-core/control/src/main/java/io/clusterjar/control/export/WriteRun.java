@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,9 +70,21 @@ public record WriteRun(
         if (node == null) {
             return JavaSource.comment(client.name() + " does not send " + writes() + ": " + detail);
         }
-        String call = "write(" + session.java(client) + ", " + session.java(node) + ", " + Quoting.java(prefix) + ", "
-                + first + ", " + count + ");";
-        return outcome == Outcome.ACKNOWLEDGED ? call : call + " " + JavaSource.comment("recorded: " + detail);
+        return call(session) + ";" + remark();
+    }
+
+    /** Returns the statement that repeats writes that were sent, and asserts how many are acknowledged. */
+    String assertion(Session session) {
+        return "assertEquals(" + (outcome == Outcome.ACKNOWLEDGED ? count : 0) + ", " + call(session) + ");" + remark();
+    }
+
+    private String call(Session session) {
+        return "write(" + session.java(client) + ", " + session.java(Objects.requireNonNull(node)) + ", "
+                + Quoting.java(prefix) + ", " + first + ", " + count + ")";
+    }
+
+    private String remark() {
+        return outcome == Outcome.ACKNOWLEDGED ? "" : " " + JavaSource.comment("recorded: " + detail);
     }
 
     /** Returns the count with its noun. */

@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -74,9 +76,57 @@ class ExportTest {
                             "isNot(cluster.node(\"node-2\"))",
                             ".close();",
                             "assertNotEquals(cluster.node(\"node-2\")",
-                            "assertFalse(cluster.lostWrites().isEmpty()")
+                            "cluster.lostWrites()")
                     .doesNotContain("hunter2");
         }
+    }
+
+    @Test
+    void shouldAssertCountsWhenTheOutcomeIsDetermined() throws Exception {
+        try (ApiFixture api = new ApiFixture(EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(1)
+                .recordRequests(true)
+                .start())) {
+            api.put("/v1/clock", "{'frozen':true}").ok();
+            api.put("/v1/clients/a", "{'placeWith':'node-2'}").ok();
+            inject(api, "{'kind':'isolate','a':['node-2']}");
+            advance(api, "13s");
+            api.post("/v1/clients/a/writes", "{'count':10}").ok();
+            api.post("/v1/await", "{'condition':'master','node':'node-5','fastForward':true}")
+                    .ok();
+            api.delete("/v1/faults").ok();
+            for (int i = 0; i < 2; i++) {
+                api.post("/v1/await", "{'condition':'converged','fastForward':true}")
+                        .ok();
+            }
+
+            String source = exportAndRun(api);
+            assertThat(source)
+                    .contains("assertEquals(10, write(", "assertEquals(10, cluster.lostWrites().size());")
+                    .doesNotContain("Fault fault", "// Freeze");
+            assertThat(source.lines()).allMatch(line -> line.length() <= 120);
+            assertThat(source.lines().filter(line -> line.contains(".await()")).toList())
+                    .as(source)
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void shouldWrapOutsideOfLiteralsWhenALineIsTooLong() {
+        String literal = '"' + "a, b).c // ".repeat(7) + '"';
+        assertThat(Layout.tidy(List.of("run(" + literal + ", " + literal + "); // why")))
+                .containsExactly("// why", "run(" + literal + ",", "        " + literal + ");");
+    }
+
+    @Test
+    void shouldHoldBackAChangeWhenAnAdvanceIsRunning() {
+        AdvanceGate gate = new AdvanceGate(Duration.ofMillis(1));
+        Supplier<String> heal = () ->
+                CompletableFuture.supplyAsync(() -> gate.change(() -> "healed")).join();
+
+        assertThatThrownBy(() -> gate.advance(heal)).hasMessageContaining("still being advanced after 1ms");
+        assertThat(heal.get()).isEqualTo("healed");
     }
 
     @Test
