@@ -59,6 +59,9 @@ public final class ExportRoutes {
     }
 
     private static Reply handleInOrder(Route route, Request request) {
+        if (route.path().equals("/v1/await")) {
+            return handleObserved(route, request); // its condition may hold only during the advance
+        }
         AdvanceGate gate =
                 request.session().state(AdvanceGate.class, session -> new AdvanceGate(AdvanceGate.MAX_DELAY));
         return route.path().equals("/v1/clock/advance")
