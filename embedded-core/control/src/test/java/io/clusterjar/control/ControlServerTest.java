@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -11,6 +12,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnJre;
+import org.junit.jupiter.api.condition.JRE;
 
 class ControlServerTest {
     private static EmbeddedCluster cluster;
@@ -75,5 +78,18 @@ class ControlServerTest {
         assertThatThrownBy(() -> builder.token("a b")).hasMessageContaining("token must");
         assertThatThrownBy(() -> builder.host("")).hasMessageContaining("host=\"\"");
         assertThatThrownBy(() -> builder.allowHost("localhost:80")).hasMessageContaining("without a port");
+    }
+
+    @Test
+    @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "From JDK 19, the garbage collector removes thread groups")
+    void shouldLeaveNoThreadGroupWhenClosed() {
+        try (EmbeddedRedis own = EmbeddedRedis.builder().start()) {
+            ThreadGroup parent = Thread.currentThread().getThreadGroup();
+            int before = parent.activeGroupCount();
+
+            ControlServer.start(own).close();
+
+            assertThat(parent.activeGroupCount()).isEqualTo(before);
+        }
     }
 }
