@@ -273,7 +273,7 @@ test('shouldLoseWritesWhenALineIsDraggedAroundAMasterAndItsWriter', async () => 
   const sides = await Promise.all(['node-1', 'writer-1', 'node-4'].map(name => card(name).getAttribute('data-side')));
   assert.deepEqual(sides, ['B', 'B', 'A']);
   await expectRequest(() => page.mouse.up());
-  const partitions = (await faults()).filter(({ kind }) => kind === 'partition');
+  const partitions = await faults();
   assert.deepEqual(partitions.map(({ a, b }) => [a, b.length]), [[['node-1'], 5]]);
 
   await click('Stop writer-1');
@@ -293,6 +293,8 @@ test('shouldLoseWritesWhenALineIsDraggedAroundAMasterAndItsWriter', async () => 
 
   const written = await redis('node-1', 'DBSIZE');
   await healAll();
+  assert.equal((await api('GET', '/v1/clock')).frozen, true);
+  await click('Unfreeze');
   const lost = written - await redis('node-4', 'DBSIZE');
   assert.ok(lost > 10, `lost=${lost}`);
   await button(`${lost} lost writes`).click();
