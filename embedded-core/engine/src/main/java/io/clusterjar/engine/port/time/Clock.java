@@ -13,4 +13,17 @@ public interface Clock {
 
     /** Returns monotonic nanoseconds from an arbitrary origin, for measuring durations. */
     long monotonicNs();
+
+    /**
+     * Returns the clock for heartbeats and failure detection. It equals this clock minus {@link #skippedMs}, so it
+     * stands still while a clock advance skips idle time. See {@link Skippable}.
+     */
+    default Clock heartbeat() {
+        return this;
+    }
+
+    /** Returns how far this clock is ahead of {@link #heartbeat}. Adding it converts a recent heartbeat timestamp. */
+    default long skippedMs() {
+        return 0;
+    }
 }

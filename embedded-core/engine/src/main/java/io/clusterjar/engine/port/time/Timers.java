@@ -14,6 +14,22 @@ public interface Timers {
         return new VirtualProcessor(this);
     }
 
+    /**
+     * Returns timers whose delays are in {@link Clock#heartbeat() heartbeat time}. A skip of idle time postpones them,
+     * whereas it ends before the next ordinary timer.
+     */
+    default Timers heartbeat() {
+        return this;
+    }
+
+    /**
+     * Lets clock advances skip idle time as far as {@code part} permits, until the node stops. A node may register
+     * several parts. A running node that has registered none prevents all skips.
+     */
+    default void allowSkipping(Skippable part) {
+        // Timers without a runtime never skip, so they have no use for the part.
+    }
+
     /** A handle to a scheduled task. */
     interface Timer {
         /** Cancels the task. Has no effect if it has already run or been cancelled. */
