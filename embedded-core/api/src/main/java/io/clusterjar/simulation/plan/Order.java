@@ -161,10 +161,16 @@ public sealed interface Order extends FaultSpec {
             Optional<ClusterNode> target = FaultSelectors.resolveNodes(to, deployment).stream()
                     .filter(node -> node.isRunning() && node.isMaster())
                     .findFirst();
-            for (int i = 0; i < Slots.COUNT && target.isPresent(); i++) {
+            if (target.isEmpty()) {
+                return FaultCombinators.inactive(this);
+            }
+            List<ClusterNode> sources = deployment.masters().stream()
+                    .filter(master -> master != target.get() && master.keyCount() > 0)
+                    .toList();
+            for (int i = 0; i < Slots.COUNT && !sources.isEmpty(); i++) {
                 int slot = (from + i) % Slots.COUNT;
-                for (ClusterNode owner : deployment.masters()) {
-                    if (owner != target.get() && new SlotMigration(slot).canStartAt(owner)) {
+                for (ClusterNode owner : sources) {
+                    if (new SlotMigration(slot).canStartAt(owner)) {
                         Fault migration = new SlotMigrationFault(slot, owner, target.get(), RetryingRepair::tryCommand);
                         return FaultCombinators.combine(this, List.of(migration));
                     }
