@@ -141,6 +141,7 @@ public final class ClusterAgent {
                 ? AgentMigrationHost.install(this, net, dataset, execution, commands, nestedCalls, replication)
                 : null;
         role.attachRedirects(new SlotRouter(this, env, dataset, blockedClients));
+        env.timers().allowSkipping(new ClusterSkipping(this));
         for (ConfigKey key : ConfiguredClusterSettings.ANNOUNCED) {
             config.onChange(key, () -> stateMachine.membership().refreshAnnouncement());
         }
@@ -330,7 +331,7 @@ public final class ClusterAgent {
     }
 
     private void scheduleCron() {
-        cron = env.timers().after(Membership.CRON_PERIOD_MS, cronTick);
+        cron = env.timers().heartbeat().after(Membership.CRON_PERIOD_MS, cronTick);
     }
 
     /** Runs one cron tick. Work that fails for lack of memory is retried on the next tick, like a delayed packet. */

@@ -101,6 +101,11 @@ public final class ClusterStateMachine {
         return manual;
     }
 
+    /** Returns true during a manual failover, and while this replica tries to replace its failed master. */
+    boolean isFailingOver() {
+        return manual.isActive() || (state.myself().isReplica() && candidate.isActive());
+    }
+
     // ---- events
 
     public void onCron(long nowMs) {

@@ -1,13 +1,14 @@
 package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.util.SafeLog;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Periodic maintenance that runs {@code hz} times per second, like Redis' {@code serverCron}. */
-final class Cron {
+final class Cron implements Skippable {
     private static final int KEYS_PER_ROUND = 1000;
     /** Compaction rounds per run while the heap is low, because sparse pages may hold the missing memory. */
     private static final int LOW_MEMORY_ROUNDS = 16;
@@ -31,10 +32,12 @@ final class Cron {
     private final MemoryCheck memoryCheck;
     private final Clients clients;
     private final BlockedClients blockedClients;
+    private final IdleClients idleClients;
     private final Runnable task = this::run;
     private Timers.@Nullable Timer timer;
     private long clientsCheckedMs;
     private long sampledMs;
+    private boolean compacting;
 
     Cron(
             NodeEnvironment env,
@@ -61,6 +64,7 @@ final class Cron {
         this.memoryCheck = memoryCheck;
         this.clients = clients;
         this.blockedClients = blockedClients;
+        idleClients = new IdleClients(env, connections);
     }
 
     void start() {
@@ -68,6 +72,7 @@ final class Cron {
         clientsCheckedMs = env.monotonicMs();
         sampledMs = clientsCheckedMs;
         env.stats().sample(sampledMs);
+        env.timers().allowSkipping(this);
         scheduleNext();
     }
 
@@ -79,7 +84,11 @@ final class Cron {
     }
 
     private void scheduleNext() {
-        timer = env.timers().after(1000 / env.settings().hz, task);
+        timer = env.timers().heartbeat().after(tickMs(), task);
+    }
+
+    private long tickMs() {
+        return 1000 / env.settings().hz;
     }
 
     private void run() {
@@ -126,9 +135,11 @@ final class Cron {
     private void rehash() {
         int rounds = memoryCheck.isHeapLow() ? LOW_MEMORY_ROUNDS : 1;
         long startNs = env.clock().monotonicNs();
+        compacting = false;
         for (int i = 0; i < dataset.databases().count(); i++) {
             while (dataset.database(i).compact(KEYS_PER_ROUND)) { // one database at a time
                 if (--rounds <= 0 || env.clock().monotonicNs() - startNs > MAX_COMPACTION_NS) {
+                    compacting = true;
                     return;
                 }
             }
@@ -136,7 +147,6 @@ final class Cron {
     }
 
     private void checkClients() {
-        int timeoutSeconds = env.settings().idleTimeoutSeconds;
         for (Connection client : new ArrayList<>(connections.all())) {
             Stream stream = client.stream();
             if (stream == null || client.closed) {
@@ -146,12 +156,7 @@ final class Cron {
             if (idleMs > SHRINK_IDLE_MS) {
                 client.shrink();
             }
-            if (timeoutSeconds > 0
-                    && client.kind() == Caller.Kind.CLIENT
-                    && client.blocking == null
-                    && client.subscriptions() == 0
-                    && !client.isMonitor()
-                    && idleMs > timeoutSeconds * 1000L) {
+            if (idleMs > idleClients.timeoutMs(client)) {
                 client.kill();
             } else if (client.kind() == Caller.Kind.CLIENT && stream.queuedBytes() > 0) {
                 client.markPending(); // measure it for eviction; its output may all be caused by other clients
@@ -162,5 +167,51 @@ final class Cron {
         if (redirects != null) {
             blockedClients.checkRedirects(redirects);
         }
+    }
+
+    // ---- skipping idle time
+
+    @Override
+    public long idleForMs() {
+        if (compacting
+                || execution.isCronPaused()
+                || execution.isSuspended()
+                || role.isLoading()
+                || role.replicator().isAsyncLoading()) {
+            return NOT_NOW;
+        }
+        long nowMs = env.clock().nowMs();
+        long idleMs = Math.min(idleClients.idleForMs(nowMs), eviction.idleForMs());
+        return idleMs <= 0 ? NOT_NOW : Math.min(idleMs, expiry.idleForMs(nowMs));
+    }
+
+    @Override
+    public long settlingMs() {
+        return IdleClients.MAX_HEARTBEAT_GAP_MS + 2 * CHECK_CLIENTS_MS;
+    }
+
+    @Override
+    public long stateVersion() {
+        return 0;
+    }
+
+    /** Returns the interval between two checks of the clients, which is a whole number of ticks. */
+    @Override
+    public long periodMs() {
+        return (CHECK_CLIENTS_MS + tickMs() - 1) / tickMs() * tickMs();
+    }
+
+    @Override
+    public void onSkipped(long skippedMs) {
+        if (!execution.isSuspended()) { // a paused node may be in a script, whose time is frozen
+            env.time().update();
+        }
+        if (env.monotonicMs() - skippedMs - clientsCheckedMs > 2 * periodMs()) {
+            return; // the node is paused, so the cron would not have run
+        }
+        clientsCheckedMs += skippedMs;
+        sampledMs += skippedMs;
+        idleClients.onSkipped(skippedMs);
+        expiry.onCyclesSkipped(skippedMs / tickMs());
     }
 }

@@ -19,8 +19,6 @@ import java.util.ArrayList;
 public final class Engine {
     /** Large enough for all Redis 7.2 commands without resizing. */
     private static final int COMMAND_SLOTS = 512;
-    /** The prefix of the client names that sentinels use. */
-    private static final String SENTINEL_NAME_PREFIX = "sentinel-";
 
     private final CommandChecks checks = new CommandChecks();
     private final CallListeners callListeners = new CallListeners();
@@ -174,7 +172,7 @@ public final class Engine {
     public void dropRequestsOnReset() {
         nestedCalls.clearDeferred();
         for (Connection client : new ArrayList<>(connections.all())) {
-            if (client.isPeerClosed() || client.session().name().startsWith(SENTINEL_NAME_PREFIX)) {
+            if (client.isPeerClosed() || client.session().isSentinel()) {
                 client.kill();
             } else if (client.blocking != null) {
                 client.blocking.predatesReset = true;

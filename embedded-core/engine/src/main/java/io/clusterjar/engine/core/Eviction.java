@@ -3,6 +3,7 @@ package io.clusterjar.engine.core;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.notification.KeyName;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.LfuCounter;
@@ -88,6 +89,18 @@ final class Eviction {
         env.stats().setAboveMaxMemory(full || remaining == 0, env.monotonicMs());
         callListeners.notifyLatencyEvent("eviction-cycle", env.clock().monotonicNs() - startNs);
         return !full;
+    }
+
+    /** Returns the time until keys may be evicted without a request, as defined by {@link Skippable#idleForMs}. */
+    long idleForMs() {
+        if (!isEnabled() || !isSafeToEvict()) {
+            return Skippable.NO_DEADLINE;
+        }
+        long freeBytes = settings.maxMemoryBytes - usedMemory.countedBytes();
+        if (freeBytes < 0) {
+            return full ? Skippable.NO_DEADLINE : Skippable.NOT_NOW;
+        }
+        return role.replicator().timeToGrowBacklogMs(freeBytes);
     }
 
     private boolean isSafeToEvict() {

@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,8 @@ public final class Expiry {
     static final int ACCEPTED_STALE_PERCENT = 10;
     /** Maximum number of keys sampled per cycle. Redis uses a time limit instead. */
     static final int CYCLE_LIMIT = 20_000;
+    /** The weight of the previous estimate in {@link #stalePercent}. */
+    private static final double STALE_DECAY = 0.95;
 
     private final NodeEnvironment env;
     private final Dataset dataset;
@@ -116,13 +119,10 @@ public final class Expiry {
 
     /** Runs one active expiry cycle over all databases. */
     void cycle() {
-        if (!active
-                || env.settings().importMode
-                || role.replicator().isLoading()
-                || execution.pauses().isActive()) {
+        if (isSuspended()) {
             return;
         }
-        if (role.isReplica() && !env.config().isInjected(InjectedBug.EXPIRES_ON_REPLICAS)) {
+        if (expiresOwnKeysOnly()) {
             replicaExpiry.cycle();
             return;
         }
@@ -135,6 +135,48 @@ public final class Expiry {
             env.stats().expireCyclesCapped++;
         }
         cycleFields();
+    }
+
+    private boolean isSuspended() {
+        return !active
+                || env.settings().importMode
+                || role.replicator().isLoading()
+                || execution.pauses().isActive();
+    }
+
+    private boolean expiresOwnKeysOnly() {
+        return role.isReplica() && !env.config().isInjected(InjectedBug.EXPIRES_ON_REPLICAS);
+    }
+
+    /** Returns the time during which {@link #cycle} deletes nothing, as defined by {@link Skippable#idleForMs}. */
+    long idleForMs(long nowMs) {
+        if (isSuspended()) {
+            return Skippable.NO_DEADLINE; // a pause ends with a timer, and the other causes with a command
+        }
+        long earliestMs = Long.MAX_VALUE;
+        if (expiresOwnKeysOnly()) {
+            earliestMs = replicaExpiry.earliestExpiryMs(nowMs);
+        } else {
+            for (int i = 0; i < dataset.databases().count() && earliestMs > nowMs; i++) {
+                earliestMs = Math.min(earliestMs, dataset.database(i).earliestExpiryMs(nowMs));
+            }
+        }
+        if (earliestMs <= nowMs) {
+            return Skippable.NOT_NOW;
+        }
+        return earliestMs == Long.MAX_VALUE ? Skippable.NO_DEADLINE : earliestMs - nowMs;
+    }
+
+    /** Accounts for skipped cycles, whose samples would have contained no expired key. */
+    void onCyclesSkipped(long cycles) {
+        if (isSuspended() || expiresOwnKeysOnly()) {
+            return;
+        }
+        for (int i = 0; i < dataset.databases().count(); i++) {
+            if (dataset.database(i).expiresCount() > 0) {
+                stalePercent *= StrictMath.pow(STALE_DECAY, (double) cycles);
+            }
+        }
     }
 
     private void cycleFields() {
@@ -169,7 +211,7 @@ public final class Expiry {
                 }
             }
             remaining -= sample;
-            stalePercent = stalePercent * 0.95 + 5.0 * expired / sample;
+            stalePercent = stalePercent * STALE_DECAY + 5.0 * expired / sample;
             if (all || expired * 100 <= sample * ACCEPTED_STALE_PERCENT) {
                 break;
             }

@@ -1,6 +1,8 @@
 package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.port.time.Skippable;
 import java.util.List;
 
 /**
@@ -92,6 +94,15 @@ final class OutputLimits {
         } else if (nowMs - client.softLimitSinceMs > softMs) {
             close(client);
         }
+    }
+
+    /** Returns the time until the soft limit closes the client, as defined by {@link Skippable#idleForMs}. */
+    static long softLimitLeftMs(Connection client, Settings settings, long monotonicMs) {
+        Stream stream = client.stream();
+        if (client.softLimitSinceMs < 0 || stream == null || stream.queuedBytes() == 0) {
+            return Skippable.NO_DEADLINE;
+        }
+        return settings.outputLimits[limitsIndex(client) + 2] * 1000 - (monotonicMs - client.softLimitSinceMs);
     }
 
     /**

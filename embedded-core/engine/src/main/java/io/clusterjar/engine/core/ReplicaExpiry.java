@@ -63,6 +63,22 @@ final class ReplicaExpiry implements KeyListener {
         return count;
     }
 
+    /** Returns the earliest expiry time of the keys, or any time up to {@code nowMs} if a cycle has work. */
+    long earliestExpiryMs(long nowMs) {
+        if (!changed.isEmpty()) {
+            return nowMs;
+        }
+        long earliestMs = Long.MAX_VALUE;
+        for (KeyName name : expiring) {
+            KeyEntry entry = dataset.database(name.database()).find(name.key());
+            if (entry == null || entry.expireAtMs() == KeyEntry.NEVER || entry.isExpired(nowMs)) {
+                return nowMs;
+            }
+            earliestMs = Math.min(earliestMs, entry.expireAtMs());
+        }
+        return earliestMs;
+    }
+
     @Override
     public void onChanged(Database db, byte[] key) {
         Connection client = execution.running();

@@ -57,6 +57,11 @@ public interface Replicator {
         return 0;
     }
 
+    /** Returns how long pings take to grow the backlog by {@code bytes}, or {@link Long#MAX_VALUE} if they never do. */
+    default long timeToGrowBacklogMs(long bytes) {
+        return Long.MAX_VALUE;
+    }
+
     /** Returns the unsent bytes of the replication stream for the replica that lags most. */
     default long largestPendingBytes() {
         return 0;

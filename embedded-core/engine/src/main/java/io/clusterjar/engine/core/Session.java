@@ -173,4 +173,9 @@ public final class Session {
         }
         replies.endOfCommand();
     }
+
+    /** Returns true if the client has the kind of name that sentinels give their connections. */
+    public boolean isSentinel() {
+        return name().startsWith("sentinel-");
+    }
 }

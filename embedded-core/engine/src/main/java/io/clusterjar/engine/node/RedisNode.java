@@ -218,6 +218,7 @@ public final class RedisNode implements RedisInstance {
             ClusterAgent.commandsWithoutCluster(migrations, env).forEach(table::add);
         }
         installLaterClusterFeatures();
+        ports.timers().allowSkipping(new NodeSkipping(saving, aof, checkpoints, commands.pubSub()));
         table.rename(config);
         commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
         commands.users().load();

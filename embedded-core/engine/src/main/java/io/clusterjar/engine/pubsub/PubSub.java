@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,6 +118,17 @@ public final class PubSub implements Publisher {
     public boolean isSubscribed(Connection client, String channel) {
         Set<Connection> clients = channels.get(channel);
         return clients != null && clients.contains(client);
+    }
+
+    /** Returns true if a message on {@code channel} would reach a local client that matches {@code filter}. */
+    public boolean hasReceiver(String channel, Predicate<Connection> filter) {
+        if (channels.getOrDefault(channel, Set.of()).stream().anyMatch(filter)) {
+            return true;
+        }
+        byte[] name = Bytes.latin1(channel);
+        return patterns.values().stream()
+                .anyMatch(subscribers -> Glob.matches(subscribers.pattern, name)
+                        && subscribers.clients.stream().anyMatch(filter));
     }
 
     void subscribe(Connection client, Kind kind, byte[] name, RespWriter out) {

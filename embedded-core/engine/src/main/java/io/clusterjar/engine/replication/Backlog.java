@@ -22,6 +22,7 @@ class Backlog {
     private int next;
     private int historyBytes;
     private long endOffset;
+    private final SkippedPings skipped = new SkippedPings();
 
     /**
      * Creates an empty backlog of at least {@link #MIN_SIZE_BYTES}, whose first byte will have offset
@@ -39,6 +40,7 @@ class Backlog {
         Backlog other = new Backlog(newSizeBytes, firstOffset());
         read(firstOffset(), other::append);
         other.endOffset = endOffset;
+        other.skipped.copyFrom(skipped, endOffset, Math.min(limitBytes, other.limitBytes));
         return other;
     }
 
@@ -101,7 +103,17 @@ class Backlog {
 
     /** Returns true if a partial resync can start at {@code offset}. */
     boolean covers(long offset) {
-        return offset >= firstOffset() && offset <= endOffset;
+        return offset >= firstOffset() && offset <= endOffset && skipped.fitsFrom(offset, endOffset, limitBytes);
+    }
+
+    /** Counts pings that a clock advance has skipped as if they had been appended, except for the offset. */
+    void addSkipped(long lengthBytes) {
+        skipped.add(endOffset, lengthBytes, limitBytes);
+    }
+
+    /** Returns the number of bytes held, plus those that skipped pings would occupy. */
+    long usedBytes() {
+        return Math.min(limitBytes, historyBytes + skipped.totalBytes());
     }
 
     void sendFrom(long offset, Stream to) {

@@ -186,6 +186,10 @@ final class MasterLink implements StreamHandler {
         return lastIoMs;
     }
 
+    void onPingsSkipped(long skippedMs) {
+        lastIoMs += skippedMs;
+    }
+
     long receivedBytes() {
         return rdbReceiver == null ? loadedBytes : rdbReceiver.receivedBytes();
     }

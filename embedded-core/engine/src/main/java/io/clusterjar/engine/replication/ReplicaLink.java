@@ -233,6 +233,11 @@ final class ReplicaLink {
         ackTimeMs = nowMs;
     }
 
+    /** Accounts for acknowledgements that a clock advance has skipped. */
+    void onAcksSkipped(long skippedMs) {
+        ackTimeMs += skippedMs;
+    }
+
     void markWaiting(long nowMs) {
         state = State.WAIT_BGSAVE_START;
         waitingSinceMs = nowMs;

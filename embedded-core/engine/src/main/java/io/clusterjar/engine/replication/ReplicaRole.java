@@ -72,6 +72,11 @@ final class ReplicaRole implements MasterLink.Owner {
         return link != null && link.state() == MasterLink.State.CONNECTED;
     }
 
+    /** Returns true during a full resync, and between the attempts after an unreadable RDB. */
+    boolean isResyncing() {
+        return backoff.isActive() || (link != null && link.state() == MasterLink.State.TRANSFER);
+    }
+
     /** Returns the link state as {@code ROLE} reports it. */
     String stateLabel() {
         return link == null ? "connect" : link.state().label();

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * before the replies to clients. Confined to the node's thread.
  */
 public final class Replication implements Replicator, PropagationSink {
-    private static final long CRON_PERIOD_MS = 1000;
+    static final long CRON_PERIOD_MS = 1000;
     private static final byte[] PING = bytes("ping");
 
     private final NodeEnvironment env;
@@ -57,6 +57,8 @@ public final class Replication implements Replicator, PropagationSink {
     private final AckWaiters waiters;
     private @Nullable ReplicaCommands commands;
     private final CoordinatedFailover failover;
+    private final BacklogExpiry backlogExpiry;
+    private final ReplicationSkipping skipping;
     private final RespWriter pending = new RespWriter();
     private final Runnable cronTick = this::cron;
     private Timers.@Nullable Timer cron;
@@ -64,8 +66,6 @@ public final class Replication implements Replicator, PropagationSink {
     private boolean started;
     private boolean acksRequested;
     private long cronTicks;
-
-    private long noReplicasSinceMs;
 
     /**
      * Creates a master without replicas. {@code snapshotWriter} writes the RDBs for replicas, large ones are staged on
@@ -99,7 +99,9 @@ public final class Replication implements Replicator, PropagationSink {
         this.replicaRole = new ReplicaRole(env, dataset, execution, clients, this, net);
         this.failover = new CoordinatedFailover(env, execution, this);
         this.waiters = new AckWaiters(blockedClients, this);
-        this.noReplicasSinceMs = clock.nowMs();
+        this.backlogExpiry = new BacklogExpiry(env, this);
+        this.skipping = new ReplicationSkipping(env, this, backlogExpiry);
+        timers.allowSkipping(skipping);
         config.onChange(
                 ConfigKey.REPL_BACKLOG_SIZE, () -> replState.resizeBacklog(config.number(ConfigKey.REPL_BACKLOG_SIZE)));
     }
@@ -119,7 +121,7 @@ public final class Replication implements Replicator, PropagationSink {
     }
 
     private void scheduleCron() {
-        cron = timers.after(CRON_PERIOD_MS, cronTick);
+        cron = timers.heartbeat().after(CRON_PERIOD_MS, cronTick);
     }
 
     private void stop() {
@@ -242,7 +244,12 @@ public final class Replication implements Replicator, PropagationSink {
     @Override
     public long backlogBytes() {
         Backlog backlog = replState.backlog();
-        return backlog == null ? 0 : backlog.historyBytes();
+        return backlog == null ? 0 : backlog.usedBytes();
+    }
+
+    @Override
+    public long timeToGrowBacklogMs(long bytes) {
+        return skipping.timeToGrowBacklogMs(bytes);
     }
 
     @Override
@@ -337,7 +344,7 @@ public final class Replication implements Replicator, PropagationSink {
                 .notice("Setting secondary replication ID to " + replState.secondaryId() + ", valid up to offset: "
                         + replState.secondaryOffset() + ". New replication ID is " + replState.id());
         replicas.disconnectAll();
-        noReplicasSinceMs = clock.nowMs();
+        backlogExpiry.restart();
     }
 
     /** Resets to a master with no replicas, no backlog and a new replication ID. */
@@ -350,7 +357,7 @@ public final class Replication implements Replicator, PropagationSink {
         flush();
         replState.regenerateId();
         replState.closeBacklog();
-        noReplicasSinceMs = clock.nowMs();
+        backlogExpiry.restart();
     }
 
     /**
@@ -408,7 +415,7 @@ public final class Replication implements Replicator, PropagationSink {
         }
         replState.restoreAsSecondary(id, info.replicationOffsetBytes(), backlogBytes);
         expired.forEach(key -> replState.append(key.database(), Args.of(bytes("DEL"), key.key())));
-        noReplicasSinceMs = nowMs();
+        backlogExpiry.restart();
     }
 
     public String replicationId() {
@@ -520,7 +527,7 @@ public final class Replication implements Replicator, PropagationSink {
         pingReplicas();
         replicas.cron(nowMs);
         failover.check();
-        dropUnusedBacklog(nowMs);
+        backlogExpiry.check(nowMs);
     }
 
     /** Pings at fixed cron ticks counted from the start, regardless of when the replicas connected. */
@@ -531,21 +538,6 @@ public final class Replication implements Replicator, PropagationSink {
                 // A failover waits for the replicas to reach a fixed offset.
                 && !execution.pauses().isActive(Pauses.Purpose.FAILOVER)) {
             replState.append(-1, Args.of(PING));
-        }
-    }
-
-    private void dropUnusedBacklog(long nowMs) {
-        if (replicas.count() > 0 || isReplica()) {
-            noReplicasSinceMs = nowMs;
-            return;
-        }
-        long ttlMs = config.number(ConfigKey.REPL_BACKLOG_TTL) * 1000;
-        if (replState.backlog() != null && ttlMs > 0 && nowMs - noReplicasSinceMs > ttlMs) {
-            env.log()
-                    .progress(
-                            "Replication backlog freed after " + ttlMs / 1000 + " seconds without connected replicas.");
-            replState.regenerateId();
-            replState.closeBacklog();
         }
     }
 }

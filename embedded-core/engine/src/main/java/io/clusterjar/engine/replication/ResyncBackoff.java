@@ -22,6 +22,10 @@ final class ResyncBackoff {
         return delayMs == 0 || monotonicMs - refusedAtMs >= delayMs;
     }
 
+    boolean isActive() {
+        return delayMs > 0;
+    }
+
     void reset() {
         delayMs = 0;
     }

@@ -376,6 +376,15 @@ public final class Database {
         return keys.expiringCount();
     }
 
+    /**
+     * Returns a time before which no key or hash field expires, at most {@link Long#MAX_VALUE}. It is before
+     * {@code nowMs} only if one has expired. Takes constant time until the previous result has passed.
+     */
+    public long earliestExpiryMs(long nowMs) {
+        long keysMs = keys.earliestExpiryMs(nowMs);
+        return keys.fieldExpiries == null ? keysMs : Math.min(keysMs, keys.fieldExpiries.earliestMs());
+    }
+
     /** Sets the expiry time of a key, in Unix milliseconds. */
     public void setExpire(KeyEntry entry, long expireAtMs) {
         keys.setExpire(entry, expireAtMs);

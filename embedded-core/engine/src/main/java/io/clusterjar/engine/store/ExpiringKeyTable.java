@@ -16,6 +16,10 @@ abstract class ExpiringKeyTable extends SlotKeyTable {
     private static final int INDEX_AT = 8;
 
     private final IntList expiring = new IntList();
+    /** No key expires before this time. It is exact only after {@link #earliestExpiryMs} has scanned the keys. */
+    private long earliestMs = Long.MIN_VALUE;
+    /** The index in {@link #expiring} at which the last scan found an expired key. */
+    private int expiredIndex;
 
     ExpiringKeyTable(long hashSeed, boolean bySlot) {
         super(hashSeed, bySlot, TAIL_BYTES);
@@ -82,6 +86,27 @@ abstract class ExpiringKeyTable extends SlotKeyTable {
             expiring.add(position);
         }
         Bytes.putLongLe(page(position), tailOffset(position), atMs);
+        earliestMs = Math.min(earliestMs, atMs);
+    }
+
+    /** See {@link Database#earliestExpiryMs}. Scans the keys only if the known bound has passed. */
+    final long earliestExpiryMs(long nowMs) {
+        if (earliestMs >= nowMs) {
+            return earliestMs;
+        }
+        int count = expiring.size();
+        long foundMs = Long.MAX_VALUE;
+        for (int i = 0, index = expiredIndex; i < count; i++, index++) {
+            index = index < count ? index : 0;
+            long atMs = expireAtMs(expiring.get(index));
+            if (atMs < nowMs) {
+                expiredIndex = index; // the next call ends here at once, unless the key has been deleted
+                return earliestMs;
+            }
+            foundMs = Math.min(foundMs, atMs);
+        }
+        earliestMs = foundMs;
+        return foundMs;
     }
 
     final void clearExpire(KeyEntry entry) {

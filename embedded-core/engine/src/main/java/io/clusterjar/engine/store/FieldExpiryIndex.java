@@ -32,6 +32,12 @@ final class FieldExpiryIndex {
         return first != null && nowMs > first.atMs ? first.name : null;
     }
 
+    /** Returns the earliest field TTL, or {@link Long#MAX_VALUE} if there is none. */
+    long earliestMs() {
+        Deadline first = hashes.first();
+        return first == null ? Long.MAX_VALUE : first.atMs;
+    }
+
     long memoryBytes() {
         return hashes.memoryBytes();
     }

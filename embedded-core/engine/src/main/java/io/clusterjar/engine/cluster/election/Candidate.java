@@ -91,6 +91,11 @@ public final class Candidate {
         }
     }
 
+    /** Returns true while this replica runs or retries elections, each of which increases the epoch. */
+    public boolean isActive() {
+        return isEligible(false) && !isDataTooOld();
+    }
+
     private boolean isEligible(boolean isManual) {
         return context.hasMaster()
                 && (context.masterFailed() || isManual)

@@ -31,6 +31,11 @@ final class FailureReports {
         return times.size();
     }
 
+    /** Adds {@code deltaMs} to the times from {@code earliestMs} onwards. */
+    void shift(long earliestMs, long deltaMs) {
+        times.replaceAllLong((reporter, reportedMs) -> reportedMs >= earliestMs ? reportedMs + deltaMs : reportedMs);
+    }
+
     private void removeBefore(long earliestMs) {
         oldestMs = Long.MAX_VALUE;
         Object2LongHashMap<KnownNode>.ValueIterator iterator = times.values().iterator();

@@ -29,6 +29,10 @@ public final class NodeBlacklist {
         return remaining;
     }
 
+    boolean hasEntries(long nowMs) {
+        return untilMs.values().stream().anyMatch(ms -> ms >= nowMs);
+    }
+
     public void clear() {
         untilMs.clear();
     }

@@ -117,6 +117,20 @@ abstract sealed class PeerState permits KnownNode {
         dataReceivedMs = nowMs;
     }
 
+    /** Adds {@code skippedMs} to the timestamps from {@code liveSinceMs} onwards. */
+    final void onPingsSkipped(long liveSinceMs, long skippedMs) {
+        pingSentMs = shifted(pingSentMs, liveSinceMs, skippedMs);
+        pongReceivedMs = shifted(pongReceivedMs, liveSinceMs, skippedMs);
+        dataReceivedMs = shifted(dataReceivedMs, liveSinceMs, skippedMs);
+        if (failureReports != null) {
+            failureReports.shift(liveSinceMs, skippedMs);
+        }
+    }
+
+    private static long shifted(long atMs, long liveSinceMs, long skippedMs) {
+        return atMs != 0 && atMs >= liveSinceMs ? atMs + skippedMs : atMs;
+    }
+
     /** Marks the peer as included in the ping with that number. Returns false if it already was. */
     final boolean markGossiped(long ping) {
         boolean first = lastGossipPing != ping;

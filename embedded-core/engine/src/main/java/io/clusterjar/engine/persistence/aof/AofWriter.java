@@ -554,6 +554,10 @@ final class AofWriter {
 
     // ---- status
 
+    boolean isSyncing() {
+        return syncing || closing > 0;
+    }
+
     AofErrors errors() {
         return errors;
     }

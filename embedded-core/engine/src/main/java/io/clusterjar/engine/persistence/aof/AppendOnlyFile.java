@@ -22,6 +22,7 @@ import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.recording.Position;
@@ -289,7 +290,7 @@ public final class AppendOnlyFile implements PropagationSink {
 
     private void scheduleCheck() {
         if (check == null) {
-            check = env.timers().after(CHECK_INTERVAL_MS, checkTask);
+            check = env.timers().heartbeat().after(CHECK_INTERVAL_MS, checkTask);
         }
     }
 
@@ -637,6 +638,15 @@ public final class AppendOnlyFile implements PropagationSink {
                 }
             });
         }
+    }
+
+    /** Returns the time until the next rewrite, as defined by {@link Skippable#idleForMs}. An fsync has a timer. */
+    public long idleForMs() {
+        if (isRewriting() || writer.isSyncing()) {
+            return Skippable.NOT_NOW;
+        }
+        boolean due = scheduled || (state == State.ON && hasGrown());
+        return due ? backoff.remainingMs(env.monotonicMs()) : Skippable.NO_DEADLINE;
     }
 
     private boolean shouldAutoRewrite() {

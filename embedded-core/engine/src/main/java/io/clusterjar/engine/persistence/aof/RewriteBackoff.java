@@ -31,4 +31,8 @@ final class RewriteBackoff {
     boolean isActive(long nowMs) {
         return nowMs < untilMs;
     }
+
+    long remainingMs(long nowMs) {
+        return Math.max(0, untilMs - nowMs);
+    }
 }

@@ -13,6 +13,7 @@ import io.clusterjar.engine.port.disk.BlobStore.CorruptBlobStoreException;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.disk.OffHeapConfig;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.store.CheckpointReader;
 import io.clusterjar.engine.store.CheckpointWriter;
@@ -229,7 +230,7 @@ public final class Checkpoints {
 
     /** Starts checking periodically whether a checkpoint is due. */
     public void start() {
-        checkTimer = env.timers().after(CHECK_INTERVAL_MS, checkTask);
+        checkTimer = env.timers().heartbeat().after(CHECK_INTERVAL_MS, checkTask);
     }
 
     private long nowMs() {
@@ -237,15 +238,27 @@ public final class Checkpoints {
     }
 
     private void check() {
-        checkTimer = env.timers().after(CHECK_INTERVAL_MS, checkTask);
-        // the AOF may have been rewritten
-        long knownBytes = covered != null && aof.hasIncrement(covered.file()) ? coveredBytes : 0;
-        long grownBytes = Math.abs(aof.lengthBytes() - knownBytes); // negative if the AOF was disabled
-        boolean due =
-                grownBytes > Math.max(offHeapConfig.tailBytes(), knownBytes / TAIL_DIVISOR) && nowMs() >= nextAllowedMs;
+        checkTimer = env.timers().heartbeat().after(CHECK_INTERVAL_MS, checkTask);
+        boolean due = hasLongTail() && nowMs() >= nextAllowedMs;
         if (due && !writing && !execution.isSuspended() && !isLoading.getAsBoolean()) {
             startCheckpoint();
         }
+    }
+
+    private boolean hasLongTail() {
+        // the AOF may have been rewritten
+        long knownBytes = covered != null && aof.hasIncrement(covered.file()) ? coveredBytes : 0;
+        long grownBytes = Math.abs(aof.lengthBytes() - knownBytes); // negative if the AOF was disabled
+        return grownBytes > Math.max(offHeapConfig.tailBytes(), knownBytes / TAIL_DIVISOR);
+    }
+
+    /** Returns the time until the next checkpoint, as defined by {@link Skippable#idleForMs}. */
+    public long idleForMs() {
+        if (writing) {
+            return Skippable.NOT_NOW;
+        }
+        long nowMs = nowMs();
+        return hasLongTail() ? Math.max(nextAllowedMs, nowMs) - nowMs : Skippable.NO_DEADLINE;
     }
 
     /** Writes a checkpoint of the current state. It takes effect once it is durable. */

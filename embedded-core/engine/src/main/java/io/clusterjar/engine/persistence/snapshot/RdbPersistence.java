@@ -17,10 +17,12 @@ import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.util.SafeLog;
 import java.io.UncheckedIOException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +114,7 @@ public final class RdbPersistence implements Persistence {
 
     /** Starts checking the save points. */
     public void start() {
-        checkTimer = env.timers().after(CHECK_INTERVAL_MS, checkTask);
+        checkTimer = env.timers().heartbeat().after(CHECK_INTERVAL_MS, checkTask);
     }
 
     /** Stops checking the save points and aborts a running background save. */
@@ -450,7 +452,7 @@ public final class RdbPersistence implements Persistence {
     }
 
     private void checkSavePoints() {
-        checkTimer = env.timers().after(CHECK_INTERVAL_MS, checkTask);
+        checkTimer = env.timers().heartbeat().after(CHECK_INTERVAL_MS, checkTask);
         try {
             if (canStart() && (scheduled || implicitSavePending || isDue())) {
                 startPendingSave();
@@ -469,17 +471,20 @@ public final class RdbPersistence implements Persistence {
     }
 
     private boolean isDue() {
+        return secondsUntilDue() < 0;
+    }
+
+    /** Returns the whole seconds that must still pass before a save point applies, or {@link Long#MAX_VALUE}. */
+    private long secondsUntilDue() {
         long now = monotonicSeconds();
-        if (lastFailed && now - lastTrySeconds <= RETRY_AFTER_SECONDS) {
-            return false;
-        }
-        long[] points = config.savePoints();
-        for (int i = 0; i + 1 < points.length; i += 2) {
-            if (env.stats().unsavedChanges >= points[i + 1] && now - lastSaveMonotonicSeconds > points[i]) {
-                return true;
-            }
-        }
-        return false;
+        long left = SavePoints.secondsLeft(config, env.stats().unsavedChanges, now - lastSaveMonotonicSeconds);
+        return lastFailed ? Math.max(left, RETRY_AFTER_SECONDS - (now - lastTrySeconds)) : left;
+    }
+
+    /** Returns the time until the next save, as defined by {@link Skippable#idleForMs}. */
+    public long idleForMs() {
+        boolean busy = scheduled || implicitSavePending || inProgress() || snapshotWriter.task() != null;
+        return busy ? Skippable.NOT_NOW : TimeUnit.SECONDS.toMillis(secondsUntilDue());
     }
 
     private String file() {

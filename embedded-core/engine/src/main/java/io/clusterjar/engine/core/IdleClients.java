@@ -1,0 +1,78 @@
+package io.clusterjar.engine.core;
+
+import io.clusterjar.engine.port.net.DirectStream;
+import io.clusterjar.engine.port.net.Stream;
+import io.clusterjar.engine.port.time.Skippable;
+
+/**
+ * The idle timeout of clients, and their deadlines while a clock advance skips idle time. Replication links, sentinels
+ * and proxies send heartbeats, so skipped time does not count as idle time for their connections.
+ */
+final class IdleClients {
+    /** A sentinel or proxy that has been silent for longer is considered unreachable. */
+    static final long MAX_HEARTBEAT_GAP_MS = 30_000;
+
+    private final NodeEnvironment env;
+    private final Connections connections;
+
+    IdleClients(NodeEnvironment env, Connections connections) {
+        this.env = env;
+        this.connections = connections;
+    }
+
+    /** Returns the idle time after which the client is closed, or {@link Long#MAX_VALUE} if it is exempt. */
+    long timeoutMs(Connection client) {
+        int seconds = env.settings().idleTimeoutSeconds;
+        boolean applies = seconds > 0
+                && client.kind() == Caller.Kind.CLIENT
+                && client.blocking == null
+                && client.subscriptions() == 0
+                && !client.isMonitor();
+        return applies ? seconds * 1000L : Long.MAX_VALUE;
+    }
+
+    /** Returns the time until the cron closes a client, as defined by {@link Skippable#idleForMs}. */
+    long idleForMs(long nowMs) {
+        long monotonicMs = env.monotonicMs();
+        long idleMs = Skippable.NO_DEADLINE;
+        boolean monitored = false;
+        boolean heartbeats = false;
+        for (Connection client : connections.all()) {
+            monitored |= client.isMonitor();
+            if (hasHeartbeats(client, nowMs)) {
+                heartbeats = true;
+            } else if (timeoutMs(client) != Long.MAX_VALUE) {
+                idleMs = Math.min(idleMs, timeoutMs(client) - (nowMs - client.lastActiveMs));
+            }
+            idleMs = Math.min(idleMs, OutputLimits.softLimitLeftMs(client, env.settings(), monotonicMs));
+        }
+        return monitored && heartbeats ? Skippable.NOT_NOW : idleMs; // MONITOR shows the heartbeats
+    }
+
+    void onSkipped(long skippedMs) {
+        long startMs = env.clock().nowMs() - skippedMs;
+        for (Connection client : connections.all()) {
+            if (hasHeartbeats(client, startMs)) {
+                client.lastActiveMs += skippedMs;
+            }
+        }
+    }
+
+    private static boolean hasHeartbeats(Connection client, long nowMs) {
+        if (client.kind() == Caller.Kind.MASTER || client.kind() == Caller.Kind.REPLICA) {
+            return true; // repl-timeout has closed a silent link before the deployment settled
+        }
+        Stream stream = client.stream();
+        if (stream == null || stream instanceof DirectStream || nowMs - client.lastActiveMs > MAX_HEARTBEAT_GAP_MS) {
+            return false;
+        }
+        return client.session().isSentinel() || isTopologyQuery(client);
+    }
+
+    /** Returns true if the client's last command is one that a proxy repeats to follow the topology. */
+    private static boolean isTopologyQuery(Connection client) {
+        Command last = client.lastCommand;
+        return last != null
+                && (last.name().equals("cluster|nodes") || last.name().startsWith("sentinel"));
+    }
+}

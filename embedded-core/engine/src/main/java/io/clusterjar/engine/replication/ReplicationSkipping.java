@@ -1,0 +1,109 @@
+package io.clusterjar.engine.replication;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.port.time.Skippable;
+import java.util.Objects;
+
+/**
+ * Lets a clock advance skip replication pings and acknowledgements.
+ *
+ * <p>A skip moves the timestamps of live links forward. The time at which a link was lost stays, so a replica's data
+ * ages as usual. Skipped pings do not advance the offset, but they count against the size of the backlog.
+ */
+final class ReplicationSkipping implements Skippable {
+    /** The length of {@code PING} in the stream. */
+    private static final int PING_BYTES = 14;
+    /** Covers the cron ticks that detect a timeout and reconnect. */
+    private static final long SETTLING_MARGIN_MS = 3 * Replication.CRON_PERIOD_MS;
+
+    private final NodeEnvironment env;
+    private final Replication replication;
+    private final BacklogExpiry backlogExpiry;
+
+    ReplicationSkipping(NodeEnvironment env, Replication replication, BacklogExpiry backlogExpiry) {
+        this.env = env;
+        this.replication = replication;
+        this.backlogExpiry = backlogExpiry;
+    }
+
+    @Override
+    public long idleForMs() {
+        if (!replication.isStarted()
+                || replication.failover().state() != CoordinatedFailover.State.NONE
+                || replication.replicaRole().isResyncing()) {
+            return NOT_NOW;
+        }
+        for (ReplicaLink link : replication.replicas().attached()) {
+            if (!link.isOnline() || !link.usesPsync()) { // a client that sent SYNC reads the pings
+                return NOT_NOW;
+            }
+        }
+        return backlogExpiry.remainingMs(replication.nowMs());
+    }
+
+    @Override
+    public long settlingMs() {
+        return hasLinks() ? timeoutMs() + pingPeriodMs() + SETTLING_MARGIN_MS : 0;
+    }
+
+    @Override
+    public long stateVersion() {
+        long resyncs = env.stats().syncFull + env.stats().syncPartialOk; // reveals links that are down only briefly
+        long version = resyncs * 31 + replication.replicas().countOnline();
+        version = version * 31 + Objects.hashCode(replication.master());
+        return version * 31 + (replication.isMasterLinkUp() ? 1 : 0);
+    }
+
+    @Override
+    public long periodMs() {
+        return replication.replicas().countOnline() > 0 ? pingPeriodMs() : Replication.CRON_PERIOD_MS;
+    }
+
+    @Override
+    public void onSkipped(long skippedMs) {
+        long liveSinceMs = replication.nowMs() - skippedMs - timeoutMs() - Replication.CRON_PERIOD_MS;
+        boolean pinged = false;
+        for (ReplicaLink link : replication.replicas().attached()) {
+            if (link.ackTimeMs() >= liveSinceMs) { // otherwise this node is paused
+                link.onAcksSkipped(skippedMs);
+                pinged = !replication.isReplica();
+            }
+        }
+        MasterLink master = replication.replicaRole().link();
+        boolean live = master != null && master.lastIoMs() >= liveSinceMs;
+        if (master != null && live) {
+            master.onPingsSkipped(skippedMs);
+            pinged = replication.isMasterLinkUp();
+        }
+        if (pinged || live) {
+            backlogExpiry.onTicksSkipped(skippedMs);
+        }
+        Backlog backlog = replication.replState().backlog();
+        if (pinged && backlog != null) { // a replica assumes that its master has the same ping period
+            backlog.addSkipped(skippedMs / pingPeriodMs() * PING_BYTES);
+        }
+    }
+
+    /** See {@link Replication#timeToGrowBacklogMs}. */
+    long timeToGrowBacklogMs(long bytes) {
+        Backlog backlog = replication.replState().backlog();
+        boolean pinged = replication.isReplica() ? replication.isMasterLinkUp() : hasLinks();
+        if (backlog == null || !pinged || bytes >= backlog.sizeBytes() - backlog.usedBytes()) {
+            return NO_DEADLINE;
+        }
+        return bytes / PING_BYTES * pingPeriodMs();
+    }
+
+    private boolean hasLinks() {
+        return replication.isReplica() || replication.replicas().count() > 0;
+    }
+
+    private long timeoutMs() {
+        return env.config().number(ConfigKey.REPL_TIMEOUT) * 1000;
+    }
+
+    private long pingPeriodMs() {
+        return env.config().number(ConfigKey.REPL_PING_REPLICA_PERIOD) * 1000;
+    }
+}
