@@ -49,12 +49,6 @@ public final class Checkpoints {
     private static final String SAVE_MARKER = "saved-since";
 
     private static final long CHECK_INTERVAL_MS = 1000;
-    /** A new checkpoint also requires the AOF to have grown by its covered size divided by this. */
-    private static final int TAIL_DIVISOR = 4;
-    /** After a checkpoint, the next one waits for this multiple of its duration. */
-    private static final int IDLE_FACTOR = 30;
-    /** Delay after a failed checkpoint. */
-    private static final long RETRY_MS = 60_000;
 
     private final NodeEnvironment env;
     private final Dataset dataset;
@@ -64,16 +58,10 @@ public final class Checkpoints {
     private final AppendOnlyFile aof;
     private final Supplier<RdbInfo> rdbInfo;
     private final BooleanSupplier isLoading;
+    private final CheckpointSchedule schedule;
     private final Runnable checkTask = this::check;
     private @Nullable BlobValueStore offHeap;
     private Timers.@Nullable Timer checkTimer;
-    /** Earliest monotonic time for the next checkpoint. */
-    private long nextAllowedMs;
-
-    /** The AOF position of the last checkpoint, or null if there is no checkpoint or no AOF. */
-    private @Nullable AofPosition covered;
-
-    private long coveredBytes;
     /** Incremented for each checkpoint, so that a superseded one is not committed. */
     private int generation;
 
@@ -101,6 +89,7 @@ public final class Checkpoints {
             Supplier<RdbInfo> rdbInfo,
             BooleanSupplier isLoading) {
         this.aof = aof;
+        schedule = new CheckpointSchedule(aof, offHeapConfig.tailBytes());
         this.isLoading = isLoading;
         this.env = env;
         this.dataset = dataset;
@@ -168,7 +157,7 @@ public final class Checkpoints {
     private void startEmpty() {
         dataset.libraries().clear();
         disk.delete(CHECKPOINT_FILE);
-        covered = null;
+        schedule.setCovered(null, 0);
         attach(offHeapConfig.opener().create());
     }
 
@@ -213,8 +202,7 @@ public final class Checkpoints {
         if (tail == null) {
             throw new CorruptCheckpointException("the AOF no longer contains the position of the checkpoint");
         }
-        covered = position;
-        coveredBytes = tail.loadedBytes() + position.offsetBytes();
+        schedule.setCovered(position, tail.loadedBytes() + position.offsetBytes());
         return new Restored(cleanShutdown && aof.endsAt(position) ? RdbInfo.read(auxiliary) : null, tail);
     }
 
@@ -239,26 +227,14 @@ public final class Checkpoints {
 
     private void check() {
         checkTimer = env.timers().heartbeat().after(CHECK_INTERVAL_MS, checkTask);
-        boolean due = hasLongTail() && nowMs() >= nextAllowedMs;
-        if (due && !writing && !execution.isSuspended() && !isLoading.getAsBoolean()) {
+        if (!writing && schedule.dueInMs(nowMs()) == 0 && !execution.isSuspended() && !isLoading.getAsBoolean()) {
             startCheckpoint();
         }
     }
 
-    private boolean hasLongTail() {
-        // the AOF may have been rewritten
-        long knownBytes = covered != null && aof.hasIncrement(covered.file()) ? coveredBytes : 0;
-        long grownBytes = Math.abs(aof.lengthBytes() - knownBytes); // negative if the AOF was disabled
-        return grownBytes > Math.max(offHeapConfig.tailBytes(), knownBytes / TAIL_DIVISOR);
-    }
-
     /** Returns the time until the next checkpoint, as defined by {@link Skippable#idleForMs}. */
     public long idleForMs() {
-        if (writing) {
-            return Skippable.NOT_NOW;
-        }
-        long nowMs = nowMs();
-        return hasLongTail() ? Math.max(nextAllowedMs, nowMs) - nowMs : Skippable.NO_DEADLINE;
+        return writing ? Skippable.NOT_NOW : schedule.dueInMs(nowMs());
     }
 
     /** Writes a checkpoint of the current state. It takes effect once it is durable. */
@@ -277,9 +253,10 @@ public final class Checkpoints {
         } catch (UncheckedIOException e) {
             onFailure(e);
         }
-        long endedMs = nowMs();
-        nextAllowedMs = endedMs + (file == null ? RETRY_MS : (endedMs - startMs) * IDLE_FACTOR);
-        if (file != null) {
+        if (file == null) {
+            schedule.onFailed(nowMs());
+        } else {
+            schedule.onWritten(startMs, nowMs());
             Disk.Appender written = file;
             int started = ++generation;
             writing = true;
@@ -313,15 +290,14 @@ public final class Checkpoints {
             BlobValueStore values, @Nullable AofPosition position, long aofBytes, @Nullable Throwable failure) {
         writing = false;
         if (failure == null) {
-            covered = position;
-            coveredBytes = aofBytes;
+            schedule.setCovered(position, aofBytes);
             if (!savedDuringCheckpoint) {
                 deleteSaveMarker();
             }
             values.commitCheckpoint();
             dataset.history().onCheckpointCommitted();
         } else {
-            nextAllowedMs = nowMs() + RETRY_MS;
+            schedule.onFailed(nowMs());
             onFailure(failure);
         }
     }
