@@ -4,6 +4,7 @@ import io.clusterjar.engine.node.NodePorts;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.port.time.Clock;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.ReplyScanner;
 import io.clusterjar.engine.protocol.RespProtocolException;
@@ -34,7 +35,8 @@ public final class Upstream implements StreamHandler {
         }
     }
 
-    private final NodePorts ports;
+    private final Clock clock;
+    private final Timers timers;
     private final Owner owner;
     private final long timeoutMs;
     private final ReplyScanner replies;
@@ -52,7 +54,23 @@ public final class Upstream implements StreamHandler {
      * @param timeoutMs the reply timeout, including the time to connect; 0 or less for none
      */
     public Upstream(NodePorts ports, Function<StreamHandler, Stream> connector, Owner owner, long timeoutMs) {
-        this.ports = ports;
+        this(ports, connector, owner, timeoutMs, false);
+    }
+
+    /**
+     * Starts to connect.
+     *
+     * @param carriesHeartbeats true to measure the timeout in heartbeat time, so that periodic queries do not prevent
+     *     skipping; the owner must then prevent it while a client's request is pending
+     */
+    public Upstream(
+            NodePorts ports,
+            Function<StreamHandler, Stream> connector,
+            Owner owner,
+            long timeoutMs,
+            boolean carriesHeartbeats) {
+        this.clock = carriesHeartbeats ? ports.clock().heartbeat() : ports.clock();
+        this.timers = carriesHeartbeats ? ports.timers().heartbeat() : ports.timers();
         this.owner = owner;
         this.timeoutMs = timeoutMs;
         this.replies = new ReplyScanner(ports.memory());
@@ -87,9 +105,9 @@ public final class Upstream implements StreamHandler {
     /** Sends a request, or queues it until the connection is established. */
     public void send(UpstreamRequest pending, byte[] buffer, int offset, int length) {
         if (timeoutMs > 0) {
-            pending.sentNs = ports.clock().monotonicNs();
+            pending.sentNs = clock.monotonicNs();
             if (timeoutTimer == null) {
-                timeoutTimer = ports.timers().after(timeoutMs, this::checkTimeout);
+                timeoutTimer = timers.after(timeoutMs, this::checkTimeout);
             }
         }
         pending.requestBytes = length;
@@ -104,11 +122,9 @@ public final class Upstream implements StreamHandler {
         if (closed || first == null) {
             return;
         }
-        long remainingNs =
-                first.sentNs + timeoutMs * NANOS_PER_MILLI - ports.clock().monotonicNs();
+        long remainingNs = first.sentNs + timeoutMs * NANOS_PER_MILLI - clock.monotonicNs();
         if (remainingNs > 0) {
-            timeoutTimer =
-                    ports.timers().after((remainingNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI, this::checkTimeout);
+            timeoutTimer = timers.after((remainingNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI, this::checkTimeout);
         } else {
             fail(DisconnectReason.TIMED_OUT);
         }

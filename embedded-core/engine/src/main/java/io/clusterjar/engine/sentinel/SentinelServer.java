@@ -21,6 +21,7 @@ import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
@@ -132,6 +133,7 @@ public final class SentinelServer implements ServerInstance {
         stateMachine.options().directives().read(directives == null ? SentinelConfRewriter.read(file) : directives);
         commands.setHost(new SentinelHost(control, ports.disk()));
         commands.users().load();
+        ports.timers().allowSkipping(new CurrentSkipping());
     }
 
     private SentinelStateMachine newStateMachine() {
@@ -212,7 +214,7 @@ public final class SentinelServer implements ServerInstance {
     /** Runs the timer with a random period, so that sentinels that start together do not stay in lockstep. */
     private void tick() {
         stateMachine.onTimer();
-        timer = ports.timers().after(1000 / (MIN_HZ + random.nextInt(MIN_HZ)), this::tick);
+        timer = ports.timers().heartbeat().after(1000 / (MIN_HZ + random.nextInt(MIN_HZ)), this::tick);
     }
 
     private void stopTimer() {
@@ -322,12 +324,36 @@ public final class SentinelServer implements ServerInstance {
         return client.translate(new Address(stateMachine.announcedHost(address), address.port()));
     }
 
+    /** Returns heartbeat time, so that skipped time neither triggers TILT mode nor makes an instance appear down. */
     long nowMs() {
-        return ports.clock().nowMs();
+        return ports.clock().heartbeat().nowMs();
     }
 
     String info(List<String> sections, Connection client) {
         return commands.info().render(sections, client);
+    }
+
+    /** Forwards to the current state machine, which a reset replaces. */
+    private final class CurrentSkipping implements Skippable {
+        @Override
+        public long idleForMs() {
+            return stateMachine.skipping().idleForMs();
+        }
+
+        @Override
+        public long settlingMs() {
+            return stateMachine.skipping().settlingMs();
+        }
+
+        @Override
+        public long stateVersion() {
+            return stateMachine.skipping().stateVersion();
+        }
+
+        @Override
+        public void onSkipped(long skippedMs) {
+            stateMachine.skipping().onSkipped(skippedMs);
+        }
     }
 
     private final class Actions implements SentinelActions {

@@ -122,6 +122,11 @@ final class GroupedPool extends ServerPool {
     }
 
     @Override
+    List<PoolServer> topologySources() {
+        return List.copyOf(sentinels);
+    }
+
+    @Override
     void reset() {
         sentinels.forEach(PoolServer::reset);
         super.reset();

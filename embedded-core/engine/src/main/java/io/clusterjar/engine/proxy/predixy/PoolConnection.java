@@ -32,7 +32,8 @@ final class PoolConnection implements Upstream.Owner {
                 pool.ports,
                 handler -> pool.ports.net().connect(Listener.ofClients(server.address), handler),
                 this,
-                isPrivate ? 0 : pool.config.servers.serverTimeoutUs / 1000);
+                isPrivate ? 0 : pool.config.servers.serverTimeoutUs / 1000,
+                !isPrivate);
         if (pool.config.servers.keepAliveSeconds > 0) {
             link.stream().keepAlive(pool.config.servers.keepAliveSeconds);
         }

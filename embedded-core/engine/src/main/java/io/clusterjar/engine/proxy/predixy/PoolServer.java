@@ -5,6 +5,7 @@ import io.clusterjar.engine.port.time.Timers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A server of a predixy pool, with its connections and statistics. */
@@ -73,6 +74,11 @@ final class PoolServer {
         return failing;
     }
 
+    /** Returns a hash of the server's place in the topology and its health. Failed probes do not change it. */
+    int stateHash() {
+        return Objects.hash(address, role.ordinal(), masterId, online, failing ? -1 : failures);
+    }
+
     /** Returns the shared connection for a database, or null while the server is failing. */
     @Nullable
     PoolConnection sharedConnection(int database) {
@@ -127,7 +133,7 @@ final class PoolServer {
     private void scheduleProbe() {
         if (probe == null && !closed) {
             long delayMs = Math.max(1, pool.config.servers.serverRetryTimeoutUs / 1000);
-            probe = pool.ports.timers().after(delayMs, () -> {
+            probe = pool.ports.timers().heartbeat().after(delayMs, () -> {
                 probe = null;
                 if (failing) {
                     PoolConnection connection = shared[0];

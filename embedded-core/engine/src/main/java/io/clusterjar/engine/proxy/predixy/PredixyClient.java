@@ -60,6 +60,16 @@ final class PredixyClient implements StreamHandler {
         return slots.isEmpty() && activeNs <= ns;
     }
 
+    /** Returns true while a request is pending. */
+    boolean isWaiting() {
+        return !slots.isEmpty();
+    }
+
+    /** Returns the time since the last traffic. */
+    long idleNs() {
+        return dispatcher.nowNs() - activeNs;
+    }
+
     @Override
     public void onData(Stream from, byte[] bytes, int offset, int length) {
         if (closed || closing) {

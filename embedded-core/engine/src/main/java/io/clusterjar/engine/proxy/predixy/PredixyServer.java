@@ -28,6 +28,7 @@ public final class PredixyServer implements ServerInstance {
         pool = ServerPool.of(config, ports, new PredixyStats());
         dispatcher = new PredixyDispatcher(config, pool);
         listener = ports.net().listen(Listener.ofClients(config.bind), dispatcher::accept);
+        ports.timers().allowSkipping(new PredixySkipping(dispatcher));
     }
 
     @Override
@@ -55,7 +56,7 @@ public final class PredixyServer implements ServerInstance {
                     .forEach(PredixyClient::closeNow);
         }
         if (!closed) {
-            ports.timers().after(IDLE_CHECK_MS, this::checkIdleClients);
+            ports.timers().heartbeat().after(IDLE_CHECK_MS, this::checkIdleClients);
         }
     }
 

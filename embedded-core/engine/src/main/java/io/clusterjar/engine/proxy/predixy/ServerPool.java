@@ -60,7 +60,7 @@ abstract class ServerPool {
 
     private void refreshAfter(long delayUs) {
         if (config.servers.source != ServerPoolConfig.Source.FIXED && !closed) {
-            nextRefresh = ports.timers().after(Math.max(1, delayUs / 1000), this::start);
+            nextRefresh = ports.timers().heartbeat().after(Math.max(1, delayUs / 1000), this::start);
         }
     }
 
@@ -75,7 +75,7 @@ abstract class ServerPool {
         if (nextRefresh != null && !refreshScheduled) {
             refreshScheduled = true;
             nextRefresh.cancel();
-            nextRefresh = ports.timers().after(0, () -> {
+            nextRefresh = ports.timers().heartbeat().after(0, () -> {
                 refreshScheduled = false;
                 start();
             });
@@ -94,6 +94,11 @@ abstract class ServerPool {
 
     final List<PoolServer> servers() {
         return List.copyOf(servers.values());
+    }
+
+    /** Returns the servers among which a refresh picks at random. */
+    List<PoolServer> topologySources() {
+        return servers();
     }
 
     final @Nullable PoolServer find(Address address) {

@@ -10,6 +10,7 @@ import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,6 +42,25 @@ public final class TwemproxyServer implements ServerInstance {
             pools.add(new TwemproxyPool(ports, config));
         }
         statsListener = ports.net().listen(Listener.ofClients(stats), this::serveStats);
+        ports.timers().allowSkipping(new WithoutHeartbeats());
+    }
+
+    /** twemproxy polls for nothing: reply timeouts are ordinary timers, and an ejection ends on the next request. */
+    private static final class WithoutHeartbeats implements Skippable {
+        @Override
+        public long idleForMs() {
+            return NO_DEADLINE;
+        }
+
+        @Override
+        public long settlingMs() {
+            return 0;
+        }
+
+        @Override
+        public long stateVersion() {
+            return 0;
+        }
     }
 
     /** Returns the listening address of the first pool. */

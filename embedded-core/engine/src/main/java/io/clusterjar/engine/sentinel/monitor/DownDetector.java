@@ -4,7 +4,7 @@ import io.clusterjar.engine.sentinel.monitor.SentinelTimings.Timing;
 
 /** Marks instances as subjectively down (SDOWN) and masters as objectively down (ODOWN). */
 final class DownDetector {
-    private static final int MAX_IDLE_PUBLISH_PERIODS = 3;
+    static final int MAX_IDLE_PUBLISH_PERIODS = 3;
 
     private final SentinelState state;
     private final SentinelEvents events;

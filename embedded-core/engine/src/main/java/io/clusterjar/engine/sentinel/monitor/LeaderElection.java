@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The election of a failover leader. A sentinel votes once per master and epoch, and saves the vote before it replies.
  */
 final class LeaderElection {
-    private static final int ASK_PERIODS_VALID = 5;
+    static final int ASK_PERIODS_VALID = 5;
     private static final String NO_LEADER = "*";
 
     private final SentinelState state;

@@ -98,6 +98,22 @@ public final class ScriptQueue {
         }
     }
 
+    /** Returns the time until the next retry, 0 while a script runs or is due, or {@code Long.MAX_VALUE}. */
+    long idleForMs() {
+        long idleMs = Long.MAX_VALUE;
+        for (Job job : queue) {
+            idleMs = Math.min(idleMs, job.isRunning() ? 0 : job.timeMs(actions.nowMs()));
+        }
+        return idleMs;
+    }
+
+    /** Counts skipped time towards the retry delays and run times. */
+    void onSkipped(long skippedMs) {
+        for (Job job : queue) {
+            job.timeMs = SentinelSkipping.aged(job.timeMs, skippedMs);
+        }
+    }
+
     private void start(Job job) {
         job.timeMs = actions.nowMs();
         job.runs++;

@@ -32,6 +32,7 @@ final class SentinelEvents {
     }
 
     void warn(String type, @Nullable MonitoredInstance instance, String message) {
+        state.eventCount++;
         state.trace.onSentinelWarning(type, decodeUtf8(message));
         state.actions.publish(type, message);
         if (instance != null) {
@@ -53,6 +54,7 @@ final class SentinelEvents {
     }
 
     void notice(String type, String message) {
+        state.eventCount++;
         state.trace.onSentinelEvent(type, decodeUtf8(message));
         state.actions.publish(type, message);
     }

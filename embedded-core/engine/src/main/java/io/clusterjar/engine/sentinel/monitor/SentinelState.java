@@ -56,6 +56,10 @@ final class SentinelState {
     /** How often TILT mode was entered or extended. */
     long tiltCount;
 
+    long lastTimerMs;
+    /** The number of emitted events. Every change of topology or health emits one. */
+    long eventCount;
+
     SentinelState(
             String id, SentinelActions actions, SentinelTrace trace, RandomSource random, Predicate<InjectedBug> bugs) {
         this.id = id;

@@ -2,6 +2,7 @@ package io.clusterjar.engine.sentinel.monitor;
 
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.sentinel.monitor.SentinelState.SimulatedFailure;
 import io.clusterjar.engine.sentinel.monitor.SentinelTimings.Timing;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class SentinelStateMachine {
     private final DownDetector downDetector;
     private final SentinelFailover failover;
     private final SentinelOptions options;
-    private long lastTimerMs;
+    private final SentinelSkipping skipping;
 
     /**
      * Creates a sentinel without masters.
@@ -47,6 +48,7 @@ public final class SentinelStateMachine {
         downDetector = new DownDetector(state, events);
         failover = new SentinelFailover(state, events, scripts, registry, election, linkManager);
         options = new SentinelOptions(state, events, registry);
+        skipping = new SentinelSkipping(state, scripts);
     }
 
     /**
@@ -73,7 +75,7 @@ public final class SentinelStateMachine {
     // ---- events
 
     public void start() {
-        lastTimerMs = state.nowMs();
+        state.lastTimerMs = state.nowMs();
         state.masters.values().forEach(this::emitMonitorEvent);
     }
 
@@ -93,6 +95,7 @@ public final class SentinelStateMachine {
 
     public void onTimer() {
         checkTilt();
+        skipping.onTimer();
         List<MonitoredMaster> all = new ArrayList<>(state.masters.values());
         for (MonitoredMaster master : all) {
             handleInstance(master);
@@ -111,14 +114,14 @@ public final class SentinelStateMachine {
      */
     private void checkTilt() {
         long nowMs = state.nowMs();
-        long elapsedMs = nowMs - lastTimerMs;
+        long elapsedMs = nowMs - state.lastTimerMs;
         if (elapsedMs < 0 || elapsedMs > state.time(Timing.TILT_TRIGGER)) {
             state.tilt = true;
             state.tiltSinceMs = nowMs;
             state.tiltCount++;
             events.warn("+tilt", null, "#tilt mode entered");
         }
-        lastTimerMs = nowMs;
+        state.lastTimerMs = nowMs;
     }
 
     private void handleInstance(MonitoredInstance instance) {
@@ -284,6 +287,10 @@ public final class SentinelStateMachine {
 
     public ScriptQueue scripts() {
         return scripts;
+    }
+
+    public Skippable skipping() {
+        return skipping;
     }
 
     public SentinelOptions options() {
