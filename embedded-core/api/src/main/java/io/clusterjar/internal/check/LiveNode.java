@@ -51,9 +51,11 @@ record LiveNode(String name, RedisNode node, boolean isRunning) {
     }
 
     static @Nullable LiveNode findByAddress(List<LiveNode> all, @Nullable Address address) {
-        return all.stream()
-                .filter(liveNode -> liveNode.node().address().equals(address))
-                .findFirst()
-                .orElse(null);
+        for (LiveNode liveNode : all) {
+            if (liveNode.node().address().equals(address)) {
+                return liveNode;
+            }
+        }
+        return null;
     }
 }

@@ -111,19 +111,21 @@ public final class OwnershipInvariants {
                 RedisNode node = liveNode.node();
                 Incarnation incarnation = new Incarnation(node, node.id());
                 currentEpochs.put(incarnation, node.currentEpoch());
-                requireMonotonic(liveNode.name() + "'s currentEpoch", before.get(incarnation), node.currentEpoch());
+                requireMonotonic(liveNode, "currentEpoch", before.get(incarnation), node.currentEpoch());
                 if (node.isMaster()) {
                     requireMonotonic(
-                            liveNode.name() + "'s configEpoch",
+                            liveNode,
+                            "configEpoch",
                             configEpochs.put(node.id(), node.configEpoch()),
                             node.configEpoch());
                 }
             }
         }
 
-        private static void requireMonotonic(String label, @Nullable Long before, long now) {
+        private static void requireMonotonic(LiveNode node, String epoch, @Nullable Long before, long now) {
             if (before != null && now < before) {
-                throw new InvariantViolation(NAME, label + " decreased from " + before + " to " + now);
+                throw new InvariantViolation(
+                        NAME, node.name() + "'s " + epoch + " decreased from " + before + " to " + now);
             }
         }
     }
@@ -188,8 +190,8 @@ public final class OwnershipInvariants {
                 LiveNode master = LiveNode.findByAddress(all, node.master());
                 if (master != null
                         && !Objects.equals(
-                                node.inspector().digest(),
-                                master.node().inspector().digest())) {
+                                node.inspector().fingerprint(),
+                                master.node().inspector().fingerprint())) {
                     throw new InvariantViolation(
                             NAME, liveNode.name() + " has different data from its master " + master.name());
                 }

@@ -3,8 +3,8 @@ package io.clusterjar.internal.check;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.check.Scene;
-import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.RedisNode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +76,8 @@ public final class ReplicationInvariants {
                 comparedMs.put(replica.name(), scene.nowMs());
                 if (!replica.node()
                         .inspector()
-                        .digest()
-                        .equals(master.node().inspector().digest())) {
+                        .fingerprint()
+                        .equals(master.node().inspector().fingerprint())) {
                     throw new InvariantViolation(
                             NAME,
                             replica.name() + " and its master " + master.name() + " are both at offset " + replicaOffset
@@ -92,9 +92,10 @@ public final class ReplicationInvariants {
         public static final String NAME = "replica-expires-nothing";
 
         private final Scene scene;
-        private Map<RedisNode, Snapshot> snapshots = new LinkedHashMap<>();
+        /** The running replicas at the previous check. */
+        private List<Snapshot> replicas = List.of();
 
-        private record Snapshot(boolean replica, long expired) {}
+        private record Snapshot(RedisNode node, long expired) {}
 
         public NoExpiry(Scene scene) {
             this.scene = scene;
@@ -102,21 +103,28 @@ public final class ReplicationInvariants {
 
         @Override
         public void onChange() {
-            Map<RedisNode, Snapshot> next = new LinkedHashMap<>();
+            List<Snapshot> next = new ArrayList<>();
             for (LiveNode liveNode : LiveNode.of(scene)) {
                 RedisNode node = liveNode.node();
-                NodeInspector inspector = node.inspector();
-                Snapshot before = snapshots.get(node);
-                Snapshot now = new Snapshot(!node.isMaster(), inspector.expiredKeys());
-                if (before != null && before.replica() && now.replica() && now.expired() > before.expired()) {
+                if (!node.isMaster()) {
+                    Snapshot now = new Snapshot(node, node.inspector().expiredKeys());
+                    if (now.expired() > 0) {
+                        requireNoNewExpiries(liveNode.name(), now);
+                    }
+                    next.add(now);
+                }
+            }
+            replicas = next;
+        }
+
+        private void requireNoNewExpiries(String name, Snapshot now) {
+            for (Snapshot before : replicas) {
+                if (before.node() == now.node() && now.expired() > before.expired()) {
                     throw new InvariantViolation(
                             NAME,
-                            liveNode.name() + ", a replica, expired " + (now.expired() - before.expired())
-                                    + " keys by itself");
+                            name + ", a replica, expired " + (now.expired() - before.expired()) + " keys by itself");
                 }
-                next.put(node, now);
             }
-            snapshots = next;
         }
 
         @Override

@@ -594,9 +594,9 @@ public final class ManagedNode {
         return redisInstance == null ? "" : redisInstance.replicationId();
     }
 
-    /** Returns a digest of the data, or an empty string if the node is down. */
-    public String digest() {
-        return redisInstance == null ? "" : redisNode().inspector().digest();
+    /** Returns a hash of the data, or an empty string if the node is down. */
+    public String fingerprint() {
+        return redisInstance == null ? "" : redisNode().inspector().fingerprint();
     }
 
     /** Returns true if the node owns {@code slot} in its own view. */

@@ -67,14 +67,14 @@ final class ConvergenceCheck {
         }
         for (ClusterNode node : deployment.nodes()) {
             ClusterNode master = node.master().orElse(null);
-            if (master != null && !digest(node).equals(digest(master))) {
+            if (master != null && !fingerprint(node).equals(fingerprint(master))) {
                 return node + " has different data from its master " + master;
             }
         }
         return null;
     }
 
-    private static String digest(ClusterNode node) {
-        return Internals.managedNode(node).digest();
+    private static String fingerprint(ClusterNode node) {
+        return Internals.managedNode(node).fingerprint();
     }
 }

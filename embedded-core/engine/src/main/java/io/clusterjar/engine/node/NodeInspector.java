@@ -63,6 +63,11 @@ public final class NodeInspector {
         return new DatasetDigest().of(dataset.databases());
     }
 
+    /** Returns a hash of the data that {@link #digest} covers, for comparing nodes. It is faster to compute. */
+    public String fingerprint() {
+        return DatasetDigest.fingerprint(dataset.databases());
+    }
+
     public String replicationId() {
         return replication.replicationId();
     }

@@ -13,7 +13,7 @@ import java.security.NoSuchAlgorithmException;
 public final class DatasetDigest {
     private static final byte[] EXPIRES = Bytes.latin1("!!expire!!");
 
-    private final MessageDigest sha1;
+    private final MessageDigest hash;
 
     private final boolean marksFieldTtls;
 
@@ -26,15 +26,28 @@ public final class DatasetDigest {
     public DatasetDigest(ServerProfile profile) {
         marksFieldTtls = !profile.has(HashFeature.VALKEY_FIELD_EXPIRY);
         try {
-            sha1 = MessageDigest.getInstance("SHA-1");
+            hash = MessageDigest.getInstance("SHA-1");
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("SHA-1 is not available in this JVM", e);
         }
     }
 
+    private DatasetDigest(MessageDigest hash) {
+        this.hash = hash;
+        this.marksFieldTtls = true;
+    }
+
+    /**
+     * Returns a hash of the same data as {@link #of(Keyspace)}, for comparing nodes. It is faster to compute, because
+     * it does not use SHA-1.
+     */
+    public static String fingerprint(Keyspace keys) {
+        return new DatasetDigest(new FingerprintHash()).of(keys);
+    }
+
     /** Returns the digest of all databases as 40 hexadecimal digits. */
     public String of(Keyspace keys) {
-        Digest all = new Digest(sha1, marksFieldTtls);
+        Digest all = new Digest(hash, marksFieldTtls);
         for (int i = 0; i < keys.count(); i++) {
             Database db = keys.db(i);
             if (db.size() == 0) {
@@ -42,7 +55,7 @@ public final class DatasetDigest {
             }
             all.mix(i);
             db.forEachWhile(entry -> {
-                Digest keyDigest = new Digest(sha1, marksFieldTtls);
+                Digest keyDigest = new Digest(hash, marksFieldTtls);
                 keyDigest.mix(entry.key());
                 add(entry, keyDigest);
                 all.xor(keyDigest.bytes());
@@ -54,7 +67,7 @@ public final class DatasetDigest {
 
     /** Returns the digest of a value and the presence of a TTL, without the key, as 40 hexadecimal digits. */
     public String of(KeyEntry entry) {
-        Digest digest = new Digest(sha1, marksFieldTtls);
+        Digest digest = new Digest(hash, marksFieldTtls);
         add(entry, digest);
         return Bytes.hex(digest.bytes());
     }

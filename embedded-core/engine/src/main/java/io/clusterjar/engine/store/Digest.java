@@ -9,13 +9,15 @@ public final class Digest {
 
     private static final byte[] FIELD_EXPIRES = Bytes.latin1("!!hexpire!!");
 
-    private final MessageDigest sha1;
+    /** SHA-1, or a {@link FingerprintHash} if the result need not match Redis. */
+    private final MessageDigest function;
+
     private final boolean marksFieldTtls;
     private final byte[] state = new byte[LENGTH_BYTES];
 
-    Digest(MessageDigest sha1, boolean marksFieldTtls) {
+    Digest(MessageDigest function, boolean marksFieldTtls) {
         this.marksFieldTtls = marksFieldTtls;
-        this.sha1 = sha1;
+        this.function = function;
     }
 
     byte[] bytes() {
@@ -23,7 +25,7 @@ public final class Digest {
     }
 
     void xor(byte[] bytes) {
-        byte[] hash = sha1.digest(bytes);
+        byte[] hash = function.digest(bytes);
         for (int i = 0; i < LENGTH_BYTES; i++) {
             state[i] ^= hash[i];
         }
@@ -36,7 +38,7 @@ public final class Digest {
 
     /** Adds a hash field with its value and the presence of a TTL. */
     void xorField(byte[] field, byte[] value, boolean hasTtl) {
-        Digest pair = new Digest(sha1, marksFieldTtls);
+        Digest pair = new Digest(function, marksFieldTtls);
         pair.mix(field);
         pair.mix(value);
         if (hasTtl && marksFieldTtls) {
@@ -47,7 +49,7 @@ public final class Digest {
 
     void mix(byte[] bytes) {
         xor(bytes);
-        System.arraycopy(sha1.digest(state), 0, state, 0, LENGTH_BYTES);
+        System.arraycopy(function.digest(state), 0, state, 0, LENGTH_BYTES);
     }
 
     /** Mixes in a number in network byte order. */
@@ -60,9 +62,9 @@ public final class Digest {
     /** Mixes in a string without copying it. */
     void mix(StringValue text) {
         text.forEachPart(0, text.lengthBytes(), (buffer, offset, length) -> {
-            sha1.update(buffer, offset, length);
+            function.update(buffer, offset, length);
             return true;
         });
-        mix(Bytes.EMPTY); // completes the pending SHA-1 input
+        mix(Bytes.EMPTY); // completes the pending input
     }
 }

@@ -63,6 +63,22 @@ class TypeOpsTest {
                 .isGreaterThan(MemoryUsage.of(entry(values.get(0)), 5, false));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void shouldHaveEqualFingerprintsOnlyWhenContentIsEqual(ValueType type) {
+        List<Value> values = samples(type);
+        assertThat(values).extracting(TypeOpsTest::fingerprint).doesNotHaveDuplicates();
+        for (Value value : values) {
+            assertThat(fingerprint(value.copy())).isEqualTo(fingerprint(value));
+        }
+    }
+
+    private static String fingerprint(Value value) {
+        Keyspace keys = new Keyspace(1, 1, false);
+        keys.db(0).put(Bytes.latin1("k"), value.copy(), false);
+        return DatasetDigest.fingerprint(keys);
+    }
+
     private static KeyEntry entry(Value value) {
         return new Keyspace(1, 1, false).db(0).put(Bytes.latin1("k"), value, false);
     }
