@@ -12,6 +12,7 @@ import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.StandaloneLayout;
+import io.clusterjar.internal.launch.StartupClasses;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
@@ -22,6 +23,7 @@ import io.clusterjar.internal.settings.RedisServerSpecs;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.internal.settings.StartChecks;
 import io.clusterjar.internal.settings.Versions;
+import io.clusterjar.runtime.ClassPreloader;
 import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.runtime.VirtualTimeRuntime;
@@ -174,6 +176,16 @@ public final class DeploymentSpec {
         if (engine() != NodeEngine.EMBEDDED) {
             return startRedisServers();
         }
+        ClassPreloader preloader = StartupClasses.preload();
+        try {
+            return startEmbedded(preloader);
+        } catch (RuntimeException | Error e) {
+            preloader.close();
+            throw e;
+        }
+    }
+
+    private RedisDeployment startEmbedded(ClassPreloader preloader) {
         Long seed = launch.seed();
         KeyRing ring = needsCertificates() ? Certificates.generate(config()) : null;
         CertificateCopies copies = config().text(ConfigKey.TLS_CERT_FILE).isEmpty() ? null : new CertificateCopies();
@@ -191,7 +203,10 @@ public final class DeploymentSpec {
                     resolved,
                     formation(),
                     new RealTimeRuntime(
-                            launch.name(), seed == null ? RealTimeRuntime.randomSeed() : seed, launch.eventLoops()),
+                                    launch.name(),
+                                    seed == null ? RealTimeRuntime.randomSeed() : seed,
+                                    launch.eventLoops())
+                            .closing(preloader),
                     ring != null ? new Tls(ring) : copies == null ? null : new Tls(config(), copies));
             if (ring == null) {
                 StartChecks.checkCertificates(resolved, cluster, shape.replicasPerMaster() > 0);

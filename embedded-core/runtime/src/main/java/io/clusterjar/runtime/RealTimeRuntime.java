@@ -45,6 +45,7 @@ public final class RealTimeRuntime extends NodeRuntime {
     private final String name;
     private final HeapBudget heap;
     private final CountDownLatch terminated = new CountDownLatch(1);
+    private volatile @Nullable ClassPreloader preloader;
 
     /**
      * Starts the loops.
@@ -74,7 +75,9 @@ public final class RealTimeRuntime extends NodeRuntime {
                 thread.setDaemon(true);
                 threads.add(thread);
             }
-            threads.forEach(Thread::start);
+            for (Thread thread : threads) {
+                thread.start();
+            }
         } catch (RuntimeException | Error e) {
             safepoint.close();
             shutdown();
@@ -98,6 +101,12 @@ public final class RealTimeRuntime extends NodeRuntime {
 
     public RealTimeRuntime(String name, long seed) {
         this(name, seed, 1);
+    }
+
+    /** Makes {@link #close} also close {@code preloader}, and returns this runtime. */
+    public RealTimeRuntime closing(ClassPreloader preloader) {
+        this.preloader = preloader;
+        return this;
     }
 
     /** Returns the total number of iterations that did work. */
@@ -413,6 +422,10 @@ public final class RealTimeRuntime extends NodeRuntime {
             Uninterruptibly.await(thread::join);
         }
         backgroundTasks.close();
+        ClassPreloader running = preloader;
+        if (running != null) {
+            running.close();
+        }
         for (EventLoop loop : loops) {
             loop.drain(task -> {
                 if (task instanceof PostedCall<?> call) {
