@@ -43,7 +43,11 @@ public final class ClusterNode extends ServerNode {
 
     /** Returns the node's master, or empty if it is not a replica of a node of this deployment. */
     public Optional<ClusterNode> master() {
-        return status().masterAddress().flatMap(deployment()::nodeAt);
+        return masterIn(status());
+    }
+
+    private Optional<ClusterNode> masterIn(NodeStatus status) {
+        return status.masterAddress().flatMap(deployment()::nodeAt);
     }
 
     /** Returns whether it is a replica of {@code master} and its replication link is up. False while it is down. */
@@ -53,10 +57,7 @@ public final class ClusterNode extends ServerNode {
         return state() != NodeState.DOWN
                 && !status.master()
                 && status.linkUp()
-                && status.masterAddress()
-                        .flatMap(deployment()::nodeAt)
-                        .filter(node -> node == master)
-                        .isPresent();
+                && masterIn(status).orElse(null) == master;
     }
 
     /** Returns the replication offset in bytes, or -1 for a real server that does not respond. */

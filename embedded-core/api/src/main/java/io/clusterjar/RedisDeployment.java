@@ -12,6 +12,7 @@ import io.clusterjar.internal.deployment.DefaultClusterClock;
 import io.clusterjar.internal.deployment.DeploymentReport;
 import io.clusterjar.internal.deployment.ManagedService;
 import io.clusterjar.internal.deployment.NodeController;
+import io.clusterjar.internal.deployment.NodeLists;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.findings.Findings;
@@ -113,10 +114,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         servers = Stream.concat(launcher.nodes().stream(), launcher.proxies().present().stream())
                 .map(this::serverOf)
                 .toList();
-        nodes = servers.stream()
-                .filter(ClusterNode.class::isInstance)
-                .map(ClusterNode.class::cast)
-                .toList();
+        nodes = NodeLists.redisNodes(servers);
     }
 
     ServerNode serverOf(ManagedNode managedNode) {
@@ -132,9 +130,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns the current or removed node with this name. Names are never reused. */
     ClusterNode currentOrRemovedNode(String name) {
-        return allServers.stream()
-                .filter(ClusterNode.class::isInstance)
-                .map(ClusterNode.class::cast)
+        return NodeLists.redisNodes(allServers).stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -219,16 +215,13 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns the running nodes that report the master role. */
     public List<ClusterNode> masters() {
-        return query(() -> nodes.stream()
-                .filter(ClusterNode::isRunning)
-                .filter(ClusterNode::isMaster)
-                .toList());
+        return query(() ->
+                NodeLists.running(nodes).stream().filter(ClusterNode::isMaster).toList());
     }
 
     /** Returns the running nodes that report the replica role. */
     public List<ClusterNode> replicas() {
-        return query(() -> nodes.stream()
-                .filter(ClusterNode::isRunning)
+        return query(() -> NodeLists.running(nodes).stream()
                 .filter(node -> !node.isMaster())
                 .toList());
     }
@@ -236,8 +229,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     /** Returns the running nodes that report {@code master} as their master. */
     public List<ClusterNode> replicasOf(ClusterNode master) {
         ClusterNode.requireIn(this, "master", master);
-        return query(() -> nodes.stream()
-                .filter(ClusterNode::isRunning)
+        return query(() -> NodeLists.running(nodes).stream()
                 .filter(node -> node.master().filter(found -> found == master).isPresent())
                 .toList());
     }
@@ -353,7 +345,12 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     Optional<ClusterNode> nodeAt(Address address) {
-        return nodes.stream().filter(node -> node.managedNode().isAt(address)).findFirst();
+        for (ClusterNode node : nodes) {
+            if (node.managedNode().isAt(address)) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
     }
 
     abstract @Nullable ClusterNode masterOrNull(String key);
@@ -367,8 +364,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     void requireSlotIdentifiesMaster(int slot) {}
 
     boolean clusterOk() {
-        List<ClusterNode> running =
-                nodes.stream().filter(ClusterNode::isRunning).toList();
+        List<ClusterNode> running = NodeLists.running(nodes);
         return !running.isEmpty() && running.stream().allMatch(ClusterNode::isClusterOk);
     }
 
@@ -718,9 +714,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
     void propagateTopology() {
-        BooleanSupplier listed =
-                () -> nodes.stream().filter(ClusterNode::isRunning).allMatch(node -> node.managedNode()
-                        .listsReplicas());
+        BooleanSupplier listed = () -> NodeLists.running(nodes).stream()
+                .allMatch(node -> node.managedNode().listsReplicas());
         if (!query(listed::getAsBoolean)) {
             InternalCalls.run(launcher::announce);
             if (network.faults().isEmpty()) { // a partitioned node would receive the update later

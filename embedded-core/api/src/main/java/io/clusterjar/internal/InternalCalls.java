@@ -11,10 +11,11 @@ public final class InternalCalls {
     private InternalCalls() {}
 
     public static void run(Runnable action) {
-        call(() -> {
+        try {
             action.run();
-            return null;
-        });
+        } catch (IllegalStateException e) {
+            throw translate(e);
+        }
     }
 
     public static <T extends @Nullable Object> T call(Supplier<T> action) {

@@ -113,6 +113,8 @@ final class BackgroundTasks {
             notifyAll();
             last = List.copyOf(threads);
         }
-        last.forEach(thread -> Uninterruptibly.await(thread::join));
+        for (Thread thread : last) {
+            Uninterruptibly.await(thread::join);
+        }
     }
 }

@@ -250,17 +250,25 @@ final class HostNet implements Net {
     /** Marks the open ports to be reserved after the node stops. Called at a safepoint. */
     void reservePorts() {
         for (OpenListener listener : listeners) {
-            listener.sockets.forEach(socket -> portsToReserve.add(socket.address()));
+            for (SocketListener socket : listener.sockets) {
+                portsToReserve.add(socket.address());
+            }
         }
     }
 
     /** Closes all listeners and reserves their ports after the node has died. */
     void close() {
         reservePorts();
-        new ArrayList<>(listeners).forEach(OpenListener::closeSockets);
-        unixListeners.forEach(Binding::close);
+        for (OpenListener listener : new ArrayList<>(listeners)) {
+            listener.closeSockets();
+        }
+        for (Binding binding : unixListeners) {
+            binding.close();
+        }
         releasePorts();
-        portsToReserve.forEach(port -> runtime.ports().reserved().reserveIfRefusing(port, host.endpoint()));
+        for (Address port : portsToReserve) {
+            runtime.ports().reserved().reserveIfRefusing(port, host.endpoint());
+        }
     }
 
     private void releasePorts() {
@@ -302,7 +310,9 @@ final class HostNet implements Net {
 
         private void closeSockets() {
             registered.close();
-            sockets.forEach(SocketListener::close);
+            for (SocketListener socket : sockets) {
+                socket.close();
+            }
             sockets.clear();
             listeners.remove(this);
         }

@@ -146,7 +146,8 @@ public abstract class NodeRuntime implements AutoCloseable {
             }
             // Each incarnation gets its own random stream. A restarted node must not repeat the IDs of the previous
             // one.
-            int incarnation = incarnations.merge(endpoint, 1, Integer::sum);
+            int incarnation = incarnations.getOrDefault(endpoint, 0) + 1;
+            incarnations.put(endpoint, incarnation);
             NodeHost host = new NodeHost(
                     this, endpoint, ++hostCount, leastLoaded, random.fork("node " + endpoint + " life " + incarnation));
             leastLoaded.addHost(host);
@@ -348,8 +349,12 @@ public abstract class NodeRuntime implements AutoCloseable {
         for (FloatingAddress floating : floatingAddresses) {
             steps.run(floating::close);
         }
-        new ArrayList<>(hosts.values()).forEach(host -> steps.run(host::shutdown));
-        lingeringHosts.forEach(host -> steps.run(host::releaseSockets));
+        for (NodeHost host : new ArrayList<>(hosts.values())) {
+            steps.run(host::shutdown);
+        }
+        for (NodeHost host : lingeringHosts) {
+            steps.run(host::releaseSockets);
+        }
         lingeringHosts.clear();
         steps.rethrow();
     }

@@ -107,7 +107,9 @@ final class TimerHeap {
     void reorder() {
         List<ScheduledTask> all = snapshot();
         size = 0;
-        all.forEach(this::push);
+        for (ScheduledTask timer : all) {
+            push(timer);
+        }
     }
 
     private void push(ScheduledTask timer) {

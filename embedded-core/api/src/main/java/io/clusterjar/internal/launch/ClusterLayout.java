@@ -4,6 +4,7 @@ import io.clusterjar.engine.cluster.ClusterPlan;
 import io.clusterjar.engine.cluster.ClusterRestart;
 import io.clusterjar.engine.cluster.MembershipChanges;
 import io.clusterjar.engine.node.RedisNode;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +31,11 @@ public record ClusterLayout(int masters, int replicasPerMaster, boolean joined) 
                     managedNode -> managedNode.redisNode().cluster().resetToSingleNode());
             return;
         }
-        ClusterPlan plan = new ClusterPlan(
-                managedNodes.stream()
-                        .map(managedNode -> managedNode.redisNode().planMember(replicasPerMaster > 0))
-                        .toList(),
-                masters);
+        List<ClusterPlan.Member> members = new ArrayList<>(managedNodes.size());
+        for (ManagedNode managedNode : managedNodes) {
+            members.add(managedNode.redisNode().planMember(replicasPerMaster > 0));
+        }
+        ClusterPlan plan = new ClusterPlan(members, masters);
         for (int i = 0; i < managedNodes.size(); i++) {
             managedNodes.get(i).redisNode().applyPlan(plan, i);
         }

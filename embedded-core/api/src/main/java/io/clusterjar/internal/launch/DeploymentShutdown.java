@@ -18,7 +18,9 @@ final class DeploymentShutdown {
             steps.run(node::onStopped);
             steps.run(node.disk()::close);
         }
-        proxies.present().forEach(proxy -> steps.run(proxy::onStopped));
+        for (ManagedNode proxy : proxies.present()) {
+            steps.run(proxy::onStopped);
+        }
         if (files != null) {
             steps.run(files::close);
         }

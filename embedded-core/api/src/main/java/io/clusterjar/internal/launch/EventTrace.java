@@ -78,7 +78,7 @@ final class EventTrace implements InstanceTrace {
 
     @Override
     public void log(String text) {
-        LOG.log(Level.DEBUG, () -> node + ": " + text);
+        log(Level.DEBUG, text);
     }
 
     @Override
@@ -94,7 +94,13 @@ final class EventTrace implements InstanceTrace {
     @Override
     public void log(Severity severity, String text) {
         if (severity != Severity.PROGRESS) {
-            LOG.log(severity == Severity.WARNING ? Level.WARNING : Level.DEBUG, () -> node + ": " + text);
+            log(severity == Severity.WARNING ? Level.WARNING : Level.DEBUG, text);
+        }
+    }
+
+    private void log(Level level, String text) {
+        if (LOG.isLoggable(level)) {
+            LOG.log(level, node + ": " + text);
         }
     }
 

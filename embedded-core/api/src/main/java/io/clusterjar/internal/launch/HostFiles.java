@@ -74,6 +74,7 @@ public final class HostFiles {
     /** Reads the file that the parameter {@code aclfile} names. Returns null if there is none, or it is imported. */
     public byte @Nullable [] readAclFile(NodeDefinition definition) {
         return definition.config().imported().acl() != null
+                        || definition.config().text(ConfigKey.ACLFILE).isEmpty()
                 ? null
                 : findAclFile(definition).map(ConfigFiles::readBytes).orElse(null);
     }
@@ -115,7 +116,9 @@ public final class HostFiles {
             }
         }
         NodeDefinition first = definitions.get(0);
-        directory.ifPresent(root -> warnings.addAll(misplacedIn(root, first, aclFiles)));
+        if (directory.isPresent()) {
+            warnings.addAll(misplacedIn(directory.get(), first, aclFiles));
+        }
         warnings.addAll(misplacedInWorkingDirectory(first));
         return warnings;
     }

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.NetworkRecorder;
 import io.clusterjar.internal.timeline.TimelineRecorder;
@@ -62,11 +63,9 @@ public final class Launcher implements AutoCloseable {
         Launcher launcher = new Launcher(spec, runtime, layout);
         try {
             launcher.data = DataLoader.of(spec);
-            launcher.files = spec.disks()
-                    .deploymentDisk()
-                    .map(disk -> new DeploymentFiles(disk, launcher.roster, layout))
-                    .orElse(null);
-            if (launcher.files != null) {
+            Disk disk = spec.disks().deploymentDisk().orElse(null);
+            if (disk != null) {
+                launcher.files = new DeploymentFiles(disk, launcher.roster, layout);
                 launcher.lifecycle.setFiles(launcher.files);
                 layout.requireCompatible(launcher.files.previous());
             }
@@ -76,7 +75,9 @@ public final class Launcher implements AutoCloseable {
             boolean[] started = new boolean[1];
             launcher.runtime.atSafepoint(() -> {
                 launcher.restoreMembership();
-                launcher.nodes().forEach(launcher.lifecycle::launch);
+                for (ManagedNode node : launcher.nodes()) {
+                    launcher.lifecycle.launch(node);
+                }
                 launcher.formTopology();
                 started[0] = launcher.startIfAllLoaded();
             });
@@ -100,10 +101,14 @@ public final class Launcher implements AutoCloseable {
             return false;
         }
         data.onStart(nodes(), files != null && !files.previous().isEmpty());
-        nodes().stream()
-                .filter(ManagedNode::isLoading)
-                .forEach(ManagedNode::start); // a client may have stopped one meanwhile
-        nodes().forEach(ManagedNode::recordState);
+        for (ManagedNode node : nodes()) {
+            if (node.isLoading()) { // a client may have stopped one meanwhile
+                node.start();
+            }
+        }
+        for (ManagedNode node : nodes()) {
+            node.recordState();
+        }
         if (files != null) {
             files.start();
         }
@@ -376,7 +381,11 @@ public final class Launcher implements AutoCloseable {
 
     /** Makes every node announce its current state to the others. */
     public void announce() {
-        runtime.atSafepoint(() -> nodes().forEach(ManagedNode::announce));
+        runtime.atSafepoint(() -> {
+            for (ManagedNode node : nodes()) {
+                node.announce();
+            }
+        });
     }
 
     /** Clears the timeline, then records {@code reason} and the current state of each node. */

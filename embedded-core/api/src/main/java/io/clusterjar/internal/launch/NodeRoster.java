@@ -18,7 +18,11 @@ final class NodeRoster {
     /** Returns the current nodes and the removed initial nodes, which a reset restores. */
     List<ManagedNode> includingRemoved() {
         List<ManagedNode> all = new ArrayList<>(present);
-        initial.stream().filter(node -> !present.contains(node)).forEach(all::add);
+        for (ManagedNode node : initial) {
+            if (!present.contains(node)) {
+                all.add(node);
+            }
+        }
         return all;
     }
 

@@ -190,8 +190,9 @@ public final class RequestRuleRegistry {
     /** Installs the current rules and journals on a node. */
     void installOn(ManagedNode managedNode) {
         String node = managedNode.name();
-        List<RequestRule> applicable =
-                rules.stream().filter(rule -> rule.appliesTo(node)).toList();
+        List<RequestRule> applicable = rules.isEmpty()
+                ? List.of()
+                : rules.stream().filter(rule -> rule.appliesTo(node)).toList();
         managedNode.setRequestRules(new RequestRules(
                 node, applicable, List.copyOf(logs.keySet()), launcher.runtime().time()::nowNs));
     }

@@ -8,7 +8,7 @@ import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,8 +77,11 @@ final class TimelineMonitor implements StateMonitor {
         }
         if (first || !node.ownsExactly(slots)) {
             slots = node.ownSlots();
-            String ranges = slots.ranges().stream().map(SlotSpan::toString).collect(Collectors.joining(" "));
-            recorder.record(EventKind.SLOTS, lane, null, slots.count(), epoch, 0, ranges);
+            StringJoiner ranges = new StringJoiner(" ");
+            for (SlotSpan range : slots.ranges()) {
+                ranges.add(range.toString());
+            }
+            recorder.record(EventKind.SLOTS, lane, null, slots.count(), epoch, 0, ranges.toString());
         }
     }
 

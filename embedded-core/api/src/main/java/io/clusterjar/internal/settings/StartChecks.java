@@ -53,6 +53,15 @@ public final class StartChecks {
         }
     }
 
+    private static boolean hasAnyCertificate(LaunchSpec launch) {
+        for (NodeDefinition definition : launch.definitions()) {
+            if (hasCertificate(definition.config())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static boolean restrictsDefaultUser(String line) {
         List<String> rules = List.of(line.strip().toLowerCase(Locale.ROOT).split(" +"));
         return line.strip().matches("user default( .*)?") && !(rules.contains("on") && rules.contains("nopass"));
@@ -74,7 +83,7 @@ public final class StartChecks {
 
     /** Logs a warning for each certificate that real servers would reject on the links between them. */
     public static void checkCertificates(LaunchSpec launch, boolean isCluster, boolean hasReplicas) {
-        if (launch.definitions().stream().noneMatch(definition -> hasCertificate(definition.config()))) {
+        if (!hasAnyCertificate(launch)) {
             return; // no TLS class is loaded for a deployment without TLS
         }
         Set<PeerLink> links = new LinkedHashSet<>();

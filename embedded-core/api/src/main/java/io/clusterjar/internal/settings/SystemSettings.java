@@ -25,7 +25,13 @@ public final class SystemSettings {
 
     /** Looks up the variable for a property: {@code CLUSTERJAR_REDIS_SERVER} for {@code clusterjar.redis-server}. */
     public static @Nullable String find(String property, Map<String, String> environment) {
-        return blankToNull(environment.get(property.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_")));
+        char[] name = property.toUpperCase(Locale.ROOT).toCharArray();
+        for (int i = 0; i < name.length; i++) { // every start calls this, so it compiles no regular expression
+            if ((name[i] < 'A' || name[i] > 'Z') && (name[i] < '0' || name[i] > '9')) {
+                name[i] = '_';
+            }
+        }
+        return blankToNull(environment.get(new String(name)));
     }
 
     /** Parses the value as an enum constant, ignoring case. */

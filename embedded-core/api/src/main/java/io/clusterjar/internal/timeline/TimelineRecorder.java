@@ -167,8 +167,11 @@ public final class TimelineRecorder {
         long atNs = nowNs.getAsLong() - startNs;
         long eventNumber = nextNumber++;
         ring(kind, lane).add(eventNumber, atNs, kind, lane, other, a, b, c, text);
-        if (kind == EventKind.ROLE && lane != null && firstRoles.computeIfAbsent(lane, first -> a) != a) {
-            changedRoles.add(lane.name());
+        if (kind == EventKind.ROLE && lane != null) {
+            Long firstRole = firstRoles.putIfAbsent(lane, a);
+            if (firstRole != null && firstRole != a) {
+                changedRoles.add(lane.name());
+            }
         }
         if (EventFormatter.isLogged(kind)) {
             if (lines.size() == MAX_LINES) {

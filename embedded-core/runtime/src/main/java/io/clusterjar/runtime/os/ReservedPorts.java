@@ -106,7 +106,9 @@ public final class ReservedPorts {
     }
 
     public synchronized void releaseAll() {
-        reservations.values().forEach(port -> Closeables.close(port.channel));
+        for (Reservation port : reservations.values()) {
+            Closeables.close(port.channel);
+        }
         reservations.clear();
     }
 }

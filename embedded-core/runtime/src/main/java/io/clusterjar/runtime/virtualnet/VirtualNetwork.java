@@ -169,8 +169,12 @@ public final class VirtualNetwork {
 
     /** Deactivates all faults when the runtime closes. Closing one afterwards has no effect. Called at a safepoint. */
     public void shutdown() {
-        faults.forEach(RegisteredFault::abandon);
-        filters.forEach(MessageFilter::abandon);
+        for (LinkFault fault : faults) {
+            fault.abandon();
+        }
+        for (MessageFilter filter : filters) {
+            filter.abandon();
+        }
         closed = true;
         faults.clear();
         filters.clear();
