@@ -214,12 +214,14 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     /**
      * Distributes the slots evenly over all running masters, including empty ones, with as few migrations as possible.
+     * In real time, and while no fault is active, up to 128 slots migrate at once.
      *
      * @return the final progress
      * @throws IllegalStateException in the same cases as {@link Reshard#to(ClusterNode)}
      */
     public ReshardProgress rebalance() {
-        return rebalance(Map.of(), progress -> {});
+        EngineLimits.requireEmbedded(this, "rebalance()");
+        return operator().rebalance();
     }
 
     /**

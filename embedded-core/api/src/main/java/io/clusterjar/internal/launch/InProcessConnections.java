@@ -6,8 +6,11 @@ import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.Bytes;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +85,49 @@ public final class InProcessConnections implements AutoCloseable {
             reply = launcher.lifecycle().callOnNode(node, () -> sendNow(node, args));
         }
         return reply != null ? reply : waitForReply(node, timeout);
+    }
+
+    /**
+     * Sends several requests without waiting for each reply. The first error reply is the last one returned, and closes
+     * the connection, which discards the requests that have not started. Not supported with a {@link Login}.
+     *
+     * @throws IllegalStateException if the node is not running, or a reply takes longer than {@code timeout}
+     */
+    public List<RespValue> pipeline(ManagedNode node, Duration timeout, List<byte[][]> requests) {
+        List<RespValue> replies = new ArrayList<>(requests.size());
+        InProcessStream link = launcher.lifecycle().callOnNode(node, () -> {
+            RespValue first = sendNow(node, requests.get(0));
+            if (first != null) {
+                replies.add(first);
+            }
+            InProcessStream open = Objects.requireNonNull(links.get(node));
+            requests.subList(1, requests.size()).forEach(open::send);
+            return open;
+        });
+        while (replies.size() < requests.size() && !endsWithError(replies)) {
+            int before = replies.size();
+            launcher.runtime().time().settle(); // far cheaper than a wait, which stops the nodes after each iteration
+            launcher.atSafepoint(() -> takeReplies(link, replies));
+            if (replies.size() == before) {
+                replies.add(waitForReply(node, timeout));
+            }
+        }
+        if (endsWithError(replies)) {
+            links.remove(node);
+            disconnect(node, link);
+        }
+        return replies;
+    }
+
+    private static void takeReplies(InProcessStream link, List<RespValue> replies) {
+        RespValue reply;
+        while (!endsWithError(replies) && (reply = reply(link)) != null) {
+            replies.add(reply);
+        }
+    }
+
+    private static boolean endsWithError(List<RespValue> replies) {
+        return !replies.isEmpty() && replies.get(replies.size() - 1) instanceof RespValue.ErrorReply;
     }
 
     /**

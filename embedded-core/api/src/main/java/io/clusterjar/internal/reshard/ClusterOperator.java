@@ -200,9 +200,21 @@ public final class ClusterOperator {
         }
     }
 
+    /** Distributes the slots evenly among the running masters. No listener observes them, so several move at a time. */
+    public ReshardProgress rebalance() {
+        List<ClusterNode> masters = cluster.masters();
+        try (SlotMover mover = new SlotMover(cluster)) {
+            return mover.movePipelined(resolve(masters, planRebalance(masters, Map.of())));
+        }
+    }
+
     /** Distributes the slots among the running masters by weight. */
     public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
         List<ClusterNode> masters = cluster.masters();
+        return move(masters, planRebalance(masters, weights), listener);
+    }
+
+    private List<SlotBalancer.Move> planRebalance(List<ClusterNode> masters, Map<ClusterNode, Double> weights) {
         double[] shares = new double[masters.size()];
         boolean anyPositive = false;
         for (int i = 0; i < shares.length; i++) {
@@ -221,7 +233,7 @@ public final class ClusterOperator {
             throw new IllegalArgumentException(
                     "weights=" + weights + " must give at least one master a positive weight");
         }
-        return move(masters, SlotBalancer.balance(slotsOf(masters), shares), listener);
+        return SlotBalancer.balance(slotsOf(masters), shares);
     }
 
     private List<SlotSet> slotsOf(List<ClusterNode> masters) {
@@ -233,11 +245,13 @@ public final class ClusterOperator {
     private ReshardProgress move(
             List<ClusterNode> masters, List<SlotBalancer.Move> moves, Consumer<ReshardProgress> listener) {
         try (SlotMover mover = new SlotMover(cluster)) {
-            return mover.move(
-                    moves.stream()
-                            .map(move -> new SlotMover.Move(move.slot(), masters.get(move.to())))
-                            .toList(),
-                    listener);
+            return mover.move(resolve(masters, moves), listener);
         }
+    }
+
+    private static List<SlotMover.Move> resolve(List<ClusterNode> masters, List<SlotBalancer.Move> moves) {
+        return moves.stream()
+                .map(move -> new SlotMover.Move(move.slot(), masters.get(move.to())))
+                .toList();
     }
 }

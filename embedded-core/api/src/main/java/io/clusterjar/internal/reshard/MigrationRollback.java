@@ -7,6 +7,7 @@ import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.integration.InlineState;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -40,10 +41,16 @@ final class MigrationRollback {
     /** Returns the masters, other than owner and target, that import the slot or hold some of its keys. */
     private static List<ClusterNode> otherImporters(SlotMover.Move move, ClusterNode owner, List<ClusterNode> masters) {
         SlotMigration migration = new SlotMigration(move.slot());
-        return masters.stream()
-                .filter(master -> master != owner && master != move.target() && !migration.isOwner(master))
-                .filter(master -> migration.keyCount(master) > 0 || migration.isOpen(master))
-                .toList();
+        List<ClusterNode> importers = new ArrayList<>(0);
+        for (ClusterNode master : masters) {
+            if (master != owner
+                    && master != move.target()
+                    && !migration.isOwner(master)
+                    && (migration.keyCount(master) > 0 || migration.isOpen(master))) {
+                importers.add(master);
+            }
+        }
+        return importers;
     }
 
     /**

@@ -8,6 +8,7 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -48,13 +49,36 @@ public final class SlotMigration {
         return setSlot(target, "IMPORTING", source) && markMigrating(source, target);
     }
 
+    /** Like {@link #open}, but first corrects a target that does not see the source as the owner. */
+    boolean alignAndOpen(ClusterNode source, ClusterNode target) {
+        return (knowsOwner(target, source) || setOwner(target, source)) && open(source, target);
+    }
+
     boolean markMigrating(ClusterNode source, ClusterNode target) {
         return setSlot(source, "MIGRATING", target);
     }
 
     /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
     public static byte[][] migrateCommand(ClusterNode target, List<byte[]> keys) {
-        List<byte[]> args = new ArrayList<>(keys.size() + 12);
+        return migrateCommands(target, List.of(keys)).get(0);
+    }
+
+    /** Returns a {@link #migrateCommand} for each batch of keys. */
+    static List<byte[][]> migrateCommands(ClusterNode target, List<List<byte[]>> batches) {
+        byte[][] prefix = migratePrefix(target);
+        List<byte[][]> commands = new ArrayList<>(batches.size());
+        for (List<byte[]> keys : batches) {
+            byte[][] command = Arrays.copyOf(prefix, prefix.length + keys.size());
+            for (int i = 0; i < keys.size(); i++) {
+                command[prefix.length + i] = keys.get(i);
+            }
+            commands.add(command);
+        }
+        return commands;
+    }
+
+    private static byte[][] migratePrefix(ClusterNode target) {
+        List<byte[]> args = new ArrayList<>();
         add(args, "MIGRATE", target.host(), Integer.toString(target.port()), "", "0");
         add(args, Long.toString(MIGRATE_TIMEOUT_MS), "REPLACE");
         String password = Internals.managedNode(target).initialParameter("masterauth");
@@ -63,7 +87,6 @@ public final class SlotMigration {
             add(args, user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH2", user, password});
         }
         add(args, "KEYS");
-        args.addAll(keys);
         return args.toArray(byte[][]::new);
     }
 
@@ -94,6 +117,20 @@ public final class SlotMigration {
         }
     }
 
+    /** Like {@link #announce}, but omits the masters that already know the owner. Call it at a safepoint. */
+    void announceWhereUnknown(ClusterNode owner, List<ClusterNode> masters) {
+        for (ClusterNode master : masters) {
+            if (master != owner && !knowsOwner(master, owner)) {
+                announce(owner, List.of(master));
+            }
+        }
+    }
+
+    private boolean knowsOwner(ClusterNode node, ClusterNode owner) {
+        return Internals.managedNode(owner)
+                .isAt(Internals.managedNode(node).ownerOf(slot).orElse(null));
+    }
+
     /** Sets the owner in one node's slot map. An importing node needs this, because it ignores gossip about the slot. */
     boolean setOwner(ClusterNode node, ClusterNode owner) {
         return setSlot(node, "NODE", owner);
@@ -110,7 +147,15 @@ public final class SlotMigration {
     }
 
     private boolean setSlot(ClusterNode node, String state, ClusterNode peer) {
-        return sender.send(node, "CLUSTER", "SETSLOT", Integer.toString(slot), state, peer.id());
+        return sender.send(node, "CLUSTER", "SETSLOT", Integer.toString(slot), state, idOf(peer));
+    }
+
+    /** Returns {@link ClusterNode#id} without computing the node's whole status. */
+    private static String idOf(ClusterNode node) {
+        return node.deployment()
+                .atOneMoment(() -> node.isRunning()
+                        ? Internals.managedNode(node).redisNode().id()
+                        : node.id());
     }
 
     private static boolean setSlotOrThrow(ClusterNode node, String... args) {
@@ -140,7 +185,7 @@ public final class SlotMigration {
     }
 
     boolean isMigrating(ClusterNode source, ClusterNode target) {
-        return inspector(source).isMigrating(slot, target.id());
+        return inspector(source).isMigrating(slot, idOf(target));
     }
 
     int keyCount(ClusterNode node) {

@@ -25,7 +25,7 @@ public final class SlotMover implements AutoCloseable {
     /** Longer than the MIGRATE timeout, unless the node's clock is slow. */
     static final Duration REPLY_TIMEOUT = Duration.ofSeconds(70);
 
-    private static final int KEY_BATCH_SIZE = 100;
+    static final int KEY_BATCH_SIZE = 100;
     /** The maximum number of empty slots to move in one safepoint. */
     static final int SLOT_BATCH_SIZE = 64;
 
@@ -52,18 +52,42 @@ public final class SlotMover implements AutoCloseable {
         cancelConflicting(moves);
         int done = 0;
         while (done < moves.size()) {
-            int next = moveEmpty(moves, done);
-            if (next == done) {
-                Move move = moves.get(done);
-                moveAll(move.slot, move.target);
-                continue; // the slot is now empty, unless a client wrote to it
-            }
+            int next = step(moves, done);
             while (done < next) {
                 done++;
                 listener.accept(new ReshardProgress(done, moves.size(), keys));
             }
         }
         return new ReshardProgress(done, moves.size(), keys);
+    }
+
+    /**
+     * Completes the migrations, several at a time where possible; see {@link SlotPipeline}. In virtual time they run one
+     * at a time, so that a seed keeps its trace.
+     */
+    ReshardProgress movePipelined(List<Move> moves) {
+        if (!Internals.launcher(cluster).runtime().followsRealTime()) {
+            return move(moves, progress -> {});
+        }
+        cancelConflicting(moves);
+        int done = 0;
+        while (done < moves.size()) {
+            SlotPipeline pipeline = new SlotPipeline(cluster, links, moves.subList(done, moves.size()));
+            int completed = pipeline.run();
+            keys += pipeline.keys();
+            done = completed > 0 ? done + completed : step(moves, done);
+        }
+        return new ReshardProgress(done, moves.size(), keys);
+    }
+
+    /** Moves empty slots, or the keys of the first slot. Returns the index of the first unfinished move. */
+    private int step(List<Move> moves, int first) {
+        int next = moveEmpty(moves, first);
+        if (next == first) {
+            Move move = moves.get(first);
+            moveAll(move.slot, move.target); // the next step finds the slot empty, unless a client writes to it
+        }
+        return next;
     }
 
     /** Cancels migrations of these slots to other targets and returns their keys to the owners. */
@@ -130,14 +154,7 @@ public final class SlotMover implements AutoCloseable {
     private void open(int slot, ClusterNode source, ClusterNode target) {
         requireRunningMaster(source);
         requireRunningMaster(target);
-        SlotMigration migration = new SlotMigration(slot);
-        if (Internals.managedNode(target)
-                .ownerOf(slot)
-                .filter(Internals.managedNode(source)::isAt)
-                .isEmpty()) {
-            migration.setOwner(target, source);
-        }
-        migration.open(source, target);
+        new SlotMigration(slot).alignAndOpen(source, target);
     }
 
     public void moveHalf(int slot, ClusterNode target) {
@@ -165,14 +182,23 @@ public final class SlotMover implements AutoCloseable {
             List<byte[]> batch = all.subList(from, Math.min(all.size(), from + KEY_BATCH_SIZE));
             requireRunningMaster(source);
             requireRunningMaster(target);
-            cluster.await().atMost(REPLY_TIMEOUT).node(target).isClusterOk(); // it may have just recovered
+            awaitClusterOk(cluster, target);
             RespValue reply = InternalCalls.call(() -> links.call(
                     Internals.managedNode(source), REPLY_TIMEOUT, SlotMigration.migrateCommand(target, batch)));
-            if (reply instanceof RespValue.ErrorReply error) {
-                throw InternalCalls.failure(
-                        source.name() + " cannot migrate keys to " + target.name() + ": " + error.text());
-            }
+            requireMigrated(reply, source, target);
             keys += batch.size();
+        }
+    }
+
+    /** Waits until the target accepts keys. It may have just recovered. */
+    static void awaitClusterOk(EmbeddedCluster cluster, ClusterNode target) {
+        cluster.await().atMost(REPLY_TIMEOUT).node(target).isClusterOk();
+    }
+
+    static void requireMigrated(RespValue reply, ClusterNode source, ClusterNode target) {
+        if (reply instanceof RespValue.ErrorReply error) {
+            throw InternalCalls.failure(
+                    source.name() + " cannot migrate keys to " + target.name() + ": " + error.text());
         }
     }
 

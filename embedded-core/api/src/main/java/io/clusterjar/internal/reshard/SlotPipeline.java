@@ -1,0 +1,179 @@
+package io.clusterjar.internal.reshard;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.engine.util.CleanupSteps;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.launch.InProcessConnections;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Migrates consecutive slots from one source to one target, several at a time. The commands are those of
+ * {@link SlotMigration}, but a window of slots shares each safepoint, {@code nodes.conf} write and broadcast, and their
+ * {@code MIGRATE} commands are pipelined. The nodes serve clients between the steps.
+ *
+ * <p>It runs only while no fault is active, so that a test that injects one finds a single open slot. Used once, by one
+ * thread, never an event loop.
+ */
+final class SlotPipeline {
+    /** The maximum number of open slots. */
+    static final int WINDOW_SLOTS = 128;
+    /** No further {@code MIGRATE} joins a pipeline that has this many keys, because writes wait during each. */
+    static final int PIPELINE_KEYS = 1000;
+
+    private final EmbeddedCluster cluster;
+    private final InProcessConnections links;
+    private final List<SlotMover.Move> moves;
+    private final ClusterNode source;
+    private final ClusterNode target;
+    /** The keys of the next {@code MIGRATE} commands. */
+    private final List<List<byte[]>> batches = new ArrayList<>();
+
+    /** The index of the first move whose new owner some masters may not know yet. */
+    private int announced;
+    /** The index of the first unfinished move. */
+    private int done;
+    /** The index after the last open slot. */
+    private int opened;
+
+    private boolean stopped;
+    private long keys;
+
+    /** Prepares to migrate the longest prefix of {@code moves} that has one source and one target. */
+    SlotPipeline(EmbeddedCluster cluster, InProcessConnections links, List<SlotMover.Move> moves) {
+        this.cluster = cluster;
+        this.links = links;
+        this.moves = moves;
+        this.source = cluster.masterOfSlot(moves.get(0).slot());
+        this.target = moves.get(0).target();
+    }
+
+    long keys() {
+        return keys;
+    }
+
+    /** Returns the number of completed moves. It stops early if a fault is injected or the topology changes. */
+    int run() {
+        CleanupSteps steps = new CleanupSteps();
+        steps.run(() -> {
+            while (!stopped) {
+                SlotMover.runBatch(cluster, this::advanceWindow);
+                migrateBatches();
+            }
+        });
+        if (announced < opened) {
+            steps.run(() -> SlotMover.runBatch(cluster, this::closeWindow));
+        }
+        steps.rethrow();
+        return done;
+    }
+
+    /** Assigns the slots that have been emptied, opens further slots and selects the keys to move next. */
+    private void advanceWindow() {
+        batches.clear();
+        if (!areBothMasters() || !cluster.activeFaults().isEmpty() || !isWindowIntact()) {
+            stopped = true;
+            return;
+        }
+        announceCompleted();
+        while (done < opened && migration(done).keyCount(source) == 0) {
+            complete(migration(done));
+            done++;
+        }
+        while (opened < moves.size() && opened - done < WINDOW_SLOTS && belongsToRun(moves.get(opened))) {
+            migration(opened++).alignAndOpen(source, target);
+        }
+        int selected = 0;
+        for (int i = done; i < opened && selected < PIPELINE_KEYS; i++) {
+            List<byte[]> batch = migration(i).keys(source, SlotMover.KEY_BATCH_SIZE);
+            if (!batch.isEmpty()) {
+                batches.add(batch);
+                selected += batch.size();
+            }
+        }
+        stopped = done == opened;
+    }
+
+    private void migrateBatches() {
+        if (batches.isEmpty()) {
+            return;
+        }
+        SlotMover.awaitClusterOk(cluster, target);
+        List<byte[][]> commands = SlotMigration.migrateCommands(target, batches);
+        List<RespValue> replies = InternalCalls.call(
+                () -> links.pipeline(Internals.managedNode(source), SlotMover.REPLY_TIMEOUT, commands));
+        for (int i = 0; i < replies.size(); i++) {
+            SlotMover.requireMigrated(replies.get(i), source, target);
+            keys += batches.get(i).size();
+        }
+    }
+
+    /**
+     * Announces the last slots. After an interruption, it also closes each slot whose keys are all on one node, except
+     * that the first unfinished slot stays open.
+     */
+    private void closeWindow() {
+        if (target.isRunning() && target.isMaster()) {
+            announceCompleted();
+        }
+        boolean keepOpen = true;
+        for (int i = done; i < opened && areBothMasters(); i++) {
+            SlotMigration migration = migration(i);
+            if (!migration.isOwner(source) || !migration.isMigrating(source, target) || !migration.isOpen(target)) {
+                continue; // a restart or another operator has changed the slot
+            }
+            if (migration.keyCount(source) == 0 && migration.keyCount(target) > 0) {
+                complete(migration);
+                migration.announceWhereUnknown(target, cluster.masters());
+            } else if (keepOpen) {
+                keepOpen = false;
+            } else if (migration.keyCount(target) == 0) {
+                migration.stabilise(source);
+                migration.stabilise(target);
+            }
+        }
+    }
+
+    private void complete(SlotMigration migration) {
+        migration.assign(target);
+        migration.announce(target, List.of(source));
+    }
+
+    /** Informs the masters that the target's broadcast has not reached since the last step. Usually there are none. */
+    private void announceCompleted() {
+        List<ClusterNode> others = new ArrayList<>(cluster.masters());
+        others.remove(source);
+        for (; announced < done; announced++) {
+            SlotMigration migration = migration(announced);
+            if (migration.isOwner(target)) {
+                migration.announceWhereUnknown(target, others);
+            }
+        }
+    }
+
+    private boolean areBothMasters() {
+        return source != target && source.isRunning() && source.isMaster() && target.isRunning() && target.isMaster();
+    }
+
+    /** Returns false if a node has lost the state of an open slot since the last step. */
+    private boolean isWindowIntact() {
+        for (int i = done; i < opened; i++) {
+            SlotMigration migration = migration(i);
+            if (!migration.isOwner(source) || !migration.isOpen(source) || !migration.isOpen(target)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean belongsToRun(SlotMover.Move move) {
+        return move.target() == target && cluster.masterOfSlot(move.slot()) == source;
+    }
+
+    private SlotMigration migration(int index) {
+        return new SlotMigration(moves.get(index).slot());
+    }
+}
