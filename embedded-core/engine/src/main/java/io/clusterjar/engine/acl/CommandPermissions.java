@@ -39,7 +39,9 @@ final class CommandPermissions {
     CommandPermissions copy() {
         CommandPermissions copy = new CommandPermissions(table);
         System.arraycopy(allowed, 0, copy.allowed, 0, allowed.length);
-        firstArgs.forEach((command, allowedArgs) -> copy.firstArgs.put(command, new LinkedHashSet<>(allowedArgs)));
+        for (Map.Entry<AclTarget, Set<String>> entry : firstArgs.entrySet()) {
+            copy.firstArgs.put(entry.getKey(), new LinkedHashSet<>(entry.getValue()));
+        }
         copy.rules.putAll(rules);
         copy.ruleNames.addAll(ruleNames);
         copy.allCommands = allCommands;

@@ -58,7 +58,9 @@ public final class User {
         unrestrictedBySelector = other.unrestrictedBySelector;
         passwords = new LinkedHashSet<>(other.passwords);
         selectors.clear();
-        other.selectors.forEach(selector -> selectors.add(selector.copy()));
+        for (AclSelector selector : other.selectors) {
+            selectors.add(selector.copy());
+        }
         updateUnrestricted();
     }
 

@@ -5,7 +5,7 @@ import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.PropagationSink;
 import io.clusterjar.engine.protocol.Args;
-import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /** Implements {@code DEBUG AOF-FLUSH-SLEEP}: the node sleeps in each event-loop iteration that writes to the AOF. */
 final class AofFlushSleep implements PropagationSink {
@@ -13,15 +13,15 @@ final class AofFlushSleep implements PropagationSink {
 
     private final NodeEnvironment env;
     private final Dataset dataset;
-    private final LongConsumer sleepMs;
+    private final Supplier<ServerHost> host;
     private long durationUs;
     private boolean registered;
     private boolean written;
 
-    AofFlushSleep(NodeEnvironment env, Dataset dataset, LongConsumer sleepMs) {
+    AofFlushSleep(NodeEnvironment env, Dataset dataset, Supplier<ServerHost> host) {
         this.env = env;
         this.dataset = dataset;
-        this.sleepMs = sleepMs;
+        this.host = host;
     }
 
     /** Sets the duration. Registers for propagation on first use, so that other nodes do not pay for it. */
@@ -51,7 +51,7 @@ final class AofFlushSleep implements PropagationSink {
     @Override
     public void endIteration() {
         if (written && !isIdle()) {
-            sleepMs.accept((durationUs - 1) / MICROS_PER_MILLI + 1);
+            host.get().sleep((durationUs - 1) / MICROS_PER_MILLI + 1);
         }
         written = false;
     }

@@ -3,6 +3,7 @@ package io.clusterjar.engine.admin;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CallListener;
 import io.clusterjar.engine.core.Command;
@@ -10,7 +11,7 @@ import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.protocol.Args;
 
 /** The call listener that feeds the slow log, the latency monitor and the ACL log. */
-final class DiagnosticsListener implements CallListener {
+final class DiagnosticsListener implements CallListener, ConfigListener {
     private final SlowLog slowLog;
     private final LatencyMonitor latency;
     private final AclLog aclLog;
@@ -23,8 +24,13 @@ final class DiagnosticsListener implements CallListener {
         this.slowLog = slowLog;
         this.latency = latency;
         this.aclLog = aclLog;
-        config.onChange(ConfigKey.SLOWLOG_LOG_SLOWER_THAN, this::readThresholds);
-        config.onChange(ConfigKey.LATENCY_MONITOR_THRESHOLD, this::readThresholds);
+        config.onChange(ConfigKey.SLOWLOG_LOG_SLOWER_THAN, this);
+        config.onChange(ConfigKey.LATENCY_MONITOR_THRESHOLD, this);
+        readThresholds();
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
         readThresholds();
     }
 

@@ -18,12 +18,13 @@ import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.pubsub.PubSubCommands;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The connection, pub/sub and administrative commands of one node, and their state. */
 public final class EngineCommands {
     private final PubSub pubSub = new PubSub();
     private final Tracking tracking;
-    private final InfoSections info = new InfoSections();
+    private final InfoSections info;
     private final SlowLog slowLog;
     private final LatencyMonitor latency;
     private final MemoryInfo memory;
@@ -44,7 +45,8 @@ public final class EngineCommands {
         stats = engine.env().stats();
         commands = engine.commands();
         nestedCalls = engine.nestedCalls();
-        aofFlushSleep = new AofFlushSleep(engine.env(), engine.dataset(), durationMs -> host.sleep(durationMs));
+        Supplier<ServerHost> currentHost = this::host;
+        aofFlushSleep = new AofFlushSleep(engine.env(), engine.dataset(), currentHost);
         tracking = new Tracking(
                 engine.env(),
                 engine.dataset(),
@@ -80,7 +82,7 @@ public final class EngineCommands {
                         engine.nestedCalls())));
         commands.add(new CommandCommands(engine.commands()));
         users = new ConfiguredUsers(
-                engine.env(), engine.execution(), engine.access(), engine.connections(), () -> host);
+                engine.env(), engine.execution(), engine.access(), engine.connections(), currentHost);
         aclLog = new AclLog(engine.env());
         commands.add(new AclCommands(engine.access(), engine.commands(), users, aclLog));
         engine.dataset().notifications().setPublisher(pubSub);
@@ -99,8 +101,8 @@ public final class EngineCommands {
                 pubSub,
                 tracking,
                 memory,
-                () -> host.processId());
-        engineInfo.register(info);
+                currentHost);
+        info = new InfoSections(engineInfo);
         runId = engineInfo.runId();
         if (engine.env().config().profile() != ServerProfile.REDIS_7_2) {
             addVersionedServices(engine, engine.env().config().profile());

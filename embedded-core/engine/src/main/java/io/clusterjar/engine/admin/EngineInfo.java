@@ -24,7 +24,7 @@ import io.clusterjar.engine.util.Bytes;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The {@code INFO} sections that the engine provides. */
 final class EngineInfo {
@@ -43,7 +43,7 @@ final class EngineInfo {
     private final MemoryInfo memory;
     private final long startedMs;
     private final String runId;
-    private final LongSupplier processId;
+    private final Supplier<ServerHost> host;
 
     EngineInfo(
             NodeEnvironment env,
@@ -56,8 +56,8 @@ final class EngineInfo {
             PubSub pubSub,
             Tracking tracking,
             MemoryInfo memory,
-            LongSupplier processId) {
-        this.processId = processId;
+            Supplier<ServerHost> host) {
+        this.host = host;
         this.memory = memory;
         this.env = env;
         this.dataset = dataset;
@@ -77,19 +77,23 @@ final class EngineInfo {
         runId = id.toString();
     }
 
-    void register(InfoSections sections) {
-        sections.add(InfoSections.Name.SERVER, this::server);
-        sections.add(InfoSections.Name.CLIENTS, this::clients);
-        sections.add(InfoSections.Name.MEMORY, memory::write);
-        sections.add(InfoSections.Name.PERSISTENCE, this::persistence);
-        sections.add(InfoSections.Name.STATS, this::stats);
-        sections.add(InfoSections.Name.REPLICATION, this::replication);
-        sections.add(InfoSections.Name.CPU, this::cpu);
-        sections.add(InfoSections.Name.COMMANDSTATS, this::commandStats);
-        sections.add(InfoSections.Name.ERRORSTATS, this::errorStats);
-        sections.add(InfoSections.Name.LATENCYSTATS, this::latencyStats);
-        sections.add(InfoSections.Name.CLUSTER, out -> out.add("cluster_enabled", env.clusterEnabled() ? 1 : 0));
-        sections.add(InfoSections.Name.KEYSPACE, this::keyspace);
+    /** Writes the lines of a section that every version has. */
+    void write(InfoSections.Name section, InfoText out) {
+        switch (section) {
+            case SERVER -> server(out);
+            case CLIENTS -> clients(out);
+            case MEMORY -> memory.write(out);
+            case PERSISTENCE -> persistence(out);
+            case STATS -> stats(out);
+            case REPLICATION -> replication(out);
+            case CPU -> cpu(out);
+            case COMMANDSTATS -> commandStats(out);
+            case ERRORSTATS -> errorStats(out);
+            case LATENCYSTATS -> latencyStats(out);
+            case CLUSTER -> out.add("cluster_enabled", env.clusterEnabled() ? 1 : 0);
+            case KEYSPACE -> keyspace(out);
+            case MODULES, THREADS, HOTKEYS, KEYSIZES -> {} // empty, or written by a later version
+        }
     }
 
     String runId() {
@@ -121,7 +125,7 @@ final class EngineInfo {
             out.add("atomicvar_api", "none");
         }
         out.add("gcc_version", "0.0.0")
-                .add("process_id", processId.getAsLong())
+                .add("process_id", host.get().processId())
                 .add("process_supervised", "no")
                 .add("run_id", runId)
                 .add("tcp_port", config.number(plain ? ConfigKey.PORT : ConfigKey.TLS_PORT))
@@ -243,7 +247,7 @@ final class EngineInfo {
                 .add("pubsubshard_channels", pubSub.shardChannelCount())
                 .add("latest_fork_usec", stats.latestForkNanos / 1000)
                 .add("total_forks", stats.forks)
-                .add("migrate_cached_sockets", stats.migrateSockets.getAsInt())
+                .add("migrate_cached_sockets", stats.migrateSockets == null ? 0 : stats.migrateSockets.getAsInt())
                 .add("slave_expires_tracked_keys", expiry.replicaTrackedKeys());
         for (String name : new String[] {"hits", "misses", "key_hits", "key_misses"}) {
             out.add("active_defrag_" + name, 0);

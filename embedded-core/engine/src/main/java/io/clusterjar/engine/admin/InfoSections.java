@@ -2,8 +2,8 @@ package io.clusterjar.engine.admin;
 
 import io.clusterjar.engine.core.Connection;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,22 +38,29 @@ public final class InfoSections {
             this.title = title;
             this.byDefault = byDefault;
         }
+
+        private boolean isInEveryVersion() {
+            return this != THREADS && this != HOTKEYS && this != KEYSIZES;
+        }
     }
 
-    private final Map<Name, List<InfoSection>> parts = new EnumMap<>(Name.class);
+    private final EngineInfo standard;
+    private final Map<Name, InfoSection> replacements = new HashMap<>();
+    private final Map<Name, List<InfoSection>> additions = new HashMap<>();
 
-    InfoSections() {}
+    InfoSections(EngineInfo standard) {
+        this.standard = standard;
+    }
 
     /** Replaces the content of a section. */
     public void set(Name name, InfoSection section) {
-        List<InfoSection> only = new ArrayList<>();
-        only.add(section);
-        parts.put(name, only);
+        replacements.put(name, section);
+        additions.remove(name);
     }
 
     /** Appends to a section. */
     public void add(Name name, InfoSection section) {
-        parts.computeIfAbsent(name, absent -> new ArrayList<>()).add(section);
+        additions.computeIfAbsent(name, absent -> new ArrayList<>()).add(section);
     }
 
     /**
@@ -79,11 +86,17 @@ public final class InfoSections {
         }
         InfoText text = new InfoText(client);
         for (Name name : chosen) {
-            if (name != Name.MODULES && !parts.containsKey(name)) {
+            InfoSection replacement = replacements.get(name);
+            if (!name.isInEveryVersion() && replacement == null && !additions.containsKey(name)) {
                 continue; // a section of a later version
             }
             text.title(name.title);
-            for (InfoSection part : parts.getOrDefault(name, List.of())) {
+            if (replacement == null) {
+                standard.write(name, text);
+            } else {
+                replacement.write(text);
+            }
+            for (InfoSection part : additions.getOrDefault(name, List.of())) {
                 part.write(text);
             }
         }

@@ -2,6 +2,7 @@ package io.clusterjar.engine.admin;
 
 import io.clusterjar.engine.command.Redaction;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.NodeEnvironment;
@@ -14,7 +15,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** The commands whose duration, request size or reply size reached a threshold, newest first. */
-final class SlowLog {
+final class SlowLog implements ConfigListener {
     /** An entry, whose measurement is in microseconds or bytes. */
     record Entry(long id, long timeSeconds, long measurement, List<byte[]> args, String client, String name) {}
 
@@ -26,7 +27,7 @@ final class SlowLog {
     SlowLog(NodeEnvironment env, ConfigKey maxLength) {
         this.maxLength = maxLength;
         this.env = env;
-        env.config().onChange(maxLength, this::trim);
+        env.config().onChange(maxLength, this);
     }
 
     void add(Connection client, Command command, Args args, long measurement) {
@@ -61,6 +62,11 @@ final class SlowLog {
             result.add(Bytes.latin1("... (" + (args.count() - shown) + " more arguments)"));
         }
         return result;
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
+        trim();
     }
 
     private void trim() {

@@ -202,7 +202,7 @@ public final class ClusterAgent {
         }
         loadState(plan.nodesFile(index));
         plan.intern(stateMachine.state());
-        plan.members().forEach(member -> member.applyDetails(this));
+        plan.applyDetails(this);
         stateMachine.save(true);
     }
 
@@ -410,8 +410,7 @@ public final class ClusterAgent {
 
     /** Returns true if clients are shown every live replica. A replica with an unknown offset counts as loading. */
     public boolean listsAllReplicas() {
-        return state().nodes().stream()
-                .allMatch(node -> !node.isReplica() || node.isMyself() || node.isFailed() || node.offset() > 0);
+        return stateMachine.membership().knowsOffsetsOfLiveReplicas();
     }
 
     /** Lets a manual failover react to a new replication offset. Called at the end of each iteration. */

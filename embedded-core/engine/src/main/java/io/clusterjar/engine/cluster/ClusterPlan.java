@@ -124,4 +124,11 @@ public record ClusterPlan(List<Member> members, int masters) {
         text.append("vars currentEpoch ").append(members.size()).append(" lastVoteEpoch 0\n");
         return text.toString().getBytes(StandardCharsets.ISO_8859_1);
     }
+
+    /** Applies the details of all members to the state of {@code agent}. */
+    void applyDetails(ClusterAgent agent) {
+        for (Member member : members()) {
+            member.applyDetails(agent);
+        }
+    }
 }

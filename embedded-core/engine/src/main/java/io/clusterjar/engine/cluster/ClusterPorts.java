@@ -6,7 +6,7 @@ import io.clusterjar.engine.cluster.gossip.KnownNode;
 import java.util.function.LongConsumer;
 
 /** The interface through which the cluster state machine reads and changes the rest of the node. */
-public interface ClusterPorts {
+public interface ClusterPorts extends ClusterState.SlotListener {
     /** Opens an outbound link. The outcome is reported to the state machine. */
     BusLink connect(KnownNode node, String ip, int busPort, long nowMs);
 
@@ -51,6 +51,11 @@ public interface ClusterPorts {
     void deleteAllData();
 
     void dropShardChannels(int slot);
+
+    @Override
+    default void onUnassigned(int slot, KnownNode formerOwner) {
+        dropShardChannels(slot);
+    }
 
     /** Delivers a message from the bus to local subscribers. */
     void deliver(byte[] channel, byte[] message, boolean shard);

@@ -56,8 +56,7 @@ public final class ClusterStateMachine {
     /** Creates the state machine of a new node and saves its {@code nodes.conf}. */
     public static ClusterStateMachine create(
             ClusterSettings settings, ClusterPorts ports, ClusterTrace trace, RandomSource random, long nowMs) {
-        ClusterState state = new ClusterState(
-                NodeIds.random(random), NodeIds.random(random), nowMs, (slot, owner) -> ports.dropShardChannels(slot));
+        ClusterState state = new ClusterState(NodeIds.random(random), NodeIds.random(random), nowMs, ports);
         ClusterStateMachine machine = new ClusterStateMachine(state, settings, ports, trace, random);
         machine.save(true);
         return machine;
@@ -76,8 +75,7 @@ public final class ClusterStateMachine {
             ClusterTrace trace,
             RandomSource random,
             long nowMs) {
-        ClusterState state = NodesFile.read(
-                nodesFile, file, settings.profile(), nowMs, (slot, owner) -> ports.dropShardChannels(slot));
+        ClusterState state = NodesFile.read(nodesFile, file, settings.profile(), nowMs, ports);
         return new ClusterStateMachine(state, settings, ports, trace, random);
     }
 

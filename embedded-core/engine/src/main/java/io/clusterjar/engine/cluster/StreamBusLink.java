@@ -13,7 +13,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A bus link implemented on a network stream. */
-final class StreamBusLink extends BusLink implements StreamHandler {
+final class StreamBusLink extends BusLink implements StreamHandler, BusFramer.Sink {
     private final ClusterAgent agent;
     private final Clock clock;
     private final BusFramer framer = new BusFramer();
@@ -85,15 +85,15 @@ final class StreamBusLink extends BusLink implements StreamHandler {
     }
 
     private void processPackets(byte[] bytes, int offset, int length) {
-        boolean valid = framer.accept(
-                bytes,
-                offset,
-                length,
-                (packet, at, count) -> agent.links().shouldDrop(packet, at)
-                        || agent.stateMachine().onPacket(this, packet, at, count, clock.nowMs()));
-        if (!valid) {
+        if (!framer.accept(bytes, offset, length, this)) {
             agent.stateMachine().membership().onProtocolError(this);
         }
+    }
+
+    @Override
+    public boolean packet(byte[] bytes, int offset, int length) {
+        return agent.links().shouldDrop(bytes, offset)
+                || agent.stateMachine().onPacket(this, bytes, offset, length, clock.nowMs());
     }
 
     @Override

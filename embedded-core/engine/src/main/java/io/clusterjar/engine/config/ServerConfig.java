@@ -159,17 +159,17 @@ public final class ServerConfig {
 
     /** Copies all values from {@code other} and notifies the listeners of those that changed. */
     public void restore(ServerConfig other) {
-        List<Runnable> affected = new ArrayList<>();
+        List<Listener> affected = new ArrayList<>();
         for (Listener listener : listeners) {
             int i = listener.key().ordinal();
             if (numbers[i] != other.numbers[i] || !Objects.equals(texts[i], other.texts[i])) {
-                affected.add(listener.listener());
+                affected.add(listener);
             }
         }
         System.arraycopy(other.numbers, 0, numbers, 0, numbers.length);
         System.arraycopy(other.texts, 0, texts, 0, texts.length);
         users = other.users;
-        affected.forEach(Runnable::run);
+        affected.forEach(Listener::run);
     }
 
     /** Injects a bug. For this project's tests only. */
@@ -629,13 +629,18 @@ public final class ServerConfig {
      * made by the same command are rolled back.
      */
     public void onChange(ConfigKey key, Runnable listener) {
+        onChange(key, changed -> listener.run());
+    }
+
+    /** Like {@link #onChange(ConfigKey, Runnable)}, for a listener that receives the key. */
+    public void onChange(ConfigKey key, ConfigListener listener) {
         listeners.add(new Listener(key, listener));
     }
 
     private void notifyListeners(ConfigKey key) {
         for (int i = 0; i < listeners.size(); i++) {
             if (listeners.get(i).key == key) {
-                listeners.get(i).listener.run();
+                listeners.get(i).run();
             }
         }
     }
@@ -655,7 +660,11 @@ public final class ServerConfig {
         workingDirectory = directory;
     }
 
-    private record Listener(ConfigKey key, Runnable listener) {}
+    private record Listener(ConfigKey key, ConfigListener listener) {
+        void run() {
+            listener.onConfigChanged(key);
+        }
+    }
 
     /** Parsed once, so that creating a configuration only copies two arrays. */
     private static final class Defaults {

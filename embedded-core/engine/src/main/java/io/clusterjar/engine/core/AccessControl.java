@@ -3,11 +3,12 @@ package io.clusterjar.engine.core;
 import io.clusterjar.engine.acl.AclTargets;
 import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 
 /** The ACL users, {@code requirepass} and {@code protected-mode} of one node. */
-public final class AccessControl {
+public final class AccessControl implements ConfigListener {
     /** The reply to remote clients in protected mode. */
     static final String PROTECTED =
             "DENIED Redis is running in protected mode because protected mode is enabled and no password is "
@@ -38,7 +39,12 @@ public final class AccessControl {
         this.config = config;
         users = new Users(
                 commands, () -> config.text(ConfigKey.ACL_PUBSUB_DEFAULT).equals("allchannels"));
-        config.onChange(ConfigKey.REQUIREPASS, this::applyRequirePass);
+        config.onChange(ConfigKey.REQUIREPASS, this);
+        applyRequirePass();
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
         applyRequirePass();
     }
 

@@ -13,7 +13,6 @@ import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.ValueType;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,9 +50,7 @@ public final class BlockedClients implements KeyListener {
     private final KeyEvents.ListenerHandle registration;
     private final Map<KeyName, LinkedHashSet<Connection>> queues = new HashMap<>(); // never iterated
     private final LinkedHashMap<Long, BlockingState> blocked = new LinkedHashMap<>();
-    private final TreeSet<BlockingState> deadlines =
-            new TreeSet<>(Comparator.<BlockingState>comparingLong(state -> state.deadlineMs)
-                    .thenComparingLong(state -> state.sequence));
+    private final TreeSet<BlockingState> deadlines = new TreeSet<>(new BlockingState.ByDeadline());
     private LinkedHashSet<KeyName> ready = new LinkedHashSet<>();
     private Timers.@Nullable Timer timer;
     private long timerAtMs;

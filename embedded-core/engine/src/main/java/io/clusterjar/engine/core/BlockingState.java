@@ -4,6 +4,7 @@ import io.clusterjar.engine.intercept.RequestRule;
 import io.clusterjar.engine.notification.KeyName;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.ValueType;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,15 @@ final class BlockingState {
         if (args == null) {
             command = blockedCommand;
             args = commandArgs.detach();
+        }
+    }
+
+    /** Orders by deadline, and then by arrival. */
+    static final class ByDeadline implements Comparator<BlockingState> {
+        @Override
+        public int compare(BlockingState one, BlockingState other) {
+            int byDeadline = Long.compare(one.deadlineMs, other.deadlineMs);
+            return byDeadline != 0 ? byDeadline : Long.compare(one.sequence, other.sequence);
         }
     }
 }

@@ -223,7 +223,9 @@ public final class CommandTable {
         List<CommandSpec> all = new ArrayList<>();
         for (Command command : enabled) {
             all.add(command.spec());
-            command.children().forEach(child -> all.add(child.spec()));
+            for (Command child : command.children()) {
+                all.add(child.spec());
+            }
         }
         return all;
     }

@@ -5,7 +5,6 @@ import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,11 @@ public final class DryRun {
 
     /** Returns the error reply that would reject the request, or null if it would run. */
     public @Nullable String rejection(String... request) {
-        Args args = Args.of(Arrays.stream(request).map(Bytes::latin1).toArray(byte[][]::new));
+        byte[][] words = new byte[request.length][];
+        for (int i = 0; i < words.length; i++) {
+            words[i] = Bytes.latin1(request[i]);
+        }
+        Args args = Args.of(words);
         Command command = commands.find(args);
         if (command == null) {
             return unknown(request[0]);

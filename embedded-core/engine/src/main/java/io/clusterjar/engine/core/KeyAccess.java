@@ -38,7 +38,9 @@ final class KeyAccess {
         this.blockedClients = blockedClients;
         this.request = request;
         Database any = dataset.database(0);
-        Arrays.setAll(entries, i -> new KeyEntry(any));
+        for (int i = 0; i < entries.length; i++) {
+            entries[i] = new KeyEntry(any);
+        }
     }
 
     void begin() {

@@ -1,15 +1,17 @@
 package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
 
 /** The configuration parameters of the hot path, cached in fields and reloaded when one changes. */
-final class Settings {
+final class Settings implements ConfigListener {
     /** More samples would slow eviction without improving it. */
     private static final int MAX_SAMPLES = 64;
 
     private final ServerConfig config;
+    private final Runnable onReload;
 
     final boolean clusterEnabled;
     boolean replicaReadOnly;
@@ -51,10 +53,7 @@ final class Settings {
     Settings(ServerConfig config, Runnable onReload) {
         this.config = config;
         clusterEnabled = config.flag(ConfigKey.CLUSTER_ENABLED);
-        Runnable reload = () -> {
-            reload();
-            onReload.run();
-        };
+        this.onReload = onReload;
         for (ConfigKey key : new ConfigKey[] {
             ConfigKey.REPLICA_READ_ONLY,
             ConfigKey.REPLICA_SERVE_STALE_DATA,
@@ -83,9 +82,15 @@ final class Settings {
             ConfigKey.ENABLE_DEBUG_COMMAND,
             ConfigKey.ENABLE_MODULE_COMMAND
         }) {
-            config.onChange(key, reload);
+            config.onChange(key, this);
         }
         reload();
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
+        reload();
+        onReload.run();
     }
 
     private void reload() {

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The counters of one node, as reported by {@code INFO}. Used on the node's thread only. */
 public final class Stats {
@@ -56,8 +57,8 @@ public final class Stats {
 
     public long iterationNanos;
     public long expireCycleNanos;
-    /** The current number of cached {@code MIGRATE} connections. */
-    public IntSupplier migrateSockets = () -> 0;
+    /** The current number of cached {@code MIGRATE} connections. Null without that command. */
+    public @Nullable IntSupplier migrateSockets;
     /** Failed authentications. As in Redis, {@link #reset()} keeps all denial counters. */
     public long deniedAuth;
 

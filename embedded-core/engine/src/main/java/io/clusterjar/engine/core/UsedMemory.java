@@ -1,6 +1,7 @@
 package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.RedisSizes;
@@ -10,7 +11,7 @@ import io.clusterjar.engine.store.RedisSizes;
  * deterministic and independent of the JVM's heap, which {@link io.clusterjar.engine.port.memory.Memory} protects. Its
  * cost does not depend on the number or size of keys. Used by the node's thread only.
  */
-public final class UsedMemory {
+public final class UsedMemory implements ConfigListener {
     private static final long STANDALONE_STARTUP_BYTES = 900_000;
     /** Includes the per-slot arrays of cluster mode. */
     private static final long CLUSTER_STARTUP_BYTES = 1_600_000;
@@ -33,8 +34,13 @@ public final class UsedMemory {
 
     /** Registers for configuration changes. */
     void start() {
-        env.config().onChange(ConfigKey.MAXMEMORY, this::updateSharing);
-        env.config().onChange(ConfigKey.MAXMEMORY_POLICY, this::updateSharing);
+        env.config().onChange(ConfigKey.MAXMEMORY, this);
+        env.config().onChange(ConfigKey.MAXMEMORY_POLICY, this);
+        updateSharing();
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
         updateSharing();
     }
 

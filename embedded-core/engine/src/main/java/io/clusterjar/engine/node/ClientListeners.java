@@ -1,6 +1,7 @@
 package io.clusterjar.engine.node;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.InvalidConfigException;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.ClientAcceptor;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@code CONFIG SET} of these parameters moves the listeners and keeps existing connections. Confined to the node's
  * thread.
  */
-public final class ClientListeners {
+public final class ClientListeners implements ConfigListener {
     private static final String ALL_IPV4 = "0.0.0.0";
     private static final String ALL_IPV6 = "::";
 
@@ -103,11 +104,19 @@ public final class ClientListeners {
                 : net.listenOnUnixSocket(socket, config.integer(ConfigKey.UNIXSOCKETPERM), acceptor);
         for (ConfigKey key : List.of(ConfigKey.PORT, ConfigKey.TLS_PORT, ConfigKey.BIND)) {
             initialSettings.put(key, config.text(key));
+            config.onChange(key, this);
         }
-        String listenError = "Unable to listen on this port. Check server logs.";
-        config.onChange(ConfigKey.PORT, () -> onRebound(plain.rebind(), listenError));
-        config.onChange(ConfigKey.TLS_PORT, () -> onRebound(tls.rebind(), listenError));
-        config.onChange(ConfigKey.BIND, () -> onRebound(rebindAll(), "Failed to bind to specified addresses."));
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
+        if (key == ConfigKey.BIND) {
+            onRebound(rebindAll(), "Failed to bind to specified addresses.");
+        } else {
+            onRebound(
+                    (key == ConfigKey.PORT ? plain : tls).rebind(),
+                    "Unable to listen on this port. Check server logs.");
+        }
     }
 
     /** Returns true if the parameters name a port, with or without TLS, and an address to bind it to. */
@@ -155,7 +164,11 @@ public final class ClientListeners {
     /** Returns the bound hosts in the order of binding. */
     List<String> hosts() {
         ListenerGroup group = config.integer(ConfigKey.PORT) == 0 ? tls : plain;
-        return group.open.keySet().stream().map(Address::host).toList();
+        List<String> hosts = new ArrayList<>();
+        for (Address bound : group.open.keySet()) {
+            hosts.add(bound.host());
+        }
+        return hosts;
     }
 
     /** Returns the acceptor for connections to {@link #address()}. */
@@ -238,13 +251,17 @@ public final class ClientListeners {
 
         /** Opens the node's first listeners and returns {@code at} with the bound port. */
         Address openInitial(Address at) {
-            List<BindAddress> interfaces = new ArrayList<>(BindAddress.of(config));
-            interfaces.sort(Comparator.comparing(BindAddress::optional)); // the first listener must not fail
+            List<BindAddress> interfaces = BindAddress.of(config);
+            if (interfaces.size() > 1) {
+                interfaces.sort(Comparator.comparing(BindAddress::optional)); // the first listener must not fail
+            }
             Net.Binding first = listenAsConfigured(new Address(interfaces.get(0).host(), at.port()));
             open.put(first.address(), first);
             port = first.address().port();
             config.set(portKey, port);
-            interfaces.subList(1, interfaces.size()).forEach(this::open);
+            for (int i = 1; i < interfaces.size(); i++) {
+                open(interfaces.get(i));
+            }
             return at.withPort(port);
         }
 
@@ -286,7 +303,9 @@ public final class ClientListeners {
         }
 
         void close() {
-            open.values().forEach(Net.Binding::close);
+            for (Net.Binding binding : open.values()) {
+                binding.close();
+            }
             open.clear();
         }
 

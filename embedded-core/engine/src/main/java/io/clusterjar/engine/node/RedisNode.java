@@ -59,7 +59,6 @@ import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationCommands;
 import io.clusterjar.engine.scripting.ScriptingService;
 import io.clusterjar.engine.slot.SlotSet;
-import io.clusterjar.engine.slot.SlotSpan;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -133,7 +132,9 @@ public final class RedisNode implements RedisInstance {
         BlockedClients blocked = engine.blockedClients();
         NestedCalls nestedCalls = engine.nestedCalls();
 
-        DATA_COMMANDS.forEach(table::add);
+        for (CommandGroup group : DATA_COMMANDS) {
+            table.add(group);
+        }
         table.add(new GenericCommands(dataset.visibleKeys()));
         table.add(new DumpCommands());
         snapshotWriter = new SnapshotWriter(env, dataset);
@@ -629,7 +630,7 @@ public final class RedisNode implements RedisInstance {
                 keys,
                 myself.effectiveEpoch(),
                 state.currentEpoch(),
-                myself.slots().ranges().stream().map(SlotSpan::toString).toList(),
+                myself.slots().rangeTexts(),
                 state.ok(),
                 flagged(state, NodeFlag.PFAIL),
                 flagged(state, NodeFlag.FAIL));

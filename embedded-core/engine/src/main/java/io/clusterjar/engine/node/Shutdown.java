@@ -57,7 +57,7 @@ final class Shutdown implements CommandGroup {
     private boolean forced;
     private boolean safe;
     private boolean failsOver;
-    private BooleanSupplier isVotingMaster = () -> false;
+    private @Nullable BooleanSupplier votingMasterCheck;
     private long deadlineMs;
     private Timers.@Nullable Timer check;
 
@@ -82,7 +82,7 @@ final class Shutdown implements CommandGroup {
 
     /** Sets the condition under which {@code SAFE} refuses to exit and {@code FAILOVER} promotes a replica. */
     void setVotingMasterCheck(BooleanSupplier check) {
-        isVotingMaster = check;
+        votingMasterCheck = check;
     }
 
     @Override
@@ -223,8 +223,12 @@ final class Shutdown implements CommandGroup {
         }
     }
 
+    private boolean isVotingMaster() {
+        return votingMasterCheck != null && votingMasterCheck.getAsBoolean();
+    }
+
     private boolean requestFailover(boolean inSync) {
-        return isVotingMaster.getAsBoolean() && replication.commands().requestFailover(inSync, env.log()::notice);
+        return isVotingMaster() && replication.commands().requestFailover(inSync, env.log()::notice);
     }
 
     private void check() {
@@ -238,7 +242,7 @@ final class Shutdown implements CommandGroup {
     /** Saves and exits after this iteration. Returns false if saving fails and the shutdown is not forced. */
     private boolean finish() {
         if (safe
-                && isVotingMaster.getAsBoolean()
+                && isVotingMaster()
                 && !canForceExit("This is a voting primary. Shutting down may cause the cluster to go down")) {
             process.onShutdownAborted();
             return false;

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.node;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.InvalidConfigException;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Net;
@@ -13,7 +14,7 @@ import java.util.List;
  * Applies the TLS parameters to the network at start-up and after each change. No file is read until a parameter
  * enables TLS. Confined to the node's thread.
  */
-public final class TlsConfigurer {
+public final class TlsConfigurer implements ConfigListener {
     /** The parameters that name certificates and their keys. */
     public static final List<ConfigKey> CERTIFICATE_KEYS = List.of(
             ConfigKey.TLS_CERT_FILE,
@@ -57,13 +58,12 @@ public final class TlsConfigurer {
     public static void install(Net net, ServerConfig config, NodeLog log) {
         TlsConfigurer configurer = new TlsConfigurer(net, config, log);
         configurer.apply(false);
-        config.onChange(ConfigKey.TLS_PORT, () -> configurer.onChange(false));
-        Runnable reload = () -> configurer.onChange(true);
+        config.onChange(ConfigKey.TLS_PORT, configurer);
         for (ConfigKey key : CERTIFICATE_KEYS) {
-            config.onChange(key, reload);
+            config.onChange(key, configurer);
         }
         for (ConfigKey key : OTHER_KEYS) {
-            config.onChange(key, reload);
+            config.onChange(key, configurer);
         }
     }
 
@@ -80,9 +80,10 @@ public final class TlsConfigurer {
         applied = enabled;
     }
 
-    private void onChange(boolean reload) {
+    @Override
+    public void onConfigChanged(ConfigKey key) {
         try {
-            apply(reload);
+            apply(key != ConfigKey.TLS_PORT);
         } catch (IllegalArgumentException e) {
             log.warning("Failed to configure TLS: " + e.getMessage());
             throw new InvalidConfigException("Unable to update TLS configuration. Check server logs.");

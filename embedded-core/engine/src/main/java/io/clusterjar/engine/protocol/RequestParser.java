@@ -46,7 +46,7 @@ public final class RequestParser {
     private int argsLeft;
     private int bulkLength = -1;
     private boolean inArray;
-    private BooleanSupplier unauthenticated = () -> false;
+    private @Nullable BooleanSupplier unauthenticated;
     private boolean arraysOnly;
     private boolean inline;
     private long bulkLimit = DEFAULT_BULK_LIMIT;
@@ -247,7 +247,7 @@ public final class RequestParser {
         if (count == NO_NUMBER || count > Integer.MAX_VALUE) {
             throw new RespProtocolException("invalid multibulk length");
         }
-        if (count > UNAUTHENTICATED_ARGS_LIMIT && unauthenticated.getAsBoolean()) {
+        if (count > UNAUTHENTICATED_ARGS_LIMIT && unauthenticated != null && unauthenticated.getAsBoolean()) {
             throw new RespProtocolException("unauthenticated multibulk length");
         }
         if (arraysOnly && count <= 0) {
@@ -305,7 +305,7 @@ public final class RequestParser {
         if (length == NO_NUMBER || length < 0 || length > bulkLimit || length > ARRAY_LIMIT) {
             throw new RespProtocolException("invalid bulk length");
         }
-        if (length > UNAUTHENTICATED_BULK_LIMIT && unauthenticated.getAsBoolean()) {
+        if (length > UNAUTHENTICATED_BULK_LIMIT && unauthenticated != null && unauthenticated.getAsBoolean()) {
             throw new RespProtocolException("unauthenticated bulk length");
         }
         position = lineEnd + 2;

@@ -157,7 +157,9 @@ final class FullResyncs {
                 if (!done.announced) {
                     sendFullResyncReply(done.links, done.offset);
                 }
-                List.copyOf(done.links).forEach(link -> startTransfer(link, rdb));
+                for (ReplicaLink link : List.copyOf(done.links)) {
+                    startTransfer(link, rdb);
+                }
             } else if (failure.getCause() instanceof UnstorableKeyException) {
                 failOlderReplicas(done, failure);
             } else if (done.announced) {

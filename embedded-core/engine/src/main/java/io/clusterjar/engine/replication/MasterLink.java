@@ -390,20 +390,20 @@ final class MasterLink implements StreamHandler {
             String[] args = user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
             request(this::onAuthReply, args);
         }
-        // Errors are ignored: an old master may not know these options.
-        request(option -> {}, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
+        Consumer<RespValue> ignore = option -> {}; // an old master may not know these options
+        request(ignore, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
         String ip = owner.config().text(ConfigKey.REPLICA_ANNOUNCE_IP);
         if (!ip.isEmpty()) {
-            request(option -> {}, "REPLCONF", "ip-address", ip);
+            request(ignore, "REPLCONF", "ip-address", ip);
         }
         ServerProfile profile = owner.config().profile();
         String nodeId = profile.has(ClusterFeature.SHUTDOWN_FAILOVER) ? owner.clusterNodeId() : null;
         if (nodeId != null) {
-            request(option -> {}, "REPLCONF", "SET-CLUSTER-NODE-ID", nodeId);
+            request(ignore, "REPLCONF", "SET-CLUSTER-NODE-ID", nodeId);
         }
         Consumer<RespValue> sendPsync = option -> request(this::onPsyncReply, psync());
         boolean sendsVersion = profile.has(PersistenceFeature.REPLICA_VERSION);
-        request(sendsVersion ? option -> {} : sendPsync, "REPLCONF", "capa", "eof", "capa", "psync2");
+        request(sendsVersion ? ignore : sendPsync, "REPLCONF", "capa", "eof", "capa", "psync2");
         if (sendsVersion) {
             request(sendPsync, "REPLCONF", "version", profile.version());
         }

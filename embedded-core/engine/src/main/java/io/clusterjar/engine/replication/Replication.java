@@ -2,6 +2,7 @@ package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.admin.InfoText;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.BlockedClients;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Writes are appended to the stream immediately and sent to the replicas at the end of the event-loop iteration,
  * before the replies to clients. Confined to the node's thread.
  */
-public final class Replication implements Replicator, PropagationSink {
+public final class Replication implements Replicator, PropagationSink, ConfigListener {
     static final long CRON_PERIOD_MS = 1000;
     private static final byte[] PING = bytes("ping");
 
@@ -62,7 +63,7 @@ public final class Replication implements Replicator, PropagationSink {
     private final RespWriter pending = new RespWriter();
     private final Runnable cronTick = this::cron;
     private Timers.@Nullable Timer cron;
-    private LongSupplier fsyncedOffsetSource = () -> -1;
+    private @Nullable LongSupplier fsyncedOffsetSource;
     private boolean started;
     private boolean acksRequested;
     private long cronTicks;
@@ -102,8 +103,12 @@ public final class Replication implements Replicator, PropagationSink {
         this.backlogExpiry = new BacklogExpiry(env, this);
         this.skipping = new ReplicationSkipping(env, this, backlogExpiry);
         timers.allowSkipping(skipping);
-        config.onChange(
-                ConfigKey.REPL_BACKLOG_SIZE, () -> replState.resizeBacklog(config.number(ConfigKey.REPL_BACKLOG_SIZE)));
+        config.onChange(ConfigKey.REPL_BACKLOG_SIZE, this);
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
+        replState.resizeBacklog(config.number(ConfigKey.REPL_BACKLOG_SIZE));
     }
 
     /** Starts the cron and connects to the master, if there is one. */
@@ -202,7 +207,7 @@ public final class Replication implements Replicator, PropagationSink {
     }
 
     long fsyncedOffset() {
-        return fsyncedOffsetSource.getAsLong();
+        return fsyncedOffsetSource == null ? -1 : fsyncedOffsetSource.getAsLong();
     }
 
     /** Re-evaluates {@code WAITAOF} after the local fsynced offset has changed. */

@@ -26,7 +26,7 @@ final class ReplicationState {
     private int streamDb = NO_DB;
     private @Nullable Backlog backlog;
     private final RespWriter encoder = new RespWriter();
-    private Runnable newIdListener = () -> {};
+    private @Nullable Runnable newIdListener;
 
     /**
      * Creates a new replication ID. Stream bytes are also written to {@code pending}, which is sent to the replicas.
@@ -70,7 +70,7 @@ final class ReplicationState {
         if (generateId) {
             id = ReplicationId.random(random);
             clearSecondaryId();
-            newIdListener.run();
+            notifyNewId();
         }
         Backlog opened = new Backlog(sizeBytes, offset + 1);
         backlog = opened;
@@ -137,7 +137,7 @@ final class ReplicationState {
         secondaryOffset = offset + 1;
         id = ReplicationId.random(random);
         streamDb = NO_DB;
-        newIdListener.run();
+        notifyNewId();
     }
 
     /** Makes the current ID the secondary one and switches to the master's new ID. */
@@ -174,7 +174,7 @@ final class ReplicationState {
         clearSecondaryId();
         streamDb = NO_DB;
         encoder.truncate(0); // discard a partly encoded command
-        newIdListener.run();
+        notifyNewId();
     }
 
     private void clearSecondaryId() {
@@ -187,5 +187,11 @@ final class ReplicationState {
         boolean known =
                 replicaId.equalsIgnoreCase(id) || (replicaId.equalsIgnoreCase(secondaryId) && from <= secondaryOffset);
         return known && backlog != null && backlog.covers(from);
+    }
+
+    private void notifyNewId() {
+        if (newIdListener != null) {
+            newIdListener.run();
+        }
     }
 }

@@ -205,6 +205,15 @@ public final class SlotSet {
         return ranges;
     }
 
+    /** Returns the {@link #ranges} as in {@code CLUSTER NODES}. */
+    public List<String> rangeTexts() {
+        List<String> texts = new ArrayList<>();
+        for (SlotSpan range : ranges()) {
+            texts.add(range.toString());
+        }
+        return List.copyOf(texts);
+    }
+
     /** Returns the bus packet bitmap, in which slot {@code s} is bit {@code s % 8} of byte {@code s / 8}. */
     public byte[] toBytes() {
         byte[] bytes = new byte[LENGTH_BYTES];
@@ -286,10 +295,6 @@ public final class SlotSet {
     /** Returns the space-separated ranges, as in {@code CLUSTER NODES}. */
     @Override
     public String toString() {
-        StringBuilder out = new StringBuilder();
-        for (SlotSpan range : ranges()) {
-            out.append(out.length() == 0 ? "" : " ").append(range);
-        }
-        return out.toString();
+        return String.join(" ", rangeTexts());
     }
 }

@@ -1,10 +1,12 @@
 package io.clusterjar.engine.store;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The function libraries of a node. Like keys, they are saved, loaded and replicated, and a full resynchronisation
@@ -44,7 +46,9 @@ public final class FunctionLibraries {
     }
 
     private final Map<String, Library> libraries = new LinkedHashMap<>();
-    private Compiler compiler = (source, others) -> new UncompiledLibrary(source);
+    /** Null if sources are stored without compiling them. */
+    private @Nullable Compiler compiler;
+
     private long generation;
 
     /** Sets the compiler for all sources that are added from now on. */
@@ -60,7 +64,7 @@ public final class FunctionLibraries {
      */
     public void put(byte[] source) {
         String name = LibraryHeader.of(source).name();
-        put(name, compiler.compile(source, this));
+        put(name, compiler == null ? new UncompiledLibrary(source) : compiler.compile(source, this));
     }
 
     /** Adds a compiled library, replacing any of the same name. */
@@ -104,7 +108,11 @@ public final class FunctionLibraries {
 
     /** Returns all sources in insertion order. */
     public List<byte[]> sources() {
-        return libraries.values().stream().map(Library::source).toList();
+        List<byte[]> sources = new ArrayList<>();
+        for (Library library : libraries.values()) {
+            sources.add(library.source());
+        }
+        return sources;
     }
 
     public int count() {

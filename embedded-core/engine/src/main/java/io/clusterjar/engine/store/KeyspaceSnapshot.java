@@ -45,8 +45,12 @@ public final class KeyspaceSnapshot {
                 databases.add(database.pinnedView());
             }
         }
-        databases.forEach(database -> database.keys().prepareSnapshot());
-        databases.forEach(database -> database.keys().beginSnapshot(this, database));
+        for (Database database : databases) {
+            database.keys().prepareSnapshot();
+        }
+        for (Database database : databases) {
+            database.keys().beginSnapshot(this, database);
+        }
     }
 
     /** Returns the number of keys at the start of the snapshot. */
@@ -87,7 +91,9 @@ public final class KeyspaceSnapshot {
     private void end(boolean complete) {
         if (!ended) {
             ended = true;
-            databases.forEach(database -> database.keys().endSnapshot(complete));
+            for (Database database : databases) {
+                database.keys().endSnapshot(complete);
+            }
             keyspace.onSnapshotEnded();
         }
     }

@@ -3,6 +3,7 @@ package io.clusterjar.engine.cluster.gossip;
 import io.clusterjar.engine.port.time.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -85,9 +86,10 @@ final class BusSender {
         packet.nodename = settings.announcedNodename().isEmpty() ? null : settings.announcedNodename();
         packet.shardId = state.myself().shardId();
         packet.clientDetails = state.myself().clientDetails();
-        state.blacklist()
-                .remainingTtlsS(nowMs)
-                .forEach((id, ttlS) -> packet.forgotten.add(new BusPacket.Forgotten(id, ttlS)));
+        for (Map.Entry<String, Long> entry :
+                state.blacklist().remainingTtlsS(nowMs).entrySet()) {
+            packet.forgotten.add(new BusPacket.Forgotten(entry.getKey(), entry.getValue()));
+        }
     }
 
     private void selectGossipNodes(@Nullable KnownNode receiver) {
@@ -151,6 +153,11 @@ final class BusSender {
         }
         BusCodec.write(packet, bytes, length);
         return length;
+    }
+
+    /** Sends a packet to all connected nodes that have completed the handshake. */
+    void broadcast(BusPacket packet) {
+        broadcast(packet, any -> true);
     }
 
     /** Sends a packet to all connected nodes that match {@code filter}. */

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster.gossip;
 
 import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.SlotSpan;
 import io.clusterjar.engine.slot.Slots;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -302,6 +303,27 @@ public final class ClusterState {
             unassignSlot(slot);
         }
         return freed;
+    }
+
+    /** Moves all slots of {@code from} to another node, with the effect of unassigning and assigning each of them. */
+    void transferSlots(KnownNode from, KnownNode to) {
+        SlotSet moved = new SlotSet(from.slots());
+        if (!moved.isEmpty() && to.slots().isEmpty() && mastersHaveReplicas()) {
+            to.markMigrationTarget();
+        }
+        List<SlotSpan> ranges = moved.ranges();
+        to.slots().addAll(moved);
+        from.slots().clear();
+        notClaimed.removeAll(moved);
+        generation += 2L * moved.count();
+        for (SlotSpan range : ranges) {
+            Arrays.fill(owners, range.first(), range.last() + 1, to);
+        }
+        for (SlotSpan range : ranges) {
+            for (int slot = range.first(), last = range.last(); slot <= last; slot++) {
+                listener.onUnassigned(slot, from);
+            }
+        }
     }
 
     /** Clears all migrating and importing marks. */

@@ -1,7 +1,6 @@
 package io.clusterjar.engine.cluster.gossip;
 
 import io.clusterjar.engine.port.time.RandomSource;
-import io.clusterjar.engine.slot.Slots;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * ownership. Events carry the current time, and actions go to {@link GossipActions}. Confined to the node's thread.
  */
 public final class Membership {
+
     /** The interval between calls of {@link #onCron}. */
     public static final long CRON_PERIOD_MS = 100;
 
@@ -301,7 +301,7 @@ public final class Membership {
         trace.log("Marking node " + node.id() + " (" + node.nodename() + ") as failing (quorum reached).");
         BusPacket packet = sender.newPacket(BusType.FAIL);
         packet.subject = node.id();
-        sender.broadcast(packet, any -> true);
+        sender.broadcast(packet);
         state.defer(ClusterTodo.STATE | ClusterTodo.SAVE);
     }
 
@@ -364,7 +364,7 @@ public final class Membership {
         if (force) {
             packet.messageFlags |= BusPacket.FORCE_ACK;
         }
-        sender.broadcast(packet, any -> true);
+        sender.broadcast(packet);
     }
 
     public void vote(KnownNode candidate) {
@@ -382,6 +382,16 @@ public final class Membership {
         }
     }
 
+    /** Returns true if every other replica has failed or has announced an offset above 0. */
+    public boolean knowsOffsetsOfLiveReplicas() {
+        for (KnownNode node : state.nodes()) {
+            if (node.isReplica() && !node.isMyself() && !node.isFailed() && node.offset() <= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Takes over the master's slots with config epoch {@code epoch}, after an election or a takeover. */
     public void promote(long epoch, long nowMs) {
         KnownNode myself = state.myself();
@@ -391,12 +401,7 @@ public final class Membership {
         }
         myself.configEpoch(Math.max(myself.configEpoch(), epoch));
         state.makeMaster(myself);
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
-            if (state.owner(slot) == old) {
-                state.unassignSlot(slot);
-                state.assignSlot(slot, myself);
-            }
-        }
+        state.transferSlots(old, myself);
         health.update(nowMs);
         actions.saveConfig(true);
         broadcastPong(nowMs);

@@ -25,7 +25,9 @@ public final class NodeBlacklist {
     Map<String, Long> remainingTtlsS(long nowMs) {
         purge(nowMs);
         Map<String, Long> remaining = new LinkedHashMap<>();
-        untilMs.forEach((id, ms) -> remaining.put(id, Math.max(1, (ms - nowMs) / 1000)));
+        for (Map.Entry<String, Long> entry : untilMs.entrySet()) {
+            remaining.put(entry.getKey(), Math.max(1, (entry.getValue() - nowMs) / 1000));
+        }
         return remaining;
     }
 

@@ -251,6 +251,9 @@ final class PacketProcessor {
         }
         if (from.isMaster()) {
             slots.claim(from, packet.configEpoch, packet.slots);
+            if (from.slots().equals(packet.slots)) {
+                return; // no other node owns one of them
+            }
         }
         for (int slot = packet.slots.next(0); slot >= 0; slot = packet.slots.next(slot + 1)) {
             KnownNode current = state.owner(slot);

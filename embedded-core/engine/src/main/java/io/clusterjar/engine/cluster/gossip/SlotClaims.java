@@ -43,6 +43,14 @@ final class SlotClaims {
         int taken = 0;
         List<Integer> dirty = new ArrayList<>(0);
         SlotSet affected = affectedSlots(claimant, epoch, claimed);
+        @Nullable KnownNode predecessor = predecessor(claimant, epoch, affected);
+        if (predecessor != null) {
+            taken = affected.count();
+            replaced = predecessor == current;
+            lostSlots = replaced ? taken : 0;
+            state.transferSlots(predecessor, claimant);
+            affected.clear();
+        }
         for (int slot = affected.next(0); slot >= 0; slot = affected.next(slot + 1)) {
             @Nullable KnownNode owner = state.owner(slot);
             if (!claimed.get(slot)) {
@@ -79,6 +87,18 @@ final class SlotClaims {
             followMigrationTargets(claimant);
         }
         reconfigure(claimant, epoch, claimed, current, replaced, lostSlots, dirty);
+    }
+
+    /**
+     * Returns the peer whose slots are exactly the affected ones and all go to the claimant, as after a failover.
+     * Returns null if the slots must be examined one by one.
+     */
+    private @Nullable KnownNode predecessor(KnownNode claimant, long epoch, SlotSet affected) {
+        KnownNode owner = affected.isEmpty() ? null : state.owner(affected.next(0));
+        if (owner == null || owner == claimant || owner == state.myself() || owner.configEpoch() >= epoch) {
+            return null;
+        }
+        return state.openSlots().isEmpty() && owner.slots().equals(affected) ? owner : null;
     }
 
     /** An importing slot ignores claims. In Valkey, that excludes replicas and the successor of the source. */

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CallListeners;
 import io.clusterjar.engine.core.Clients;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>After a write error the data stays buffered and is retried. With {@code always} the node exits instead, because it
  * cannot guarantee durability.
  */
-final class AofWriter {
+final class AofWriter implements ConfigListener {
     private static final long SYNC_INTERVAL_MS = 1000;
     /** The longest time that {@code everysec} postpones a write while an fsync is in progress. */
     private static final long MAX_POSTPONED_MS = 2000;
@@ -102,7 +103,12 @@ final class AofWriter {
         this.inMemory = disk.isInMemory();
         this.busy = busy;
         this.onFsynced = onFsynced;
-        config.onChange(ConfigKey.APPENDFSYNC, this::readPolicy);
+        config.onChange(ConfigKey.APPENDFSYNC, this);
+        readPolicy();
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
         readPolicy();
     }
 

@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.admin.InfoText;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.InvalidConfigException;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CallListeners;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * two replace all earlier files. Enabling {@code appendonly} at run time starts with a rewrite, and the AOF is valid
  * only after it. Confined to the node's thread.
  */
-public final class AppendOnlyFile implements PropagationSink {
+public final class AppendOnlyFile implements PropagationSink, ConfigListener {
     private static final long DISK_WARNING_INTERVAL_MS = 10_000;
     private static final long CHECK_INTERVAL_MS = 1000;
 
@@ -129,7 +130,7 @@ public final class AppendOnlyFile implements PropagationSink {
         commands.add(new AofCommands(this));
         conditions.setCheck(CommandCheck.Stage.AOF, new AofCheck(this));
         snapshotWriter.onIdle(this::rewriteIfScheduled);
-        config.onChange(ConfigKey.APPENDONLY, this::onAppendOnlyChanged);
+        config.onChange(ConfigKey.APPENDONLY, this);
     }
 
     // ---- lifecycle
@@ -365,6 +366,11 @@ public final class AppendOnlyFile implements PropagationSink {
         lastSeconds = -1;
         rewriteCount = 0;
         backoff.reset();
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
+        onAppendOnlyChanged();
     }
 
     private void onAppendOnlyChanged() {

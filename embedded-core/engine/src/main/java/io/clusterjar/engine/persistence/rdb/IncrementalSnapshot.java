@@ -51,7 +51,9 @@ public final class IncrementalSnapshot {
 
     private static KeyspaceWriter writeHeader(Collection<byte[]> functions, RdbInfo info, RdbWriter writer) {
         writer.begin(info.auxiliary());
-        functions.forEach(writer::function);
+        for (byte[] source : functions) {
+            writer.function(source);
+        }
         return writer;
     }
 

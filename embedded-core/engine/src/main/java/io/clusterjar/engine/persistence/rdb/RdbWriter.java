@@ -59,11 +59,12 @@ public final class RdbWriter implements KeyspaceWriter {
     public void begin(Map<String, String> auxiliary) {
         byte[] magic = Bytes.latin1(dialect.magic());
         out.raw(magic, 0, magic.length);
-        auxiliary.forEach((name, value) -> {
+        for (Map.Entry<String, String> field : auxiliary.entrySet()) {
+            String name = field.getKey();
             out.raw(RdbFormat.OPCODE_AUX);
             out.string(Bytes.latin1(valkeyNames && name.equals(RdbInfo.REDIS_VERSION) ? RdbInfo.VALKEY_VERSION : name));
-            out.string(Bytes.latin1(value));
-        });
+            out.string(Bytes.latin1(field.getValue()));
+        }
     }
 
     /** Writes the source of a function library, including its shebang line. */

@@ -3,6 +3,7 @@ package io.clusterjar.engine.persistence.snapshot;
 import io.clusterjar.engine.admin.InfoText;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.Dataset;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Background saves use a {@link SnapshotWriter} instead of a child process. Used by the node's thread only.
  */
-public final class RdbPersistence implements Persistence {
+public final class RdbPersistence implements Persistence, ConfigListener {
     /** Interval between checks of the save points. */
     private static final long CHECK_INTERVAL_MS = 1000;
     /** Delay before a save point retries a failed save ({@code CONFIG_BGSAVE_RETRY_DELAY}). */
@@ -52,7 +53,7 @@ public final class RdbPersistence implements Persistence {
     private final Disk disk;
     private final Supplier<RdbInfo> rdbInfo;
     private final Runnable checkTask = this::checkSavePoints;
-    private Consumer<String> saveListener = file -> {};
+    private @Nullable Consumer<String> saveListener;
     private Timers.@Nullable Timer checkTimer;
     private @Nullable BackgroundSave background;
     private boolean rejectsWrites;
@@ -103,8 +104,8 @@ public final class RdbPersistence implements Persistence {
         recordSaveTime();
         conditions.setCheck(CommandCheck.Stage.DISK, new SaveCheck(this));
         snapshotWriter.onIdle(this::startIfScheduled);
-        config.onChange(ConfigKey.SAVE, this::updateWriteRejection);
-        config.onChange(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR, this::updateWriteRejection);
+        config.onChange(ConfigKey.SAVE, this);
+        config.onChange(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR, this);
     }
 
     /** Sets the listener that receives the file name after each successful save. */
@@ -275,7 +276,9 @@ public final class RdbPersistence implements Persistence {
         recordSaveTime();
         lastFailed = false;
         updateWriteRejection();
-        saveListener.accept(file);
+        if (saveListener != null) {
+            saveListener.accept(file);
+        }
     }
 
     /** Starts a background save as soon as possible. */
@@ -326,6 +329,11 @@ public final class RdbPersistence implements Persistence {
 
     public void removeFile() {
         disk.delete(file());
+    }
+
+    @Override
+    public void onConfigChanged(ConfigKey key) {
+        updateWriteRejection();
     }
 
     private void updateWriteRejection() {

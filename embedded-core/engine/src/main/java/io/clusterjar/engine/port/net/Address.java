@@ -1,5 +1,7 @@
 package io.clusterjar.engine.port.net;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A host and port.
  *
@@ -51,5 +53,16 @@ public record Address(String host, int port) {
     @Override
     public String toString() {
         return host + ":" + port;
+    }
+
+    // The generated equals and hashCode would cost the first start in a JVM about 30 ms to link.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Address address && port == address.port && host.equals(address.host);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * host.hashCode() + port;
     }
 }
