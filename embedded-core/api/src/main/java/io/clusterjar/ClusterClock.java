@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.RealTimeLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
@@ -33,16 +34,33 @@ public interface ClusterClock {
 
     /**
      * Advances the clock as fast as possible and returns when the time has passed. All events that are due run in
-     * order, and real clients are served in between. The cost depends on the number of events. Other threads can use or
-     * close the deployment meanwhile.
+     * order, and real clients are served in between. Other threads can use or close the deployment meanwhile.
+     *
+     * <p>Once the deployment has settled, the clock skips from one observable deadline to the next, such as an expiry or
+     * a timeout. The cost therefore depends on what is due, not on the duration. Only counters of heartbeats differ from
+     * running every heartbeat, which {@link DeploymentBuilder#skipIdleTime skipIdleTime(false)} selects.
      *
      * @param duration zero to 50 years
+     * @throws IllegalArgumentException if a clock would pass 120 years since the start of the deployment
      * @throws IllegalStateException if the thread is interrupted or the deployment is closed before the time has passed
      */
     void advance(Duration duration);
 
     /**
-     * Advances the clock like {@link #advance}, but stops as soon as a condition is true.
+     * Advances the clock like {@link #advance}, but gives up after a limit of real time. The timeline records the time
+     * that has passed when the call returns.
+     *
+     * @param duration zero to 50 years
+     * @param realTimeLimit zero to 50 years
+     * @return whether the whole duration has passed
+     */
+    default boolean tryAdvance(Duration duration, Duration realTimeLimit) {
+        return !advanceUntil(RealTimeLimit.startingNow(realTimeLimit), duration);
+    }
+
+    /**
+     * Advances the clock like {@link #advance}, but stops as soon as a condition is true. It runs every heartbeat,
+     * because the condition may depend on the time.
      *
      * @param condition evaluated after each event; must not block
      * @param atMost the maximum cluster time to advance, zero to 50 years

@@ -48,6 +48,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     private int eventLoops = 1;
     private boolean journal;
     private @Nullable Boolean recordRequests;
+    private @Nullable Boolean skipIdleTime;
     private boolean openBus;
     private EngineOptions engine = EngineOptions.DEFAULT;
     private @Nullable InitialData initialData;
@@ -329,6 +330,15 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
+     * Sets whether {@link ClusterClock#advance} skips idle time. If false, it runs every heartbeat. The default is the
+     * value of the property {@code clusterjar.skip-idle-time}, or else true. A simulation never skips.
+     */
+    public B skipIdleTime(boolean enabled) {
+        skipIdleTime = enabled;
+        return self();
+    }
+
+    /**
      * Sets the engine that runs the nodes. The default is the value of the system property
      * {@value NodeEngine#PROPERTY}, or else {@link NodeEngine#EMBEDDED}.
      */
@@ -402,13 +412,13 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
                     + Address.BUS_PORT_OFFSET
                     + " above the client port");
         }
-        int[] nodePorts = portsFor(nodes);
+        int[] nodePorts = NodePorts.assign(ports, consecutivePorts, nodes);
         if (clusterMode && config.number(ConfigKey.CLUSTER_PORT) == 0) {
             StartChecks.checkBusPorts(nodePorts);
         }
         List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
         return new LaunchSpec(name, definitions, storage.disks(), seeded ? seed : null, eventLoops)
-                .withOptions(journal, openBus, initialData, recordRequests);
+                .withOptions(journal, openBus, initialData, recordRequests, skipIdleTime);
     }
 
     /** Enables persistence by default if the storage is a directory. */
@@ -423,27 +433,5 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
                 && storage.disks().directory().isPresent()) {
             effective.set(ConfigKey.SAVE, ConfigKey.SAVE.defaultValue());
         }
-    }
-
-    /** Returns the port of each node, or 0 where a free port is to be chosen. */
-    private int[] portsFor(int nodes) {
-        if (ports.length == 0) {
-            return new int[nodes];
-        }
-        if (!consecutivePorts) {
-            if (ports.length != nodes) {
-                throw new IllegalArgumentException(
-                        "ports=" + Arrays.toString(ports) + " has " + ports.length + " ports for " + nodes + " nodes");
-            }
-            return ports.clone();
-        }
-        int last = ports[0] + nodes - 1;
-        if (last > Address.MAX_PORT) {
-            throw new IllegalArgumentException(
-                    "port=" + ports[0] + " is too high for " + nodes + " nodes: ports end at " + Address.MAX_PORT);
-        }
-        int[] all = new int[nodes];
-        Arrays.setAll(all, i -> ports[0] + i);
-        return all;
     }
 }

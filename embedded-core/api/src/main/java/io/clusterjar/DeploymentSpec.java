@@ -21,6 +21,7 @@ import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.EngineOptions;
 import io.clusterjar.internal.settings.RedisServerSpecs;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
+import io.clusterjar.internal.settings.SkipSetting;
 import io.clusterjar.internal.settings.StartChecks;
 import io.clusterjar.internal.settings.Versions;
 import io.clusterjar.runtime.ClassPreloader;
@@ -283,7 +284,7 @@ public final class DeploymentSpec {
     private RedisDeployment start(
             LaunchSpec resolved, DeploymentLayout formation, NodeRuntime runtime, @Nullable Tls tls) {
         try {
-            checkFiles(resolved, runtime);
+            prepare(resolved, runtime);
             Launcher launcher = Launcher.start(resolved, runtime, formation);
             try {
                 RedisDeployment deployment = newDeployment(launcher, tls);
@@ -305,9 +306,15 @@ public final class DeploymentSpec {
         }
     }
 
-    /** Closes the runtime if a check fails, because no launcher owns it yet. */
-    private void checkFiles(LaunchSpec resolved, NodeRuntime runtime) {
+    /** Configures the runtime and checks the files. Closes the runtime on failure, because no launcher owns it yet. */
+    private void prepare(LaunchSpec resolved, NodeRuntime runtime) {
         try {
+            Boolean skipIdleTime = resolved.skipIdleTime();
+            if (skipIdleTime == null) {
+                runtime.time().skipIdleTimeByDefault(SkipSetting.isEnabled(null));
+            } else {
+                runtime.time().skipIdleTime(skipIdleTime);
+            }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
                 StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
             }

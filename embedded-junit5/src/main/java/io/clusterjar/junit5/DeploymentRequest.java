@@ -6,7 +6,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.internal.integration.DeclaredDeployment;
 import io.clusterjar.internal.integration.DeclaredNodes;
 import io.clusterjar.internal.integration.DeclaredSentinels;
-import io.clusterjar.internal.integration.DefaultRecording;
+import io.clusterjar.internal.integration.FrameworkDefaults;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -220,8 +220,8 @@ final class DeploymentRequest {
 
     RedisDeployment start(ExtensionContext context) {
         try {
-            return DefaultRecording.start(
-                    context.getConfigurationParameter(DefaultRecording.PROPERTY).orElse(null), starter);
+            return FrameworkDefaults.start(
+                    name -> context.getConfigurationParameter(name).orElse(null), starter);
         } catch (EngineLimitException e) {
             throw new TestAbortedException(this + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {

@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.DefaultRecording;
+import io.clusterjar.internal.integration.FrameworkDefaults;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -106,8 +106,8 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
 
     private void start(Class<?> configuration, DefaultListableBeanFactory beans) {
         DeploymentAnnotation annotation = DeploymentAnnotation.onConfiguration(configuration);
-        RedisDeployment deployment = DefaultRecording.start(
-                context.getEnvironment().getProperty(DefaultRecording.PROPERTY),
+        RedisDeployment deployment = FrameworkDefaults.start(
+                context.getEnvironment()::getProperty,
                 () -> annotation.declared().start(BeanUtils::instantiateClass));
         try {
             DeploymentBeans.register(deployment, deployment::close, annotation.defaults(), context);

@@ -2,7 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.integration.DeclaredDeployment;
-import io.clusterjar.internal.integration.DefaultRecording;
+import io.clusterjar.internal.integration.FrameworkDefaults;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextCustomizer;
@@ -20,8 +20,7 @@ record DeploymentContextCustomizer(DeclaredDeployment declared, ClientDefaults d
             DeploymentBeans.inherit(context);
             return;
         }
-        RedisDeployment deployment =
-                DefaultRecording.start(context.getEnvironment().getProperty(DefaultRecording.PROPERTY), this::start);
+        RedisDeployment deployment = FrameworkDefaults.start(context.getEnvironment()::getProperty, this::start);
         try {
             DeploymentBeans.register(deployment, deployment::close, defaults, context);
         } catch (RuntimeException | Error e) {

@@ -7,7 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.internal.integration.DeclaredFiles;
-import io.clusterjar.internal.integration.DefaultRecording;
+import io.clusterjar.internal.integration.FrameworkDefaults;
 import io.clusterjar.spring.ConfiguredDeployments.Mode;
 import java.util.List;
 import org.springframework.boot.context.properties.bind.BindResult;
@@ -50,8 +50,8 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
             AotPlaceholders.register(context, settings.masters() != null);
             return;
         }
-        RedisDeployment deployment = DefaultRecording.start(
-                context.getEnvironment().getProperty(DefaultRecording.PROPERTY), () -> start(settings));
+        RedisDeployment deployment =
+                FrameworkDefaults.start(context.getEnvironment()::getProperty, () -> start(settings));
         try {
             DeploymentBeans.register(deployment, () -> shutdown(deployment), ClientDefaults.NONE, context);
         } catch (RuntimeException | Error e) {

@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.DefaultRecording;
+import io.clusterjar.internal.integration.FrameworkDefaults;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +41,8 @@ final class ServiceConnector implements BeanFactoryInitializer<ListableBeanFacto
             ConfigurableEnvironment environment,
             Consumer<RedisDeployment> onStart) {
         RootBeanDefinition connector = new RootBeanDefinition(ServiceConnector.class, () -> {
-            RedisDeployment deployment = DefaultRecording.start(
-                    environment.getProperty(DefaultRecording.PROPERTY),
-                    () -> beans.getBean(deploymentBean, RedisDeployment.class));
+            RedisDeployment deployment = FrameworkDefaults.start(
+                    environment::getProperty, () -> beans.getBean(deploymentBean, RedisDeployment.class));
             Object details = DeploymentBeans.connect(deployment, environment);
             onStart.accept(deployment);
             return new ServiceConnector(details);

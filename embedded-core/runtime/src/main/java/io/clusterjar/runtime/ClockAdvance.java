@@ -1,6 +1,7 @@
 package io.clusterjar.runtime;
 
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One advance of the clock. It jumps from deadline to deadline, and runs all due work before each jump. Real time has
@@ -25,6 +26,8 @@ final class ClockAdvance implements Safepoint.Action {
     /** Event-loop iterations since the nodes were last quiet or the clock last moved. */
     private int iterations;
 
+    private boolean maySkip;
+    private @Nullable IdleSkipper skipper;
     private boolean done;
     private boolean conditionMet;
     private boolean ended;
@@ -51,6 +54,16 @@ final class ClockAdvance implements Safepoint.Action {
         this.timedOut = timedOut;
     }
 
+    /** Lets this advance skip idle time if the runtime does. The condition must not depend on cluster time. */
+    ClockAdvance skipping() {
+        maySkip = time.skipsIdleTime() && IdleSkipper.isWorthwhile(durationNs);
+        return this;
+    }
+
+    boolean reachedTarget() {
+        return time.nowNs() >= targetNs;
+    }
+
     boolean hasEnded() {
         return ended;
     }
@@ -72,8 +85,14 @@ final class ClockAdvance implements Safepoint.Action {
     @Override
     public void run() {
         if (targetNs == NOT_STARTED) {
+            if (maySkip) {
+                ClockRange.check(runtime, durationNs);
+            }
             time.beginAdvance();
             targetNs = saturatedAdd(time.nowNs(), durationNs);
+            skipper = maySkip ? new IdleSkipper(new IdleState(runtime), time.nowNs(), targetNs) : null;
+        } else if (skipper != null) {
+            skipper.onYield();
         }
         boolean yielded = false;
         try {
@@ -110,6 +129,9 @@ final class ClockAdvance implements Safepoint.Action {
             return;
         }
         long nowNs = time.nowNs();
+        if (idle && skipper != null && skipper.trySkip(nowNs)) {
+            return;
+        }
         long nextNs = idle ? nextDeadlineNs() : nowNs + NANOS_PER_MILLI;
         if (nextNs <= targetNs && nextNs != TimerHeap.NONE) {
             time.jumpTo(nextNs);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The base time of a runtime. It can follow real time, run faster, be frozen, or be advanced from event to event. Each
@@ -35,6 +36,9 @@ public final class ClusterTime {
     private volatile Anchor anchor;
     private volatile double speed;
     private volatile boolean frozen;
+    private volatile @Nullable Boolean skipsIdleTime;
+    private volatile boolean skipsByDefault;
+    private volatile long skippedNs;
     /** Number of clock advances in progress. */
     private int activeAdvances;
 
@@ -57,6 +61,32 @@ public final class ClusterTime {
     public long nowNs() {
         Anchor current = anchor;
         return current.speed == 0 ? current.baseNs : current.at(System.nanoTime());
+    }
+
+    /** Returns the idle time that advances have skipped. */
+    public long skippedNs() {
+        return skippedNs;
+    }
+
+    /** Returns base time without the skipped time. It is the time of the network and its rules. */
+    public long heartbeatNs() {
+        return nowNs() - skippedNs;
+    }
+
+    /** Sets whether {@link #advance} skips idle time instead of running every heartbeat. */
+    public void skipIdleTime(boolean enabled) {
+        skipsIdleTime = enabled;
+    }
+
+    /** Sets the value that applies unless {@link #skipIdleTime} is called. It is initially false. */
+    public void skipIdleTimeByDefault(boolean enabled) {
+        skipsByDefault = enabled;
+    }
+
+    /** Returns true if {@link #advance} skips idle time. */
+    public boolean skipsIdleTime() {
+        Boolean chosen = skipsIdleTime;
+        return chosen == null ? skipsByDefault : chosen;
     }
 
     /** Returns the base wall time in epoch milliseconds, without any node's skew or drift. */
@@ -174,11 +204,21 @@ public final class ClusterTime {
      * between.
      */
     public void advance(Duration duration) {
+        advance(duration, () -> false);
+    }
+
+    /**
+     * Like {@link #advance(Duration)}, but gives up once {@code timedOut} is true.
+     *
+     * @param timedOut must not depend on cluster time, because it is not evaluated during a skip
+     * @return true if the whole duration has passed
+     */
+    public boolean advance(Duration duration, BooleanSupplier timedOut) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must not be negative");
         }
         prepareAdvance();
-        runtime.advance(duration.toNanos(), () -> false);
+        return runtime.advanceSkipping(duration.toNanos(), timedOut);
     }
 
     /**
@@ -251,6 +291,17 @@ public final class ClusterTime {
     void jumpTo(long toNs) {
         Anchor before = anchor;
         anchor = new Anchor(Math.max(toNs, before.baseNs), before.realNs, 0);
+    }
+
+    /** Moves base time ahead without moving heartbeat time. Called at a safepoint, during an advance. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // written only at safepoints
+    void skip(long durationNs) {
+        jumpTo(nowNs() + durationNs);
+        skippedNs += durationNs;
+    }
+
+    int activeAdvances() {
+        return activeAdvances;
     }
 
     /** Called at a safepoint. */

@@ -3,6 +3,7 @@ package io.clusterjar.runtime;
 import io.clusterjar.engine.util.Fifo;
 import io.clusterjar.runtime.tcp.Poller;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -55,6 +56,9 @@ final class EventLoop implements NetworkLoop {
     private int backoffs;
     private volatile boolean sleeping;
     private volatile long nowNs;
+    private long skippedNs;
+    private long observableEvents;
+    private long runtimeTimersRun;
     private volatile long iterations;
     private final boolean traced;
     private long traceHash;
@@ -78,7 +82,38 @@ final class EventLoop implements NetworkLoop {
 
     @Override
     public long nowNs() {
+        return nowNs - skippedNs;
+    }
+
+    @Override
+    public long skippedNs() {
+        return skippedNs;
+    }
+
+    /** Returns the base time of the current iteration. */
+    long baseNs() {
         return nowNs;
+    }
+
+    long skipLimitNs() {
+        return timers.skipLimitNs();
+    }
+
+    /** Follows a skip of base time. Called at a safepoint. */
+    void onSkipped(long durationNs) {
+        updateTime();
+        skippedNs += durationNs;
+        timers.postponeHeartbeats(durationNs);
+    }
+
+    /** Returns the number of socket events, and of the nodes' ordinary timers that have run. */
+    long observableEvents() {
+        return observableEvents;
+    }
+
+    /** Returns the number of observable timers that have run and belong to no node, such as scheduled faults. */
+    long runtimeTimersRun() {
+        return runtimeTimersRun;
     }
 
     void updateTime() {
@@ -189,17 +224,22 @@ final class EventLoop implements NetworkLoop {
     }
 
     @Override
-    public ScheduledTask schedule(long atNs, Runnable task) {
+    public ScheduledTask schedule(long atNs, SkipPolicy policy, Runnable task) {
+        return scheduleAtBase(atNs + skippedNs, policy, task);
+    }
+
+    /** Runs {@code task} at base time {@code atNs}. */
+    ScheduledTask scheduleAtBase(long atNs, SkipPolicy policy, Runnable task) {
         try {
-            return timers.add(new ScheduledTask(timers, null, 0, atNs, task));
+            return timers.add(new ScheduledTask(timers, null, 0, atNs, policy, task));
         } catch (OutOfMemoryError e) {
             awaitMemory();
-            return timers.add(new ScheduledTask(timers, null, 0, atNs, task));
+            return timers.add(new ScheduledTask(timers, null, 0, atNs, policy, task));
         }
     }
 
-    ScheduledTask schedule(NodeHost host, long localNs, long atNs, Runnable task) {
-        return timers.add(new ScheduledTask(timers, host, localNs, atNs, task));
+    ScheduledTask schedule(NodeHost host, long localNs, long atNs, SkipPolicy policy, Runnable task) {
+        return timers.add(new ScheduledTask(timers, host, localNs, atNs, policy, task));
     }
 
     @Override
@@ -268,6 +308,7 @@ final class EventLoop implements NetworkLoop {
                 return 0;
             }
             updateTime(); // after the poll, so that the time is not earlier than the client's send time
+            observableEvents++;
             return poller.handleReady();
         } catch (Throwable e) {
             failureHandler.onTaskFailed(this, e);
@@ -313,6 +354,9 @@ final class EventLoop implements NetworkLoop {
                 && timers.nextNs() <= nowNs
                 && hasMemory()
                 && (timer = timers.pollDue(nowNs, sequenceLimit)) != null) {
+            if (timer.policy != SkipPolicy.POSTPONE) {
+                countObservable(timer);
+            }
             try {
                 timer.run();
             } catch (Throwable e) {
@@ -321,6 +365,14 @@ final class EventLoop implements NetworkLoop {
             ran++;
         }
         return ran;
+    }
+
+    private void countObservable(ScheduledTask timer) {
+        if (timer.host == null) {
+            runtimeTimersRun++;
+        } else {
+            observableEvents++;
+        }
     }
 
     private void run(Runnable task) {

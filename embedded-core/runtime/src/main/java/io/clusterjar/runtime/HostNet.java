@@ -67,6 +67,7 @@ final class HostNet implements Net {
                 runtime.registry().find(runtime.registry().resolve(to.address()));
         Address local = nextLocal();
         if (entry == null && to.transport() != Transport.VIRTUAL && loop.poller != null) {
+            host.skipping.onChange(); // a server outside the runtime may answer any retry
             Function<StreamHandler, Stream> opening = inner -> SocketStream.connect(
                     host, runtime.network(), ExternalEndpoint.ENDPOINT, local, to.address(), to.plane(), inner);
             return to.transport() == Transport.TLS

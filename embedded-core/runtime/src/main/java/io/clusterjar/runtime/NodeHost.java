@@ -13,6 +13,7 @@ import io.clusterjar.engine.util.SafeLog;
 import io.clusterjar.runtime.os.SocketOwner;
 import io.clusterjar.runtime.os.SocketStream;
 import io.clusterjar.runtime.tcp.Poller;
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -45,12 +46,16 @@ public final class NodeHost implements SocketOwner {
     private final EventLoop loop;
     private final SkewedClock clock;
     private final RealTimeTimers realTimeTimers = new RealTimeTimers(this);
+    private final Timers timers;
     private final RandomSource random;
     private final HostNet net;
     private final Memory memory;
     private final Set<OwnedStream> streams = new LinkedHashSet<>();
     /** Events queued while the node is suspended. Tests replace it with a queue that cannot grow. */
     Fifo<Runnable> backlog = new Fifo<>();
+
+    /** The parts that the node has registered with {@link Timers#allowSkipping}. */
+    final SkippableParts skipping = new SkippableParts();
 
     private List<OwnedStream> unflushed = new ArrayList<>();
     private List<OwnedStream> flushing = new ArrayList<>();
@@ -77,6 +82,7 @@ public final class NodeHost implements SocketOwner {
         this.loop = loop;
         this.random = random;
         this.clock = new SkewedClock(this, loop, runtime.time());
+        this.timers = runtime.followsRealTime() ? realTimeTimers : new HostTimers(this);
         this.net = new HostNet(runtime, this, loop);
         this.memory = runtime.memory();
     }
@@ -102,7 +108,11 @@ public final class NodeHost implements SocketOwner {
     }
 
     public Timers timers() {
-        return runtime.followsRealTime() ? realTimeTimers : this::after;
+        return timers;
+    }
+
+    int ordinal() {
+        return ordinal;
     }
 
     boolean limitsClockSpeed() {
@@ -123,7 +133,7 @@ public final class NodeHost implements SocketOwner {
      * or at a safepoint.
      */
     public void runSoon(Runnable task) {
-        loop.schedule(runtime.time().nowNs(), task);
+        loop.scheduleAtBase(runtime.time().nowNs(), SkipPolicy.END_BEFORE, task);
     }
 
     /**
@@ -215,7 +225,7 @@ public final class NodeHost implements SocketOwner {
 
     private void beginSleep() {
         net.refreshSockets();
-        loop.schedule(clock.holdUntilBaseCatchesUp(), () -> {
+        loop.scheduleAtBase(clock.holdUntilBaseCatchesUp(), SkipPolicy.END_BEFORE, () -> {
             asleep = false;
             if (state != State.DEAD) {
                 continueRunning(onWake);
@@ -228,6 +238,7 @@ public final class NodeHost implements SocketOwner {
         runtime.atSafepoint(() -> {
             if (state == State.RUNNING) {
                 state = State.PAUSED;
+                skipping.onChange();
                 realTimeTimers.limitClockSpeed(false);
                 net.refreshSockets();
             }
@@ -239,6 +250,7 @@ public final class NodeHost implements SocketOwner {
         runtime.atSafepoint(() -> {
             if (state == State.PAUSED) {
                 state = State.RUNNING;
+                skipping.onChange();
                 continueRunning(() -> {});
             }
         });
@@ -316,6 +328,7 @@ public final class NodeHost implements SocketOwner {
     private void releaseReferences() {
         endOfIteration = () -> {};
         backlog.clear();
+        skipping.clear();
         loop.cancelTimers(this);
     }
 
@@ -376,6 +389,16 @@ public final class NodeHost implements SocketOwner {
                 peers.add(socket.remote());
             }
         }
+    }
+
+    /** Returns true if the node is connected to a server outside the runtime. */
+    boolean hasRealPeer() {
+        for (OwnedStream stream : streams) {
+            if (stream instanceof SocketStream socket && socket.leadsToServer()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void refreshStreams() {
@@ -483,6 +506,10 @@ public final class NodeHost implements SocketOwner {
     }
 
     Timers.Timer after(long delayMs, Runnable task) {
+        return after(delayMs, SkipPolicy.END_BEFORE, task);
+    }
+
+    Timers.Timer after(long delayMs, SkipPolicy policy, Runnable task) {
         if (delayMs < 0) {
             throw new IllegalArgumentException("delayMs=" + delayMs + " must not be negative");
         }
@@ -493,7 +520,7 @@ public final class NodeHost implements SocketOwner {
         long localNs = clock.iterationNs() + Math.min(delayMs, TimeLimits.MAX_TIME.toMillis()) * NANOS_PER_MILLI;
         while (true) {
             try {
-                return loop.schedule(this, localNs, clock.baseNs(localNs), task);
+                return loop.schedule(this, localNs, clock.baseNs(localNs), policy, task);
             } catch (OutOfMemoryError e) {
                 loop.awaitMemory(e);
             }

@@ -5,12 +5,14 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.SeededRandom;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.runtime.os.PortAllocator;
 import io.clusterjar.runtime.tls.TlsContexts;
 import io.clusterjar.runtime.virtualnet.ListenerRegistry;
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -33,6 +35,9 @@ public abstract class NodeRuntime implements AutoCloseable {
     static final Duration POLL_STEP = Duration.ofMillis(50);
 
     private static final Logger LOG = LazyLogger.of(NodeRuntime.class);
+
+    /** The skippable components that belong to no node. */
+    final SkippableParts services = new SkippableParts();
 
     private final long seed;
     private final ClusterTime time;
@@ -282,7 +287,22 @@ public abstract class NodeRuntime implements AutoCloseable {
 
     /** Runs {@code task} on the first loop after {@code delay} of base time. Called at a safepoint. */
     public final void after(Duration delay, Runnable task) {
-        loops().get(0).schedule(time.nowNs() + TimeLimits.check("delay", delay).toNanos(), task);
+        after(delay, SkipPolicy.END_BEFORE, task);
+    }
+
+    /** Like {@link #after}, for periodic work that a skip of idle time postpones. See {@link #limitSkipping}. */
+    public final void afterHeartbeat(Duration delay, Runnable task) {
+        after(delay, SkipPolicy.POSTPONE, task);
+    }
+
+    private void after(Duration delay, SkipPolicy policy, Runnable task) {
+        loops().get(0)
+                .scheduleAtBase(time.nowNs() + TimeLimits.check("delay", delay).toNanos(), policy, task);
+    }
+
+    /** Registers the deadlines of a component that belongs to no node, in base time. Called at a safepoint. */
+    public final void limitSkipping(Skippable service) {
+        services.add(service);
     }
 
     /** Runs a slow task that accesses no node state, without blocking any node. */
@@ -304,6 +324,9 @@ public abstract class NodeRuntime implements AutoCloseable {
 
     /** Advances by {@code durationNs} or until the condition holds. */
     abstract boolean advance(long durationNs, BooleanSupplier condition);
+
+    /** Advances by {@code durationNs} and skips idle time, if enabled. Returns false if it ended by {@code timedOut}. */
+    abstract boolean advanceSkipping(long durationNs, BooleanSupplier timedOut);
 
     /** Releases the ports reserved for a dead node that will not restart. */
     public final void releasePorts(String endpoint) {
@@ -360,7 +383,7 @@ public abstract class NodeRuntime implements AutoCloseable {
     }
 
     private long loopTimeNs() {
-        return time.nowNs();
+        return time.heartbeatNs();
     }
 
     /** Called during a clock advance after each iteration that did work. */

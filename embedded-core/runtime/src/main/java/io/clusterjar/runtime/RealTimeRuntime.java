@@ -368,15 +368,25 @@ public final class RealTimeRuntime extends NodeRuntime {
     }
 
     boolean advance(long durationNs, BooleanSupplier condition, BooleanSupplier timedOut) {
+        return run(new ClockAdvance(this, durationNs, condition, safepoint::hasWaiters, timedOut))
+                .conditionMet();
+    }
+
+    @Override
+    boolean advanceSkipping(long durationNs, BooleanSupplier timedOut) {
+        return run(new ClockAdvance(this, durationNs, () -> false, safepoint::hasWaiters, timedOut).skipping())
+                .reachedTarget();
+    }
+
+    private ClockAdvance run(ClockAdvance advance) {
         requireCanBlock("advance");
-        ClockAdvance advance = new ClockAdvance(this, durationNs, condition, safepoint::hasWaiters, timedOut);
         while (!advance.hasEnded()) {
             safepoint.run(advance);
         }
         if (advance.wasInterrupted()) {
             throw new IllegalStateException("Interrupted while advancing the clock");
         }
-        return advance.conditionMet();
+        return advance;
     }
 
     @Override

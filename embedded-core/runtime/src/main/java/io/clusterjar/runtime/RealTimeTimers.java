@@ -1,20 +1,13 @@
 package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.time.Processor;
-import io.clusterjar.engine.port.time.Timers;
 
 /** The timers and the processor of a node that runs in real time. Used on the node's loop or at a safepoint. */
-final class RealTimeTimers implements Timers, Processor {
-    private final NodeHost host;
+final class RealTimeTimers extends HostTimers implements Processor {
     private boolean limitsClockSpeed;
 
     RealTimeTimers(NodeHost host) {
-        this.host = host;
-    }
-
-    @Override
-    public Timer after(long delayMs, Runnable task) {
-        return host.after(delayMs, task);
+        super(host);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** A task with a deadline in a {@link TimerHeap}. */
@@ -12,14 +13,17 @@ final class ScheduledTask implements NetworkLoop.Deadline, Timers.Timer {
     final Runnable task;
     /** The owning node, or null for a timer of the network or runtime. */
     final @Nullable NodeHost host;
+
+    final SkipPolicy policy;
     /** The deadline in the host's own monotonic time. */
-    final long localNs;
+    long localNs;
 
     long atNs;
     long sequence;
     int index = NOT_QUEUED;
 
-    ScheduledTask(TimerHeap heap, @Nullable NodeHost host, long localNs, long atNs, Runnable task) {
+    ScheduledTask(TimerHeap heap, @Nullable NodeHost host, long localNs, long atNs, SkipPolicy policy, Runnable task) {
+        this.policy = policy;
         this.heap = heap;
         this.host = host;
         this.localNs = localNs;
@@ -30,6 +34,16 @@ final class ScheduledTask implements NetworkLoop.Deadline, Timers.Timer {
     @Override
     public void cancel() {
         heap.remove(this);
+    }
+
+    /** Moves the deadline by a skip of {@code durationNs} of base time. */
+    void postpone(long durationNs) {
+        if (host == null) {
+            atNs += durationNs;
+        } else {
+            localNs += host.clock().wholeMs(durationNs) * 1_000_000;
+            atNs = host.clock().baseNs(localNs);
+        }
     }
 
     void run() {

@@ -13,10 +13,13 @@ import java.time.Duration;
 public final class SkewedClock implements Clock {
     private static final double PPM = 1e-6;
     private static final double MAX_RATE = 1000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final NodeHost host;
     private final ClusterTime time;
     private final EventLoop loop;
+    private final Clock heartbeat = new HeartbeatClock();
+    private long skippedMs;
     private long anchorBaseNs;
     private long anchorLocalNs;
     private double rate = 1;
@@ -32,6 +35,7 @@ public final class SkewedClock implements Clock {
         this.host = host;
         this.loop = loop;
         this.time = time;
+        this.skippedMs = time.skippedNs() / NANOS_PER_MILLI; // nodes compare heartbeat timestamps
     }
 
     /** Returns the wall time of the current iteration. */
@@ -47,12 +51,41 @@ public final class SkewedClock implements Clock {
 
     @Override
     public long monotonicNs() {
-        return readingAt(Math.max(loop.nowNs(), time.nowNs()));
+        return readingAt(Math.max(loop.baseNs(), time.nowNs()));
+    }
+
+    @Override
+    public Clock heartbeat() {
+        return heartbeat;
+    }
+
+    @Override
+    public long skippedMs() {
+        return skippedMs;
+    }
+
+    /** Excludes a skip of base time from heartbeat time, and returns its length on this clock in milliseconds. */
+    long beforeSkip(long durationNs) {
+        long durationMs = wholeMs(durationNs);
+        skippedMs += durationMs;
+        return durationMs;
+    }
+
+    /** Converts a duration in base time to this clock, rounding down so that heartbeat time never decreases. */
+    long wholeMs(long durationNs) {
+        return (rate == 1 ? durationNs : (long) (durationNs * rate)) / NANOS_PER_MILLI;
+    }
+
+    double rate() {
+        return rate;
     }
 
     /** Sets the offset of wall time, replacing any previous offset. */
     public void skew(Duration skew) {
-        host.runtime().atSafepoint(() -> skewNs = skew.toNanos());
+        host.runtime().atSafepoint(() -> {
+            skewNs = skew.toNanos();
+            host.skipping.onChange();
+        });
     }
 
     public Duration skew() {
@@ -70,7 +103,7 @@ public final class SkewedClock implements Clock {
     }
 
     private long driftedNs() {
-        long baseNs = loop.nowNs();
+        long baseNs = loop.baseNs();
         return localNs(baseNs) - baseNs;
     }
 
@@ -89,16 +122,17 @@ public final class SkewedClock implements Clock {
             throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most 1000");
         }
         host.runtime().atSafepoint(() -> {
-            long baseNs = loop.nowNs();
+            long baseNs = loop.baseNs();
             anchorLocalNs = localNs(baseNs);
             anchorBaseNs = baseNs;
             rate = factor;
             loop.rebase(host);
+            host.skipping.onChange();
         });
     }
 
     long iterationNs() {
-        return readingAt(loop.nowNs());
+        return readingAt(loop.baseNs());
     }
 
     private long readingAt(long baseNs) {
@@ -126,5 +160,23 @@ public final class SkewedClock implements Clock {
     long baseNs(long localNs) {
         long elapsedNs = localNs - anchorLocalNs;
         return anchorBaseNs + (rate == 1 ? elapsedNs : (long) Math.ceil(elapsedNs / rate));
+    }
+
+    /** This clock without the skipped time. */
+    private final class HeartbeatClock implements Clock {
+        @Override
+        public long nowMs() {
+            return SkewedClock.this.nowMs() - skippedMs;
+        }
+
+        @Override
+        public long nowUs() {
+            return SkewedClock.this.nowUs() - skippedMs * 1000;
+        }
+
+        @Override
+        public long monotonicNs() {
+            return SkewedClock.this.monotonicNs() - skippedMs * NANOS_PER_MILLI;
+        }
     }
 }

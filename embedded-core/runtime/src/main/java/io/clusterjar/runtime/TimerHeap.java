@@ -1,5 +1,6 @@
 package io.clusterjar.runtime;
 
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -96,6 +97,29 @@ final class TimerHeap {
         for (int i = size - 1; i >= 0; i--) {
             siftDown(heap[i], i);
         }
+    }
+
+    /** Returns the time that a skip must not reach, which is {@link Long#MIN_VALUE} if a timer prevents skipping. */
+    long skipLimitNs() {
+        long limitNs = NONE;
+        for (int i = 0; i < size; i++) {
+            if (heap[i].policy == SkipPolicy.PREVENT) {
+                return Long.MIN_VALUE;
+            } else if (heap[i].policy == SkipPolicy.END_BEFORE) {
+                limitNs = Math.min(limitNs, heap[i].atNs);
+            }
+        }
+        return limitNs;
+    }
+
+    /** Postpones the timers in heartbeat time after a skip. */
+    void postponeHeartbeats(long durationNs) {
+        for (int i = 0; i < size; i++) {
+            if (heap[i].policy == SkipPolicy.POSTPONE) {
+                heap[i].postpone(durationNs);
+            }
+        }
+        reorder();
     }
 
     /** Returns the timers in no particular order. Call {@link #reorder} after changing their deadlines. */

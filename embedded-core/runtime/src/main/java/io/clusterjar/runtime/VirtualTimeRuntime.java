@@ -206,17 +206,31 @@ public final class VirtualTimeRuntime extends NodeRuntime {
         if (threads.current() != null) {
             return threads.await(condition, Duration.ofNanos(durationNs));
         }
+        BooleanSupplier stop = () -> threads.hasFailed() || condition.getAsBoolean();
+        return run(new ClockAdvance(this, durationNs, stop, () -> false, () -> false))
+                .conditionMet();
+    }
+
+    @Override
+    boolean advanceSkipping(long durationNs, BooleanSupplier timedOut) {
+        requireOpen();
+        if (threads.current() != null) {
+            return !threads.await(timedOut, Duration.ofNanos(durationNs));
+        }
+        return run(new ClockAdvance(this, durationNs, threads::hasFailed, () -> false, timedOut).skipping())
+                .reachedTarget();
+    }
+
+    private ClockAdvance run(ClockAdvance advance) {
         if (!threads.canWait()) {
             throw new IllegalStateException(
                     "Cannot wait inside a task, callback, condition or invariant, because virtual time does not"
                             + " advance until it returns. Wait on a simulated thread: run.thread(name, body)");
         }
         threads.recheckConditions();
-        ClockAdvance advance = new ClockAdvance(
-                this, durationNs, () -> threads.hasFailed() || condition.getAsBoolean(), () -> false, () -> false);
         advance.run();
         threads.rethrowFailure();
-        return advance.conditionMet();
+        return advance;
     }
 
     @Override

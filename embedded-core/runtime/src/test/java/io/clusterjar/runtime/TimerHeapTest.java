@@ -3,6 +3,7 @@ package io.clusterjar.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.port.time.SeededRandom;
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +13,7 @@ class TimerHeapTest {
     private final TimerHeap heap = new TimerHeap();
 
     private ScheduledTask add(long atNs) {
-        return heap.add(new ScheduledTask(heap, null, 0, atNs, () -> {}));
+        return heap.add(new ScheduledTask(heap, null, 0, atNs, SkipPolicy.END_BEFORE, () -> {}));
     }
 
     @Test

@@ -49,6 +49,19 @@ public final class DefaultClusterClock implements ClusterClock {
     }
 
     @Override
+    public boolean tryAdvance(Duration duration, Duration realTimeLimit) {
+        Internals.checkOpen(deployment);
+        TimeLimits.check("duration", Objects.requireNonNull(duration, "duration"));
+        BooleanSupplier late = RealTimeLimit.startingNow(realTimeLimit);
+        long startNs = time.nowNs();
+        boolean completed = deployment.engine() != NodeEngine.EMBEDDED
+                ? !waitInRealTime(late, duration)
+                : InternalCalls.call(() -> time.advance(duration, late));
+        Internals.launcher(deployment).recordAdvance(completed ? duration : Duration.ofNanos(time.nowNs() - startNs));
+        return completed;
+    }
+
+    @Override
     public boolean advanceUntil(BooleanSupplier condition, Duration atMost) {
         Internals.checkOpen(deployment);
         Objects.requireNonNull(condition, "condition");

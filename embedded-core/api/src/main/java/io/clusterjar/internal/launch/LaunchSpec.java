@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param openBus true to let external nodes join the cluster
  * @param initialData the data that the nodes start with, or null
  * @param recordRequests whether to record requests for the findings, or null to let a test framework decide
+ * @param skipIdleTime whether clock advances skip idle time, or null to let a property decide
  */
 public record LaunchSpec(
         String name,
@@ -28,14 +29,15 @@ public record LaunchSpec(
         boolean journal,
         boolean openBus,
         DataLoader.@Nullable Source initialData,
-        @Nullable Boolean recordRequests) {
+        @Nullable Boolean recordRequests,
+        @Nullable Boolean skipIdleTime) {
     public LaunchSpec {
         definitions = List.copyOf(definitions);
     }
 
     public LaunchSpec(
             String name, List<NodeDefinition> definitions, DiskFactory disks, @Nullable Long seed, int eventLoops) {
-        this(name, definitions, disks, seed, eventLoops, false, false, null, null);
+        this(name, definitions, disks, seed, eventLoops, false, false, null, null, null);
     }
 
     /** Defines one Redis node per port, all with the same configuration. */
@@ -55,7 +57,8 @@ public record LaunchSpec(
             change.accept(config);
             changed.add(definition.with(config));
         }
-        return new LaunchSpec(name, changed, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
+        return new LaunchSpec(
+                name, changed, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, skipIdleTime);
     }
 
     /** Returns a copy with this number of Redis nodes, configured like the first. All nodes use free ports. */
@@ -65,7 +68,8 @@ public record LaunchSpec(
                 .filter(definition -> definition.kind() != NodeDefinition.Kind.REDIS)
                 .map(NodeDefinition::onFreePort)
                 .forEach(all::add);
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
+        return new LaunchSpec(
+                name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, skipIdleTime);
     }
 
     /** Returns the configuration for added nodes: that of the first node, without its bus port. */
@@ -78,7 +82,8 @@ public record LaunchSpec(
     public LaunchSpec withAdded(List<NodeDefinition> more) {
         List<NodeDefinition> all = new ArrayList<>(definitions);
         all.addAll(more);
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
+        return new LaunchSpec(
+                name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, skipIdleTime);
     }
 
     /** Returns a copy with these optional features. */
@@ -86,8 +91,18 @@ public record LaunchSpec(
             boolean journal,
             boolean openBus,
             DataLoader.@Nullable Source initialData,
-            @Nullable Boolean recordRequests) {
+            @Nullable Boolean recordRequests,
+            @Nullable Boolean skipIdleTime) {
         return new LaunchSpec(
-                name, definitions, disks, seed, eventLoops, journal, openBus, initialData, recordRequests);
+                name,
+                definitions,
+                disks,
+                seed,
+                eventLoops,
+                journal,
+                openBus,
+                initialData,
+                recordRequests,
+                skipIdleTime);
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.managed;
 
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -50,6 +51,7 @@ public final class ControlPlane implements DeploymentListener {
         launcher.atSafepoint(() -> {
             started[0] = new ControlPlane(launcher, options, cluster);
             launcher.lifecycle().addListener(started[0]);
+            launcher.runtime().limitSkipping(started[0].new Deadlines());
             started[0].schedulePoll();
         });
         return started[0];
@@ -75,12 +77,13 @@ public final class ControlPlane implements DeploymentListener {
     }
 
     private void schedulePoll() {
-        launcher.after(
-                POLL_PERIOD,
-                () -> launcher.ifOpen(() -> {
-                    schedulePoll();
-                    poll();
-                }));
+        launcher.runtime()
+                .afterHeartbeat(
+                        POLL_PERIOD,
+                        () -> launcher.ifOpen(() -> {
+                            schedulePoll();
+                            poll();
+                        }));
     }
 
     /** Checks the nodes and performs the steps that are due. */
@@ -194,5 +197,28 @@ public final class ControlPlane implements DeploymentListener {
                     launcher.name() + " has no managed failover: call managedFailover(..) on the builder");
         }
         return failover;
+    }
+
+    /** Reports the deadlines that {@link #poll} checks, so that a clock advance does not skip them. */
+    private final class Deadlines implements Skippable {
+        @Override
+        public long idleForMs() {
+            return failover == null ? NO_DEADLINE : failover.idleForMs();
+        }
+
+        @Override
+        public long settlingMs() {
+            return POLL_PERIOD.toMillis();
+        }
+
+        @Override
+        public long stateVersion() {
+            return group == null ? 0 : group.master().name().hashCode();
+        }
+
+        @Override
+        public long periodMs() {
+            return POLL_PERIOD.toMillis();
+        }
     }
 }

@@ -24,6 +24,6 @@ record HealthCheck(NodeRuntime runtime) {
 
     private boolean isCut(String from, String to) {
         LinkConditions conditions = runtime.network().conditions(new LinkId(from, to, StreamPlane.CLIENT));
-        return conditions != null && conditions.cut(runtime.time().nowNs()) != null;
+        return conditions != null && conditions.cut(runtime.time().heartbeatNs()) != null;
     }
 }

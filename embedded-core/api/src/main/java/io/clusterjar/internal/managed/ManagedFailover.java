@@ -4,6 +4,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.launch.Launcher;
@@ -99,6 +100,18 @@ public final class ManagedFailover {
         if (unavailableSinceNs == AVAILABLE && !health.passes(group.master())) {
             unavailableSinceNs = nowNs();
         }
+    }
+
+    /** Returns the time until {@link #step} acts by itself, as specified by {@link Skippable#idleForMs}. */
+    long idleForMs() {
+        if (planned != null) {
+            return Skippable.NOT_NOW;
+        }
+        if (unavailableSinceNs == AVAILABLE) {
+            return Skippable.NO_DEADLINE;
+        }
+        Duration left = detectionTime.minusNanos(nowNs() - unavailableSinceNs);
+        return left.isNegative() && bestReplica() == null ? Skippable.NO_DEADLINE : left.toMillis();
     }
 
     private void replaceIfDetected() {

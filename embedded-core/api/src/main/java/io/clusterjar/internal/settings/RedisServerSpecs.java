@@ -91,6 +91,7 @@ public final class RedisServerSpecs {
                 false,
                 true,
                 planned.initialData(),
+                null,
                 null);
     }
 

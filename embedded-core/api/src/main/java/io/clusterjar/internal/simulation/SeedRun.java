@@ -105,6 +105,7 @@ public final class SeedRun implements Run, DeploymentListener {
         RedisDeployment deployment = settings.spec.startStepped(seed);
         try {
             Internals.launcher(deployment).keepReplayable();
+            Internals.launcher(deployment).runtime().time().skipIdleTime(false); // traces include every heartbeat
             return new SeedRun(settings, seed, plan, expected, deployment);
         } catch (RuntimeException | Error e) {
             deployment.close();

@@ -5,6 +5,7 @@ import io.clusterjar.ClusterClock;
 import io.clusterjar.control.export.Recording;
 import io.clusterjar.control.export.WriteRun;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Durations;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.SessionState;
 import io.clusterjar.control.state.WriterActivity;
@@ -23,10 +24,10 @@ public final class Writers implements SessionState {
     /** The number of clients that can write continuously at the same time. */
     static final int MAX_CONTINUOUS = 8;
 
-    /** The number of writes per writer in one {@link #advanceUntil}. */
+    /** The number of writes per writer in one {@link #tryAdvance}. */
     static final int MAX_WRITES_PER_ADVANCE = 300;
 
-    /** The real time after which {@link #advanceUntil} no longer waits for the writers. */
+    /** The real time after which {@link #tryAdvance} no longer waits for the writers. */
     private static final Duration MAX_ADVANCE_DELAY = Duration.ofSeconds(10);
 
     private final Session session;
@@ -57,30 +58,37 @@ public final class Writers implements SessionState {
         return writer != null && writer.isRunning();
     }
 
-    /**
-     * Advances the clock, and stops on the way whenever a continuous writer is due. Adds no timeline event.
-     *
-     * @return true if {@code abort} ended the advance early
-     */
-    public boolean advanceUntil(BooleanSupplier abort, Duration duration) {
+    /** Advances the clock like {@link ClusterClock#tryAdvance}, and stops whenever a continuous writer is due. */
+    public boolean tryAdvance(Duration duration, Duration realTimeLimit) {
         ClusterClock clock = session.deployment().clock();
         List<ContinuousWriter> running = running();
         if (running.isEmpty()) {
-            return clock.advanceUntil(abort, duration);
+            return clock.tryAdvance(duration, realTimeLimit);
         }
+        Instant start = clock.now();
+        boolean completed = advanceInSteps(running, duration, realTimeLimit);
+        Duration passed = completed ? duration : Duration.between(start, clock.now());
+        session.deployment().timeline().note("clock advanced by " + Durations.cli(passed));
+        return completed;
+    }
+
+    /** Uses {@code advanceUntil}, because it adds no timeline event for each step. */
+    private boolean advanceInSteps(List<ContinuousWriter> running, Duration duration, Duration realTimeLimit) {
+        ClusterClock clock = session.deployment().clock();
         Duration shortest =
                 Collections.min(running.stream().map(ContinuousWriter::interval).toList());
         Duration step = Collections.max(List.of(shortest, duration.dividedBy(MAX_WRITES_PER_ADVANCE)));
         Instant end = clock.now().plus(duration);
         long startNs = System.nanoTime();
+        BooleanSupplier timedOut = () -> System.nanoTime() - startNs > realTimeLimit.toNanos();
         for (Duration left = duration; left.compareTo(Duration.ZERO) > 0; left = Duration.between(clock.now(), end)) {
             boolean late = System.nanoTime() - startNs > MAX_ADVANCE_DELAY.toNanos();
-            if (clock.advanceUntil(abort, late ? left : Collections.min(List.of(step, left)))) {
-                return true;
+            if (clock.advanceUntil(timedOut, late ? left : Collections.min(List.of(step, left)))) {
+                return false;
             }
             running.forEach(ContinuousWriter::writeIfDue);
         }
-        return false;
+        return true;
     }
 
     /** Adds a batch to the timeline, the client's counts and the recording. */

@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that read, freeze, accelerate and advance the cluster clock. */
@@ -118,13 +117,10 @@ final class ClockRoutes {
         Durations.atMost("duration", duration, MAX_ADVANCE);
         ClusterClock clock = session.deployment().clock();
         Instant start = clock.now();
-        long endNs = System.nanoTime() + maxRealTime.toNanos();
-        BooleanSupplier late = () -> System.nanoTime() - endNs > 0;
         boolean stopped = duration.compareTo(SHORT_ADVANCE) <= 0
-                ? Writers.of(session).advanceUntil(late, duration)
-                : clock.advanceUntil(late, duration);
+                ? !Writers.of(session).tryAdvance(duration, maxRealTime)
+                : !clock.tryAdvance(duration, maxRealTime);
         Duration passed = stopped ? Duration.between(start, clock.now()) : duration;
-        session.deployment().timeline().note("clock advanced by " + Durations.cli(passed));
         Action action = logAdvance(session, passed);
         if (stopped) {
             throw new ApiException(

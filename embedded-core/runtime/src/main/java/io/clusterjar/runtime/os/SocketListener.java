@@ -15,6 +15,7 @@ import io.clusterjar.runtime.virtualnet.LinkConditions;
 import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.LinkWatcher;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -174,7 +175,7 @@ public final class SocketListener implements TcpListener.AcceptHandler {
         if (listener != null) {
             listener.setSuspended(true);
         }
-        loop.schedule(loop.nowNs() + RETRY_NS, () -> {
+        loop.schedule(loop.nowNs() + RETRY_NS, SkipPolicy.PREVENT, () -> {
             if (host.isAlive() && !closed) {
                 refresh();
             }

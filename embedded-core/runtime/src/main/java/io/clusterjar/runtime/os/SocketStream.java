@@ -342,6 +342,16 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
         return addressMapper.translateBack(mapped);
     }
 
+    @Override
+    public boolean isExternal() {
+        return true;
+    }
+
+    /** Returns true if the peer is a server: this end has connected to it, or it uses the cluster bus. */
+    public boolean leadsToServer() {
+        return pendingConnect != null || plane() == StreamPlane.BUS;
+    }
+
     public boolean isConnected() {
         return open && connected;
     }

@@ -7,6 +7,7 @@ import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
 import io.clusterjar.runtime.tcp.TcpListener;
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -108,7 +109,7 @@ public final class UnixListener implements Net.Binding, TcpListener.AcceptHandle
     public void onAcceptFailed(IOException cause) {
         SafeLog.log(LOG, Level.WARNING, host.endpoint() + ": cannot accept connections on " + file, cause);
         listener.setSuspended(true);
-        host.eventLoop().schedule(host.eventLoop().nowNs() + ACCEPT_RETRY_NS, () -> {
+        host.eventLoop().schedule(host.eventLoop().nowNs() + ACCEPT_RETRY_NS, SkipPolicy.PREVENT, () -> {
             if (!closed) {
                 listener.setSuspended(false);
             }

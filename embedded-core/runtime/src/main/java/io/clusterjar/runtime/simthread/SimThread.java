@@ -2,6 +2,7 @@ package io.clusterjar.runtime.simthread;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
+import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,9 @@ public final class SimThread {
     void park(long untilNs) {
         throwIfStopping();
         woken = false;
-        NetworkLoop.Deadline timer = untilNs == NEVER ? null : owner.loop().schedule(untilNs, this::wakeNow);
+        NetworkLoop loop = owner.loop();
+        NetworkLoop.Deadline timer =
+                untilNs == NEVER ? null : loop.schedule(untilNs - loop.skippedNs(), SkipPolicy.PREVENT, this::wakeNow);
         state = State.PARKED;
         yielded.release();
         awaitControl();

@@ -34,6 +34,11 @@ abstract class ForwardingStream implements Stream {
     }
 
     @Override
+    public final boolean isExternal() {
+        return delegate().isExternal();
+    }
+
+    @Override
     public final StreamPlane plane() {
         return delegate().plane();
     }

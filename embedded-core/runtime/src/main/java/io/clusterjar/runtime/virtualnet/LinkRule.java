@@ -17,7 +17,7 @@ public interface LinkRule {
      * Returns the delay for a segment sent now. The delays of all rules add up, and segments are never reordered.
      *
      * @param lengthBytes 0 for a segment that opens or closes a stream
-     * @param nowNs base time
+     * @param nowNs network time
      */
     long delayNs(int lengthBytes, long nowNs);
 
@@ -26,7 +26,7 @@ public interface LinkRule {
         return null;
     }
 
-    /** Returns the base time at which the current cut expires, or {@link #NEVER}. */
+    /** Returns the network time at which the current cut expires, or {@link #NEVER}. */
     default long cutEndsNs(long nowNs) {
         return NEVER;
     }
@@ -40,7 +40,7 @@ public interface LinkRule {
         return this;
     }
 
-    /** Returns the earliest base time at which more data may be delivered. */
+    /** Returns the earliest network time at which more data may be delivered. */
     default long nextPieceNs() {
         return Long.MIN_VALUE;
     }
@@ -53,7 +53,7 @@ public interface LinkRule {
     /** Called on the receiver's loop when data is delivered. */
     default void onDelivered(int lengthBytes, long nowNs) {}
 
-    /** Returns the base time at which the connection is lost for good unless it carries data, or {@link #NEVER}. */
+    /** Returns the network time at which the connection is lost for good unless it carries data, or {@link #NEVER}. */
     default long dropAtNs() {
         return NEVER;
     }
@@ -65,13 +65,22 @@ public interface LinkRule {
          * Returns the rule for {@code link}.
          *
          * @param random a source that is private to this fault and link
-         * @param nowNs base time at which the rule starts
+         * @param nowNs network time at which the rule starts
          */
         LinkRule forLink(LinkId link, RandomSource random, long nowNs);
 
         /** Returns true if the rules override {@link LinkRule#forConnection}. */
         default boolean isPerConnection() {
             return false;
+        }
+
+        /**
+         * Returns how long after an event its traffic can still have effects under this rule. A clock advance does not
+         * skip that time. The default, {@link #NEVER}, prevents skipping: it suits rules whose effects depend on
+         * chance, on the time or on the amount of heartbeat traffic.
+         */
+        default long settlingNs() {
+            return NEVER;
         }
     }
 }

@@ -12,10 +12,13 @@ public final class LinkRules {
     /** Bounds the stall, so that tests finish. Real TCP has no such limit. */
     private static final int MAX_CONSECUTIVE_LOSSES = 6;
 
+    /** The links that the consequences of one event cross in sequence: a request and its reply, through a proxy. */
+    private static final int SETTLING_HOPS = 4;
+
     private LinkRules() {}
 
     public static LinkRule.Factory cut(LinkCut mode) {
-        return (link, random, nowNs) -> new Cut(mode);
+        return new Steady(new Cut(mode), 0);
     }
 
     static LinkRule always(LinkCut mode) {
@@ -26,8 +29,10 @@ public final class LinkRules {
     public static LinkRule.Factory latency(Duration latency, Duration jitter) {
         long fixedNs = TimeLimits.check("latency", latency).toNanos();
         long jitterNs = TimeLimits.check("jitter", jitter).toNanos();
-        return (link, random, nowNs) ->
-                (lengthBytes, now) -> fixedNs + (jitterNs == 0 ? 0 : (long) (random.nextDouble() * jitterNs));
+        if (jitterNs == 0) {
+            return new Steady((lengthBytes, now) -> fixedNs, SETTLING_HOPS * fixedNs);
+        }
+        return (link, random, nowNs) -> (lengthBytes, now) -> fixedNs + (long) (random.nextDouble() * jitterNs);
     }
 
     /**
@@ -66,6 +71,14 @@ public final class LinkRules {
             stallNs += retransmissionNs << losses;
         }
         return stallNs;
+    }
+
+    /** The factory of a stateless rule, which treats every heartbeat alike. */
+    private record Steady(LinkRule rule, long settlingNs) implements LinkRule.Factory {
+        @Override
+        public LinkRule forLink(LinkId link, RandomSource random, long nowNs) {
+            return rule;
+        }
     }
 
     private record Cut(LinkCut mode) implements LinkRule {

@@ -36,14 +36,15 @@ public final class LivenessTimer {
         if (retransmissions == null || untilNs < endNs) {
             cancelRetransmission();
             endNs = untilNs;
-            retransmissions = loop.schedule(untilNs, this::expire);
+            retransmissions = loop.schedule(untilNs, SkipPolicy.PREVENT, this::expire);
         }
     }
 
     /** Starts the keepalive timeout, unless it is already running. */
     public void startKeepAlive(KeepAlive keepAlive) {
         if (probes == null) {
-            probes = loop.schedule(loop.nowNs() + keepAlive.timeoutNs(), this::onKeepAliveExpired);
+            probes = loop.schedule(
+                    loop.nowNs() + keepAlive.timeoutNs(), SkipPolicy.END_BEFORE, this::onKeepAliveExpired);
         }
     }
 

@@ -5,11 +5,19 @@ package io.clusterjar.runtime.virtualnet;
  * that loop.
  */
 public interface NetworkLoop {
-    /** Returns the base time of the current iteration. */
+    /** Returns the network's time in the current iteration: base time minus {@link #skippedNs}. */
     long nowNs();
 
-    /** Runs {@code task} on this loop at base time {@code atNs}. */
-    Deadline schedule(long atNs, Runnable task);
+    /** Returns the idle time that clock advances have skipped, during which the network's time stood still. */
+    long skippedNs();
+
+    /** Runs {@code task} on this loop at {@code atNs} of the network's time. A skip of idle time postpones it. */
+    default Deadline schedule(long atNs, Runnable task) {
+        return schedule(atNs, SkipPolicy.POSTPONE, task);
+    }
+
+    /** Runs {@code task} on this loop after {@code atNs - nowNs()}. */
+    Deadline schedule(long atNs, SkipPolicy policy, Runnable task);
 
     /** Runs {@code task} in the next iteration of {@code receiver}, after all tasks submitted earlier. */
     void submit(NetworkLoop receiver, Runnable task);

@@ -425,7 +425,7 @@ public final class Pipe extends LinkWatcher {
     private void reportPackets(byte[] packets, int lengthBytes, long sentNs) {
         if (observer != null && BusMessage.lengthAt(packets, 0, lengthBytes) > 0) { // otherwise the data is encrypted
             try {
-                observer.onPackets(link, packets, lengthBytes, sentNs);
+                observer.onPackets(link, packets, lengthBytes, sentNs + loop.skippedNs());
             } catch (OutOfMemoryError e) { // an observer must not break the stream
                 SafeLog.log(LOG, Level.WARNING, "", link, ": out of memory; traffic was not recorded", e);
             }

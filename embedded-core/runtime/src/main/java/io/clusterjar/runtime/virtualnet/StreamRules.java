@@ -21,7 +21,7 @@ public final class StreamRules {
             throw new IllegalArgumentException("maxBytes=" + maxBytes + " must be 1 or more");
         }
         long gapNs = positiveNs("gap", gap);
-        return new Factory(() -> new PerConnection(startNs -> new Slicer(maxBytes, gapNs)));
+        return new Factory(() -> new PerConnection(startNs -> new Slicer(maxBytes, gapNs)), LinkRule.NEVER);
     }
 
     /** Closes a connection once it has delivered {@code bytes} in one direction. */
@@ -29,14 +29,14 @@ public final class StreamRules {
         if (bytes < 0) {
             throw new IllegalArgumentException("bytes=" + bytes + " must be 0 or more");
         }
-        return new Factory(() -> new PerConnection(startNs -> new ByteLimit(bytes)));
+        return new Factory(() -> new PerConnection(startNs -> new ByteLimit(bytes)), LinkRule.NEVER);
     }
 
     /** Black-holes a connection that has carried no data for {@code timeout}. Must be applied in both directions. */
     public static LinkRule.Factory dropIdle(Duration timeout) {
         long timeoutNs = positiveNs("timeout", timeout);
         PerConnection bothDirections = new PerConnection(startNs -> new IdleDrop(timeoutNs, startNs));
-        return new Factory(() -> bothDirections);
+        return new Factory(() -> bothDirections, timeoutNs);
     }
 
     private static long positiveNs(String name, Duration duration) {
@@ -46,7 +46,7 @@ public final class StreamRules {
         return TimeLimits.check(name, duration).toNanos();
     }
 
-    private record Factory(Supplier<PerConnection> rules) implements LinkRule.Factory {
+    private record Factory(Supplier<PerConnection> rules, long settlingNs) implements LinkRule.Factory {
         @Override
         public LinkRule forLink(LinkId link, RandomSource random, long nowNs) {
             return rules.get();

@@ -39,6 +39,7 @@ public final class VirtualNetwork {
     private volatile boolean closed;
     private long faultCount;
     private int filterCount;
+    private long version;
     private volatile @Nullable NetworkObserver observer;
     private volatile TcpTimeouts timeouts = TcpTimeouts.LINUX;
     private volatile @Nullable KeepAlive lastKeepAlive;
@@ -47,7 +48,7 @@ public final class VirtualNetwork {
      * Creates a network without faults.
      *
      * @param safepoint runs an action at a safepoint and waits for it
-     * @param nowNs supplies the base time
+     * @param nowNs supplies the network's time; see {@link NetworkLoop#nowNs}
      */
     public VirtualNetwork(RandomSource random, LongSupplier nowNs, Consumer<Runnable> safepoint) {
         this.random = random;
@@ -292,6 +293,20 @@ public final class VirtualNetwork {
         return colocations.get(endpoint);
     }
 
+    /** Returns a counter of the changes to faults. Called at a safepoint. */
+    public long version() {
+        return version;
+    }
+
+    /** Returns the sum of {@link LinkRule.Factory#settlingNs} over all faults. Called at a safepoint. */
+    public long settlingNs() {
+        long sumNs = filters.isEmpty() ? 0 : LinkRule.NEVER; // a filter sees and counts every heartbeat
+        for (LinkFault fault : faults) {
+            sumNs += Math.min(fault.factory.settlingNs(), LinkRule.NEVER - sumNs);
+        }
+        return sumNs;
+    }
+
     private List<LinkWatcher> watchers() {
         synchronized (watchers) {
             return List.copyOf(watchers);
@@ -300,6 +315,19 @@ public final class VirtualNetwork {
 
     void atSafepoint(Runnable action) {
         safepoint.accept(action);
+    }
+
+    void remove(LinkFault fault) {
+        if (closed) {
+            return;
+        }
+        atSafepoint(() -> {
+            fault.onHealed();
+            if (faults.remove(fault)) {
+                refresh();
+                notifyHealed(fault);
+            }
+        });
     }
 
     void remove(MessageFilter filter) {
@@ -324,7 +352,8 @@ public final class VirtualNetwork {
     public InjectedFault apply(Links links, double share, LinkRule.Factory rule, String description) {
         LinkFault[] created = new LinkFault[1];
         atSafepoint(() -> {
-            created[0] = new LinkFault(links, share, rule, description, random.fork("fault " + ++faultCount));
+            created[0] = new LinkFault(
+                    this, links, share, rule, description, random.fork("fault " + ++faultCount), nowNs.getAsLong());
             faults.add(created[0]);
             notifyInjected(created[0], links);
             refresh();
@@ -347,6 +376,7 @@ public final class VirtualNetwork {
     }
 
     private void refresh() {
+        version++;
         healthy = faults.isEmpty() && filters.isEmpty() && outages.isEmpty();
         boolean perConnection =
                 faults.stream().anyMatch(fault -> fault.share != null || fault.factory.isPerConnection());
@@ -399,48 +429,5 @@ public final class VirtualNetwork {
             return false;
         }
         return from.contains(link.from(), fromSide) && to.contains(link.to(), toSide);
-    }
-
-    private final class LinkFault extends RegisteredFault {
-        private final LinkRule.Factory factory;
-        private final RandomSource faultRandom;
-        private final @Nullable ConnectionShare share;
-        private final long startNs = nowNs.getAsLong();
-        private final Map<LinkId, LinkRule> rules = new HashMap<>();
-
-        LinkFault(Links links, double share, LinkRule.Factory factory, String description, RandomSource faultRandom) {
-            super(links, description);
-            this.factory = factory;
-            this.faultRandom = faultRandom;
-            this.share = share < 1 ? new ConnectionShare(share, faultRandom) : null;
-        }
-
-        /** A fault on a share of the connections does not affect the link as a whole, such as its listener. */
-        boolean affects(LinkId link, @Nullable Object connection) {
-            return share == null || connection != null && share.includes(link, connection);
-        }
-
-        LinkRule ruleOf(LinkId link) {
-            LinkRule rule = rules.get(link);
-            if (rule == null) {
-                rule = factory.forLink(link, faultRandom.fork(link.toString()), startNs);
-                rules.put(link, rule);
-            }
-            return rule;
-        }
-
-        @Override
-        public void close() {
-            if (closed) {
-                return;
-            }
-            atSafepoint(() -> {
-                onHealed();
-                if (faults.remove(this)) {
-                    refresh();
-                    notifyHealed(this);
-                }
-            });
-        }
     }
 }

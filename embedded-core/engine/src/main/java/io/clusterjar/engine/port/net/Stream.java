@@ -54,6 +54,11 @@ public interface Stream {
         return false;
     }
 
+    /** Returns true if the peer is behind a real socket, and thus does not follow the deployment's clock. */
+    default boolean isExternal() {
+        return false;
+    }
+
     StreamPlane plane();
 
     /**
