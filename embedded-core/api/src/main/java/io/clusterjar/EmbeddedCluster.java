@@ -1,6 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.SlotSet;
@@ -8,6 +7,7 @@ import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.deployment.NodeLists;
 import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
@@ -332,17 +332,12 @@ public final class EmbeddedCluster extends RedisDeployment {
     }
 
     private boolean agreeOnRoles() {
-        List<NodeInspector> running = nodes().stream()
-                .filter(ClusterNode::isRunning)
-                .map(node -> node.managedNode().redisNode().inspector())
-                .toList();
-        return running.stream().allMatch(node -> running.stream().allMatch(node::knowsRoleOf));
+        return NodeLists.agreeOnRoles(nodes());
     }
 
     @Override
     boolean isStable() {
-        return nodes().stream()
-                        .filter(ClusterNode::isRunning)
+        return NodeLists.running(nodes()).stream()
                         .noneMatch(
                                 node -> suspectsRunning(node, node.managedNode().status()))
                 && replicated();
@@ -364,8 +359,7 @@ public final class EmbeddedCluster extends RedisDeployment {
         if (owner.isRunning()) {
             return false;
         }
-        List<ClusterNode> running =
-                nodes().stream().filter(ClusterNode::isRunning).toList();
+        List<ClusterNode> running = NodeLists.running(nodes());
         ManagedNode observer = running.get(0).managedNode();
         boolean ownsSlots = owner.slots().stream()
                 .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
@@ -399,8 +393,12 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     /** Returns true if the observer suspects a running node, or knows it under an old address. */
     private boolean suspectsRunning(ClusterNode observer, NodeStatus status) {
-        return nodes().stream().filter(ClusterNode::isRunning).anyMatch(node -> observer.managedNode()
-                .doubts(node.managedNode(), status));
+        for (ClusterNode node : nodes()) {
+            if (node.isRunning() && observer.managedNode().doubts(node.managedNode(), status)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private ClusterOperator operator() {

@@ -88,7 +88,7 @@ final class DeploymentAnnotations {
             throw new ExtensionConfigurationException(site + " declares more than one deployment: "
                     + found.stream().map(DeploymentAnnotations::text).toList() + "; keep only one");
         }
-        return found.stream().map(annotation -> request(annotation, site)).findFirst();
+        return found.isEmpty() ? Optional.empty() : Optional.of(request(found.get(0), site));
     }
 
     private static DeploymentRequest request(Annotation annotation, String site) {

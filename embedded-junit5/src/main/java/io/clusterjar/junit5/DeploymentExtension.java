@@ -6,9 +6,9 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.integration.DeclaredChaos;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -49,16 +49,19 @@ abstract sealed class DeploymentExtension
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        declared(context)
-                .filter(declared -> declared.isShared() && declared.context() == context)
-                .ifPresent(declared -> DeploymentStore.start(declared));
+        var declared = declared(context).orElse(null);
+        if (declared != null && declared.isShared() && declared.context() == context) {
+            DeploymentStore.start(declared);
+        }
     }
 
     /** Starts the deployment early, so that an engine limit aborts the test instead of failing parameter resolution. */
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context) {
-        boolean hasParameters = Stream.of(instance.getTestClass().getDeclaredConstructors())
-                .anyMatch(constructor -> constructor.getParameterCount() > 0);
+        boolean hasParameters = false;
+        for (Constructor<?> constructor : instance.getTestClass().getDeclaredConstructors()) {
+            hasParameters |= constructor.getParameterCount() > 0;
+        }
         if (hasParameters && context.getTestMethod().isPresent() && !SimulatedClusterExtension.isSimulated(context)) {
             declared(context).ifPresent(declared -> DeploymentStore.of(context, declared));
         }
@@ -89,8 +92,13 @@ abstract sealed class DeploymentExtension
     /** Adds the report to failures from other sources, such as another extension. Throws the error of a fault plan. */
     @Override
     public void afterEach(ExtensionContext context) {
-        context.getExecutionException().ifPresent(failure -> FailureHandler.attachReport(failure, context));
-        DeploymentStore.running(context).forEach(holder -> DeclaredChaos.throwUnreported(holder.deployment()));
+        Throwable failure = context.getExecutionException().orElse(null);
+        if (failure != null) {
+            FailureHandler.attachReport(failure, context);
+        }
+        for (DeploymentHolder holder : DeploymentStore.running(context)) {
+            DeclaredChaos.throwUnreported(holder.deployment());
+        }
     }
 
     @Override

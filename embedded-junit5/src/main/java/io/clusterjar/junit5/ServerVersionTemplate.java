@@ -53,11 +53,13 @@ final class ServerVersionTemplate implements TestTemplateInvocationContextProvid
     }
 
     private static List<ServerVersion> versions(ExtensionContext context) {
-        return context.getTestMethod()
-                .flatMap(method -> AnnotationSupport.findAnnotation(method, ForEachServerVersion.class))
-                .map(annotation ->
-                        List.of(annotation.value().length == 0 ? ServerVersion.values() : annotation.value()))
-                .orElse(List.of());
+        ForEachServerVersion annotation = AnnotationSupport.findAnnotation(
+                        context.getTestMethod(), ForEachServerVersion.class)
+                .orElse(null);
+        if (annotation == null) {
+            return List.of();
+        }
+        return List.of(annotation.value().length == 0 ? ServerVersion.values() : annotation.value());
     }
 
     /** JUnit runs the invocations of two templates one after the other instead of combining them. */

@@ -53,9 +53,7 @@ public final class SimulatedClusterExtension implements TestTemplateInvocationCo
     }
 
     static boolean isSimulated(ExtensionContext context) {
-        return context.getTestMethod()
-                .flatMap(SimulatedClusterExtension::findAnnotation)
-                .isPresent();
+        return AnnotationSupport.isAnnotated(context.getTestMethod(), SimulatedCluster.class);
     }
 
     private static Optional<SimulatedCluster> findAnnotation(Method method) {
