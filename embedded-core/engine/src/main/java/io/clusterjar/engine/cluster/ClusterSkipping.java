@@ -20,7 +20,8 @@ final class ClusterSkipping implements Skippable {
                 || agent.isMigratingKeys()
                 || agent.links().isDeferring()
                 || agent.stateMachine().isFailingOver()
-                || GossipSkipping.isChangingMembers(agent.state(), nowMs());
+                || GossipSkipping.isChangingMembers(agent.state(), nowMs())
+                || GossipSkipping.hasFutureTimestamps(agent.state(), nowMs());
         return busy ? NOT_NOW : NO_DEADLINE;
     }
 

@@ -63,10 +63,11 @@ final class IdleClients {
             return true; // repl-timeout has closed a silent link before the deployment settled
         }
         Stream stream = client.stream();
-        if (stream == null || stream instanceof DirectStream || nowMs - client.lastActiveMs > MAX_HEARTBEAT_GAP_MS) {
+        if (stream == null || stream.isExternal() || stream instanceof DirectStream) {
             return false;
         }
-        return client.session().isSentinel() || isTopologyQuery(client);
+        return Math.abs(nowMs - client.lastActiveMs) <= MAX_HEARTBEAT_GAP_MS
+                && (client.session().isSentinel() || isTopologyQuery(client));
     }
 
     /** Returns true if the client's last command is one that a proxy repeats to follow the topology. */

@@ -37,10 +37,11 @@ class Backlog {
 
     /** Returns a backlog of another size that holds the newest bytes of this one. */
     Backlog resized(long newSizeBytes) {
-        Backlog other = new Backlog(newSizeBytes, firstOffset());
-        read(firstOffset(), other::append);
+        long from = firstCoveredOffset();
+        Backlog other = new Backlog(newSizeBytes, from);
+        read(from, other::append);
         other.endOffset = endOffset;
-        other.skipped.copyFrom(skipped, endOffset, Math.min(limitBytes, other.limitBytes));
+        other.skipped.copyFrom(skipped);
         return other;
     }
 
@@ -103,7 +104,11 @@ class Backlog {
 
     /** Returns true if a partial resync can start at {@code offset}. */
     boolean covers(long offset) {
-        return offset >= firstOffset() && offset <= endOffset && skipped.fitsFrom(offset, endOffset, limitBytes);
+        return offset >= firstCoveredOffset() && offset <= endOffset;
+    }
+
+    private long firstCoveredOffset() {
+        return Math.max(firstOffset(), skipped.firstOffset(endOffset, limitBytes));
     }
 
     /** Counts pings that a clock advance has skipped as if they had been appended, except for the offset. */
@@ -113,7 +118,8 @@ class Backlog {
 
     /** Returns the number of bytes held, plus those that skipped pings would occupy. */
     long usedBytes() {
-        return Math.min(limitBytes, historyBytes + skipped.totalBytes());
+        long heldBytes = endOffset - firstCoveredOffset(); // first, because it drops the displaced pings
+        return heldBytes + skipped.totalBytes();
     }
 
     void sendFrom(long offset, Stream to) {

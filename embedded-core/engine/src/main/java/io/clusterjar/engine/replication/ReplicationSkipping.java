@@ -2,6 +2,7 @@ package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.port.net.DirectStream;
 import io.clusterjar.engine.port.time.Skippable;
 import java.util.Objects;
 
@@ -34,12 +35,20 @@ final class ReplicationSkipping implements Skippable {
                 || replication.replicaRole().isResyncing()) {
             return NOT_NOW;
         }
+        long nowMs = replication.nowMs();
         for (ReplicaLink link : replication.replicas().attached()) {
-            if (!link.isOnline() || !link.usesPsync()) { // a client that sent SYNC reads the pings
+            if (!link.isOnline() || isOutsideDeployment(link) || link.ackTimeMs() > nowMs) {
                 return NOT_NOW;
             }
         }
-        return backlogExpiry.remainingMs(replication.nowMs());
+        MasterLink master = replication.replicaRole().link();
+        // After the clock was set back, a silent link times out only when the clock has caught up.
+        return master != null && master.lastIoMs() > nowMs ? NOT_NOW : backlogExpiry.remainingMs(nowMs);
+    }
+
+    /** Returns true for a real server or a client that reads the stream. Both would notice missing pings. */
+    private static boolean isOutsideDeployment(ReplicaLink link) {
+        return link.stream().isExternal() || link.stream() instanceof DirectStream || !link.usesPsync();
     }
 
     @Override

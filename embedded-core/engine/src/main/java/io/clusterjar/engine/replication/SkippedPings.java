@@ -27,12 +27,11 @@ final class SkippedPings {
         }
     }
 
-    /** Takes over the pings of a resized backlog. Bytes that did not fit into {@code limitBytes} stay displaced. */
-    void copyFrom(SkippedPings other, long endOffset, int limitBytes) {
+    /** Takes over the pings of a backlog that is resized. */
+    void copyFrom(SkippedPings other) {
         gaps.addAll(other.gaps);
         totalBytes = other.totalBytes;
         firstOffset = other.firstOffset;
-        trim(endOffset, limitBytes);
     }
 
     /** Drops or shortens the oldest gaps until everything from the first one onwards fits. */
@@ -53,17 +52,12 @@ final class SkippedPings {
     }
 
     /**
-     * Returns true if the bytes from {@code offset} onwards and the pings among them fit into {@code limitBytes}. A
-     * replica that needs the byte right after a gap was online during that skip.
+     * Returns the first offset that a backlog of {@code limitBytes} would still hold with the pings. A replica that
+     * needs the byte right after a gap was online during that skip, so it does not need those pings.
      */
-    boolean fitsFrom(long offset, long endOffset, int limitBytes) {
-        long neededBytes = endOffset - offset;
-        for (Gap gap : gaps) {
-            if (gap.offset > offset) {
-                neededBytes += gap.lengthBytes;
-            }
-        }
-        return offset >= firstOffset && neededBytes <= limitBytes;
+    long firstOffset(long endOffset, int limitBytes) {
+        trim(endOffset, limitBytes);
+        return Math.max(firstOffset, endOffset - (limitBytes - totalBytes));
     }
 
     long totalBytes() {

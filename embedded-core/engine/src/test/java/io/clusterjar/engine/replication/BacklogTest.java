@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.protocol.RespWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -90,5 +92,35 @@ class BacklogTest {
         java.io.ByteArrayOutputStream kept = new java.io.ByteArrayOutputStream();
         backlog.read(backlog.firstOffset(), kept::write);
         assertThat(kept.toByteArray()).isEqualTo(java.util.Arrays.copyOfRange(stream, 20_000 - 4096, 20_000));
+    }
+
+    @Test
+    void shouldCoverTheSameOffsetsWhenPingsAreSkippedAsWhenTheyAreAppended() {
+        SplittableRandom random = new SplittableRandom(7);
+        Backlog played = new Backlog(20_000, 1);
+        Backlog skipping = new Backlog(20_000, 1);
+        List<long[]> offsets = new ArrayList<>();
+        for (int step = 0; step < 300; step++) {
+            int length = 1 + random.nextInt(random.nextInt(20) == 0 ? 30_000 : 2000);
+            if (random.nextInt(15) == 0) {
+                int size = 17_000 + random.nextInt(20_000);
+                played = played.resized(size);
+                skipping = skipping.resized(size);
+            }
+            played.append(new byte[length], 0, length);
+            if (random.nextBoolean()) {
+                skipping.addSkipped(length);
+            } else {
+                skipping.append(new byte[length], 0, length);
+            }
+            played.append(new byte[1], 0, 1);
+            skipping.append(new byte[1], 0, 1);
+            offsets.add(new long[] {played.endOffset() - 1, skipping.endOffset() - 1});
+
+            assertThat(skipping.usedBytes()).as("step %d", step).isEqualTo(played.usedBytes());
+            for (long[] pair : offsets) {
+                assertThat(skipping.covers(pair[1])).isEqualTo(played.covers(pair[0]));
+            }
+        }
     }
 }

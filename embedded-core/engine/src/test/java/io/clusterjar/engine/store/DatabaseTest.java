@@ -236,4 +236,24 @@ class DatabaseTest {
                 .isEqualTo(before);
         assertThat(db.size()).isEqualTo(40_000);
     }
+
+    @Test
+    void shouldBoundTheEarliestExpiryWhileTtlsChange() {
+        assertThat(db.earliestExpiryMs(0)).isEqualTo(Long.MAX_VALUE);
+        db.setExpire(put("late"), 9000);
+        db.setExpire(put("early"), 1000);
+        db.setExpire(put("middle"), 5000);
+        assertThat(db.earliestExpiryMs(0)).isEqualTo(1000);
+        assertThat(db.earliestExpiryMs(1001)).isLessThan(1001);
+
+        db.remove(bytes("early"));
+        assertThat(db.earliestExpiryMs(1001)).isEqualTo(5000);
+
+        put("middle"); // removes the TTL
+        assertThat(db.earliestExpiryMs(1001)).isBetween(5000L, 9000L);
+        assertThat(db.earliestExpiryMs(5001)).isEqualTo(9000);
+
+        db.clear();
+        assertThat(db.earliestExpiryMs(5001)).isEqualTo(Long.MAX_VALUE);
+    }
 }

@@ -25,6 +25,16 @@ public final class GossipSkipping {
         return state.blacklist().hasEntries(nowMs);
     }
 
+    /** Returns true if the clock was set back and has not reached a ping or pong time yet, which delays a timeout. */
+    public static boolean hasFutureTimestamps(ClusterState state, long nowMs) {
+        for (KnownNode node : state.nodes()) {
+            if (Math.max(node.pingSentMs(), node.pongReceivedMs()) > nowMs + LIVE_MARGIN_MS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns a hash of the topology, the epochs and the suspicions. */
     public static long stateVersion(ClusterState state) {
         long version = (state.changeCount() * 31 + state.currentEpoch()) * 31 + (state.ok() ? 1 : 0);
