@@ -14,6 +14,7 @@ import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -29,7 +30,11 @@ final class SetSlotCommand {
         MIGRATING,
         IMPORTING,
         STABLE,
-        NODE
+        NODE;
+
+        private static final List<Action> ALL = List.of(values());
+
+        private final String keyword = name().toLowerCase(Locale.ROOT);
     }
 
     private final ClusterAgent agent;
@@ -62,9 +67,8 @@ final class SetSlotCommand {
     }
 
     private static Action action(Args args, int count) {
-        for (Action candidate : Action.values()) {
-            if (args.is(3, candidate.name().toLowerCase(Locale.ROOT))
-                    && count == (candidate == Action.STABLE ? 4 : 5)) {
+        for (Action candidate : Action.ALL) {
+            if (args.is(3, candidate.keyword) && count == (candidate == Action.STABLE ? 4 : 5)) {
                 return candidate;
             }
         }

@@ -42,7 +42,8 @@ public final class BusCodec {
 
     /** Overwrites the first {@code lengthBytes} of {@code out} with the encoded packet. */
     static void write(BusPacket packet, byte[] out, int lengthBytes) {
-        Arrays.fill(out, 0, lengthBytes, (byte) 0);
+        Arrays.fill(out, 0, 80, (byte) 0);
+        Arrays.fill(out, 80 + SlotSet.LENGTH_BYTES, lengthBytes, (byte) 0); // the slots are overwritten below
         out[0] = 'R';
         out[1] = 'C';
         out[2] = 'm';
@@ -188,7 +189,7 @@ public final class BusCodec {
      * while the input bytes are unchanged.
      *
      * @param tls the value of {@code tls-cluster}
-     * @param from the probable sender, whose strings are reused if they match
+     * @param from the probable sender, whose strings and slots are reused if they match
      */
     static @Nullable BusPacket decodeInPlace(byte[] in, int offset, int length, boolean tls, @Nullable KnownNode from) {
         return decode(in, offset, length, tls, true, from);
@@ -209,13 +210,10 @@ public final class BusCodec {
         packet.currentEpoch = getLong(in, offset + 16);
         packet.configEpoch = getLong(in, offset + 24);
         packet.offset = getLong(in, offset + 32);
-        packet.sender = getText(in, offset + 40, ID_BYTES, from == null ? "" : from.id());
-        packet.slots = SlotSet.fromBytes(in, offset + 80);
-        packet.master = getText(
-                in,
-                offset + 2128,
-                ID_BYTES,
-                from == null || from.master() == null ? "" : from.master().id());
+        packet.sender = getId(in, offset + 40, from);
+        packet.master = getId(in, offset + 2128, from == null ? null : from.master());
+        SlotSet known = knownSlots(packet, from);
+        packet.slots = known != null && known.matches(in, offset + 80) ? known : SlotSet.fromBytes(in, offset + 80);
         packet.ip = getText(in, offset + 2168, IP_BYTES, from == null ? "" : from.ip());
         packet.expectedShardId = from == null ? "" : from.shardId();
         packet.tlsPort = getShort(in, offset + (tls ? 10 : 2246));
@@ -224,6 +222,21 @@ public final class BusCodec {
         packet.down = in[offset + 2252] != 0;
         packet.messageFlags = in[offset + 2253] & 0xff;
         return decodePayload(packet, in, offset, length, inPlace) ? packet : null;
+    }
+
+    /**
+     * Returns the slots that a ping is expected to repeat, or null. The packet may share this set, because a ping that
+     * confirms the sender's role and slots does not change it.
+     */
+    private static @Nullable SlotSet knownSlots(BusPacket packet, @Nullable KnownNode from) {
+        if (from == null || from.inHandshake() || !packet.type.isPing()) {
+            return null;
+        }
+        if (from.isMaster()) {
+            return packet.master.isEmpty() ? from.slots() : null;
+        }
+        KnownNode master = from.master();
+        return master != null && master.id().equals(packet.master) ? master.slots() : null;
     }
 
     private static boolean decodePayload(BusPacket packet, byte[] in, int offset, int length, boolean inPlace) {
@@ -395,6 +408,11 @@ public final class BusCodec {
 
     static long getLong(byte[] in, int at) {
         return getInt(in, at) << 32 | getInt(in, at + 4);
+    }
+
+    /** Decodes an ID, returning that of {@code expected} instead of a new string if they are equal. */
+    private static String getId(byte[] in, int at, @Nullable KnownNode expected) {
+        return expected != null && expected.identity().idEquals(in, at) ? expected.id() : getText(in, at, ID_BYTES, "");
     }
 
     /** Decodes a string, returning {@code expected} instead of a new string if they are equal. */

@@ -17,6 +17,8 @@ public final class BusPacket {
     /** The sender supports ping extensions. */
     public static final int EXT_DATA = 4;
 
+    private static final byte[] NO_BYTES = {};
+
     public final BusType type;
     public String sender = "";
     public long currentEpoch;
@@ -73,9 +75,9 @@ public final class BusPacket {
     /** UPDATE: that node's slots. */
     public SlotSet subjectSlots = new SlotSet();
 
-    public byte[] channel = {};
+    public byte[] channel = NO_BYTES;
     /** PUBLISH: the message. MODULE: the entire payload. */
-    public byte[] message = {};
+    public byte[] message = NO_BYTES;
 
     /** A node to forget and to blacklist for {@code ttlS} seconds. */
     public record Forgotten(String id, long ttlS) {}

@@ -2,6 +2,7 @@ package io.clusterjar.engine.cluster.gossip;
 
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.slot.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /** Processes received bus packets ({@code clusterProcessPacket}). */
@@ -66,9 +67,13 @@ final class PacketProcessor {
      * Returns true if the IDs and address are safe to persist. A corrupt {@code nodes.conf} would prevent a restart.
      */
     private static boolean isValid(BusPacket packet, @Nullable KnownNode expected) {
-        return (expected != null && packet.sender.equals(expected.id()) || NodeIds.isValid(packet.sender))
-                && (packet.master.isEmpty() || NodeIds.isValid(packet.master))
+        return isValidId(packet.sender, expected)
+                && (packet.master.isEmpty() || isValidId(packet.master, expected == null ? null : expected.master()))
                 && NodeIds.isSafeText(packet.ip);
+    }
+
+    private static boolean isValidId(String id, @Nullable KnownNode expected) {
+        return expected != null && id.equals(expected.id()) || NodeIds.isValid(id);
     }
 
     private @Nullable KnownNode senderOf(BusLink link, BusPacket packet) {
@@ -255,9 +260,11 @@ final class PacketProcessor {
                 return; // no other node owns one of them
             }
         }
-        for (int slot = packet.slots.next(0); slot >= 0; slot = packet.slots.next(slot + 1)) {
+        SlotSet disputed = new SlotSet(packet.slots);
+        disputed.removeAll(from.slots());
+        for (int slot = disputed.next(0); slot >= 0; slot = disputed.next(slot + 1)) {
             KnownNode current = state.owner(slot);
-            if (current == null || current == from || state.isUnclaimed(slot)) {
+            if (current == null || state.isUnclaimed(slot)) {
                 continue;
             }
             if (current.configEpoch() > packet.configEpoch) {
