@@ -2,6 +2,7 @@ package io.clusterjar.internal.check;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.check.Scene;
+import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.Internals;
@@ -11,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A node that is running or paused. */
-record LiveNode(String name, RedisNode node, boolean isRunning) {
+record LiveNode(String name, RedisNode node, NodeInspector inspector, boolean isRunning) {
     private static final int SHORT_ID_CHARS = 8;
 
     static List<LiveNode> of(Scene scene) {
@@ -19,7 +20,7 @@ record LiveNode(String name, RedisNode node, boolean isRunning) {
         for (ClusterNode clusterNode : scene.deployment().nodes()) {
             ManagedNode managedNode = Internals.managedNode(clusterNode);
             if (managedNode.state() != ManagedNode.State.DOWN) {
-                liveNodes.add(new LiveNode(managedNode.name(), managedNode.redisNode(), isActive(managedNode)));
+                liveNodes.add(from(managedNode));
             }
         }
         return liveNodes;
@@ -30,10 +31,20 @@ record LiveNode(String name, RedisNode node, boolean isRunning) {
         for (ClusterNode clusterNode : scene.deployment().nodes()) {
             ManagedNode managedNode = Internals.managedNode(clusterNode);
             if (managedNode.name().equals(name) && managedNode.state() != ManagedNode.State.DOWN) {
-                return new LiveNode(name, managedNode.redisNode(), isActive(managedNode));
+                return from(managedNode);
             }
         }
         return null;
+    }
+
+    private static LiveNode from(ManagedNode managedNode) {
+        RedisNode node = managedNode.redisNode();
+        return new LiveNode(managedNode.name(), node, node.inspector(), isActive(managedNode));
+    }
+
+    /** Returns true if this is the current process and run state of a node that is not down. */
+    boolean describes(ManagedNode managedNode) {
+        return node == managedNode.redisNode() && isRunning == isActive(managedNode);
     }
 
     /** Returns false for a paused or sleeping node, which has not finished its iteration. */

@@ -3,8 +3,6 @@ package io.clusterjar.internal.check;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.check.Scene;
-import io.clusterjar.engine.node.RedisNode;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +22,12 @@ public final class ReplicationInvariants {
         public static final String NAME = "replica-is-a-prefix";
 
         private final Scene scene;
+        private final LiveNodeCache liveNodes;
         private final Map<String, Long> comparedMs = new LinkedHashMap<>();
 
         public Prefix(Scene scene) {
             this.scene = scene;
+            this.liveNodes = new LiveNodeCache(scene);
         }
 
         @Override
@@ -46,16 +46,13 @@ public final class ReplicationInvariants {
         }
 
         private void compareAll(long periodMs) {
-            List<LiveNode> all = LiveNode.of(scene);
+            List<LiveNode> all = liveNodes.get();
             for (LiveNode replica : all) {
                 LiveNode master = replica.node().masterLinkUp()
                         ? LiveNode.findByAddress(all, replica.node().master())
                         : null;
                 if (master != null
-                        && master.node()
-                                .inspector()
-                                .replicationId()
-                                .equals(replica.node().inspector().replicationId())) {
+                        && master.node().replicationId().equals(replica.node().replicationId())) {
                     compare(replica, master, periodMs);
                 }
             }
@@ -74,10 +71,7 @@ public final class ReplicationInvariants {
             boolean due = last == null || scene.nowMs() - last >= periodMs;
             if (replicaOffset == masterOffset && due) {
                 comparedMs.put(replica.name(), scene.nowMs());
-                if (!replica.node()
-                        .inspector()
-                        .fingerprint()
-                        .equals(master.node().inspector().fingerprint())) {
+                if (!replica.inspector().fingerprint().equals(master.inspector().fingerprint())) {
                     throw new InvariantViolation(
                             NAME,
                             replica.name() + " and its master " + master.name() + " are both at offset " + replicaOffset
@@ -91,40 +85,46 @@ public final class ReplicationInvariants {
     public static final class NoExpiry implements Invariant.Watch {
         public static final String NAME = "replica-expires-nothing";
 
-        private final Scene scene;
-        /** The running replicas at the previous check. */
-        private List<Snapshot> replicas = List.of();
+        private static final long NOT_A_REPLICA = -1;
 
-        private record Snapshot(RedisNode node, long expired) {}
+        private final LiveNodeCache liveNodes;
+        /** The live nodes at the previous check. */
+        private List<LiveNode> nodes = List.of();
+        /** For each of them, the number of keys that it had expired, or {@link #NOT_A_REPLICA}. */
+        private long[] expired = {};
 
         public NoExpiry(Scene scene) {
-            this.scene = scene;
+            this.liveNodes = new LiveNodeCache(scene);
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // the cache returns the same list until the nodes change
         public void onChange() {
-            List<Snapshot> next = new ArrayList<>();
-            for (LiveNode liveNode : LiveNode.of(scene)) {
-                RedisNode node = liveNode.node();
-                if (!node.isMaster()) {
-                    Snapshot now = new Snapshot(node, node.inspector().expiredKeys());
-                    if (now.expired() > 0) {
-                        requireNoNewExpiries(liveNode.name(), now);
-                    }
-                    next.add(now);
-                }
+            List<LiveNode> current = liveNodes.get();
+            if (current != nodes) {
+                expired = current.stream().mapToLong(this::previousCount).toArray();
+                nodes = current;
             }
-            replicas = next;
+            for (int i = 0; i < expired.length; i++) {
+                LiveNode liveNode = nodes.get(i);
+                long now = liveNode.node().isMaster()
+                        ? NOT_A_REPLICA
+                        : liveNode.inspector().expiredKeys();
+                if (expired[i] != NOT_A_REPLICA && now > expired[i]) {
+                    throw new InvariantViolation(
+                            NAME, liveNode.name() + ", a replica, expired " + (now - expired[i]) + " keys by itself");
+                }
+                expired[i] = now;
+            }
         }
 
-        private void requireNoNewExpiries(String name, Snapshot now) {
-            for (Snapshot before : replicas) {
-                if (before.node() == now.node() && now.expired() > before.expired()) {
-                    throw new InvariantViolation(
-                            NAME,
-                            name + ", a replica, expired " + (now.expired() - before.expired()) + " keys by itself");
+        private long previousCount(LiveNode liveNode) {
+            for (int i = 0; i < expired.length; i++) {
+                if (nodes.get(i).node() == liveNode.node()) {
+                    return expired[i];
                 }
             }
+            return NOT_A_REPLICA;
         }
 
         @Override
@@ -142,16 +142,16 @@ public final class ReplicationInvariants {
     public static final class ReplicatedBeforeReply implements Invariant.Watch {
         public static final String NAME = "replicas-are-fed-first";
 
-        private final Scene scene;
+        private final LiveNodeCache liveNodes;
 
         public ReplicatedBeforeReply(Scene scene) {
-            this.scene = scene;
+            this.liveNodes = new LiveNodeCache(scene);
         }
 
         @Override
         public void onChange() {
-            for (LiveNode liveNode : LiveNode.of(scene)) {
-                int unsent = liveNode.node().inspector().unflushedBytes();
+            for (LiveNode liveNode : liveNodes.get()) {
+                int unsent = liveNode.inspector().unflushedBytes();
                 if (unsent > 0 && liveNode.isRunning()) { // a paused node has not finished its iteration
                     throw new InvariantViolation(
                             NAME,

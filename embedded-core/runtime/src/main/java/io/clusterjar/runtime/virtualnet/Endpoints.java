@@ -1,6 +1,7 @@
 package io.clusterjar.runtime.virtualnet;
 
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +18,7 @@ public final class Endpoints {
     private final boolean complement;
 
     private Endpoints(Collection<String> names, boolean complement) {
-        this.names = new TreeSet<>(names);
+        this.names = new LinkedHashSet<>(new TreeSet<>(names)); // sorted, with hashed lookups
         this.complement = complement;
     }
 
