@@ -21,7 +21,7 @@ class ClusterSkippingTest {
     private static EmbeddedCluster start(boolean skips) {
         return EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .config("cluster-node-timeout", Long.toString(NODE_TIMEOUT_MS))
                 .skipIdleTime(skips)
                 .startStepped(1);

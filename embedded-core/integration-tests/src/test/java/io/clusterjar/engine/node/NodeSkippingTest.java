@@ -7,14 +7,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
+import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
 import io.clusterjar.ServerVersion;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,7 +106,7 @@ class NodeSkippingTest {
     @ValueSource(booleans = {true, false})
     void shouldSaveAtTheEarliestSavePointThatHasEnoughChanges(boolean skips) {
         try (EmbeddedRedis redis = builder(skips).config("save", "900 1 300 5").startStepped(1)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             long lastSave = info(node, "rdb_last_save_time");
             text(node, "SET k v");
 
@@ -119,7 +126,7 @@ class NodeSkippingTest {
                         .minReplicasToWrite(1)
                         .startStepped(1);
                 LocalClient client = redis.client()) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             ClusterNode replica = redis.replicas().get(0);
             client.execute("CLIENT", "SETNAME", "idler");
             long resyncs = info(master, "sync_full") + info(master, "sync_partial_ok");
@@ -144,7 +151,7 @@ class NodeSkippingTest {
     void shouldCountSkippedTimeTowardsBacklogTtlAndLinkDowntime(boolean skips) {
         try (EmbeddedRedis redis =
                 builder(skips).replicas(1).config("repl-backlog-ttl", "900").startStepped(1)) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             ClusterNode replica = redis.replicas().get(0);
             redis.network().isolate(replica);
 
@@ -166,7 +173,7 @@ class NodeSkippingTest {
                 .config("repl-backlog-size", "16384")
                 .config("repl-ping-replica-period", "1")
                 .startStepped(1)) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             long before = info(master, "sync_full");
             Fault partition = redis.network().isolate(redis.replicas().get(0));
             redis.clock().advance(ofMinutes(minutes));
@@ -183,7 +190,7 @@ class NodeSkippingTest {
     @ValueSource(booleans = {true, false})
     void shouldEndPauseAndAgeKeys(boolean skips) {
         try (EmbeddedRedis redis = builder(skips).config("appendonly", "yes").startStepped(1)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             text(node, "SET unused v");
             text(node, "SET volatile v EX 100");
             text(node, "CLIENT PAUSE 600000 WRITE");
@@ -194,6 +201,74 @@ class NodeSkippingTest {
 
             assertThat(info(node, "expired_keys")).isEqualTo(1);
             assertThat(node.execute("OBJECT", "IDLETIME", "unused")).isEqualTo(1200L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldEvictWhenPingsGrowTheBacklogBeyondMaxMemory(boolean skips) {
+        try (EmbeddedRedis redis = builder(skips)
+                .replicas(1)
+                .config("repl-ping-replica-period", "1")
+                .config("maxmemory-policy", "allkeys-lru")
+                .startStepped(1)) {
+            ClusterNode master = redis.initialMaster();
+            text(master, "SET large " + "x".repeat(50_000));
+            redis.clock().advance(ofSeconds(5));
+            text(master, "CONFIG SET maxmemory " + (info(master, "used_memory") + 7000)); // 500 pings
+
+            redis.clock().advance(ofSeconds(450));
+            assertThat(info(master, "evicted_keys")).isZero();
+            redis.clock().advance(ofSeconds(200));
+
+            assertThat(info(master, "evicted_keys")).isEqualTo(1);
+        }
+    }
+
+    /** Connects, sends an inline command and waits for the first byte of its reply. */
+    private static Socket watch(ClusterNode node, String command) throws IOException {
+        Socket socket = new Socket(node.host(), node.port());
+        socket.setSoTimeout(30_000);
+        socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        assertThat((char) socket.getInputStream().read()).isIn('+', '*');
+        return socket;
+    }
+
+    @Test
+    void shouldSendEveryPingWhileAReplicaIsMonitored() throws IOException {
+        try (EmbeddedRedis redis = builder(true).replicas(1).start();
+                Socket monitor = watch(redis.replicas().get(0), "MONITOR")) {
+            redis.clock().advance(ofSeconds(305));
+
+            BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(monitor.getInputStream(), StandardCharsets.US_ASCII));
+            assertThat(lines.lines().filter(line -> line.endsWith("\"ping\"")).limit(30))
+                    .hasSize(30);
+            assertThat(field(redis.replicas().get(0), "INFO commandstats", "cmdstat_ping:calls"))
+                    .isGreaterThanOrEqualTo(30);
+        }
+    }
+
+    @Test
+    void shouldKeepSentinelsConnectedAndPlayOnlyWhileAClientReceivesTheirHellos() throws IOException {
+        try (EmbeddedSentinel sentinel =
+                EmbeddedSentinel.builder().config("timeout", "20").start()) {
+            ClusterNode master = sentinel.masters().get(0);
+            sentinel.clock().advance(ofSeconds(5));
+            long connections = info(master, "total_connections_received");
+
+            sentinel.clock().advance(ofMinutes(60));
+            assertThat(info(master, "total_connections_received")).isEqualTo(connections);
+            long hellos = field(master, "INFO commandstats", "cmdstat_publish:calls");
+            assertThat(hellos).as("of 5,400 hellos").isLessThan(1000);
+
+            try (Socket subscriber = watch(master, "PSUBSCRIBE __sentinel__:*")) {
+                sentinel.clock().advance(ofMinutes(4));
+                assertThat(text(master, "CLIENT LIST TYPE pubsub")).contains(":" + subscriber.getLocalPort() + " ");
+            }
+            assertThat(field(master, "INFO commandstats", "cmdstat_publish:calls") - hellos)
+                    .as("of 360 hellos")
+                    .isGreaterThan(320);
         }
     }
 }
