@@ -130,6 +130,31 @@
           <artifactId>jmh-core</artifactId>
           <version>${jmh.version}</version>
         </dependency>
+        <!-- The cold start with the JUnit extension. -->
+        <dependency>
+          <groupId>io.clusterjar</groupId>
+          <artifactId>clusterjar-junit5</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>compile</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+        </dependency>
+        <!-- The peers for start-up time. -->
+        <dependency>
+          <groupId>com.github.fppt</groupId>
+          <artifactId>jedis-mock</artifactId>
+          <version>1.1.17</version>
+        </dependency>
+        <dependency>
+          <groupId>com.github.codemonstur</groupId>
+          <artifactId>embedded-redis</artifactId>
+          <version>1.4.3</version>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

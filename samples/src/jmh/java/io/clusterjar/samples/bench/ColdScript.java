@@ -13,13 +13,10 @@ public final class ColdScript {
     /** Prints the latency in milliseconds. A {@code SET} warms up the request path first. */
     public static void main(String[] args) throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().name("cold").start()) {
-            ColdStart.write(redis.initialMaster().socketAddress(), "k");
+            InlineCommand.expect(redis.initialMaster().socketAddress(), "SET k v", "+OK");
             long startNs = System.nanoTime();
-            String answer = ColdStart.send(redis.initialMaster().socketAddress(), REQUEST);
+            InlineCommand.expect(redis.initialMaster().socketAddress(), REQUEST, ":1");
             System.out.println((System.nanoTime() - startNs) / 1e6);
-            if (!answer.equals(":1")) {
-                throw new IllegalStateException("Unexpected script reply: " + answer);
-            }
         }
     }
 }

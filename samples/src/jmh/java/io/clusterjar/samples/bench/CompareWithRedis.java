@@ -1,47 +1,35 @@
 package io.clusterjar.samples.bench;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
 import io.clusterjar.samples.bench.RedisBenchmark.Result;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Prints one table of speed and memory use, and compares with redis-server if it is installed. On a busy machine, rely
+ * Prints the cost of an idle cluster and the request rates, and compares with redis-server if it is installed. On a busy machine, rely
  * on the ratios and CPU times, not the rates. {@link FamiliesBesideRedis} covers all command families, and
- * {@link MemoryBesideRedis} the memory per key and element.
+ * {@link Benchmarks} start-up, CPU time and memory.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.CompareWithRedis}
  */
 public final class CompareWithRedis {
     private static final int ROUNDS = 3;
-    private static final int STARTS = 60;
-    private static final int COLD_STARTS = 5;
-    private static final int FAILOVERS = 40;
     private static final int CLIENT_GETS = 2_000_000;
-    private static final double NS_PER_MS = 1e6;
 
-    private final boolean withRedis;
+    private CompareWithRedis() {}
 
-    private CompareWithRedis(boolean withRedis) {
-        this.withRedis = withRedis;
-    }
-
-    /** Prints the results. Takes about two minutes. */
+    /** Prints the results. Takes about a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean installed = RedisProcesses.isInstalled();
         if (!installed) {
             System.out.println("redis-server is unavailable; measuring clusterjar only");
         }
-        CompareWithRedis all = new CompareWithRedis(installed);
+        CompareWithRedis all = new CompareWithRedis();
         System.out.printf(
                 Locale.ROOT,
                 "JDK %s, %d processors, load %.1f%n",
@@ -49,10 +37,6 @@ public final class CompareWithRedis {
                 Runtime.getRuntime().availableProcessors(),
                 load());
         row("benchmark", "clusterjar", "redis-server", "ratio or limit");
-        all.failover();
-        all.coldStart();
-        all.start();
-        all.advance();
         all.idle();
         all.leaks();
         all.client();
@@ -69,84 +53,6 @@ public final class CompareWithRedis {
 
     private static EmbeddedCluster cluster() {
         return EmbeddedCluster.builder().masters(3).replicas(1).name("bench").start();
-    }
-
-    private void failover() throws IOException {
-        double[] waits = new double[FAILOVERS];
-        try (EmbeddedCluster cluster = cluster()) {
-            for (int i = 0; i < FAILOVERS; i++) {
-                ClusterNode old = cluster.masterOf("k");
-                long startNs = System.nanoTime();
-                old.crash();
-                ClusterNode next = cluster.await().fastForward().masterOf("k").isNot(old);
-                String reply = ColdStart.write(next.socketAddress(), "k");
-                waits[i] = (System.nanoTime() - startNs) / NS_PER_MS;
-                if (!reply.equals("+OK")) {
-                    throw new IllegalStateException("Unexpected reply from the new master: " + reply);
-                }
-                old.restart();
-                cluster.await().fastForward().converged();
-            }
-        }
-        row("failover, 15 s node timeout, first", ms(waits[0]), "", "< 100 ms");
-        row("failover, 15 s node timeout, warm", ms(median(waits, FAILOVERS / 2)), "", "< 100 ms");
-    }
-
-    private void coldStart() throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        double[] waits = new double[COLD_STARTS];
-        for (int i = 0; i < COLD_STARTS; i++) {
-            long startNs = System.nanoTime();
-            RedisProcesses.run(java, "-cp", System.getProperty("java.class.path"), ColdStart.class.getName());
-            waits[i] = (System.nanoTime() - startNs) / NS_PER_MS;
-        }
-        row("cold JVM to first write and exit", ms(median(waits, 0)), "", "< 500 ms");
-    }
-
-    private void start() throws IOException, InterruptedException {
-        double[] waits = new double[STARTS];
-        for (int i = 0; i < STARTS; i++) {
-            long startNs = System.nanoTime();
-            try (EmbeddedCluster cluster = cluster()) {
-                waits[i] = (System.nanoTime() - startNs) / NS_PER_MS;
-                cluster.await().clusterOk();
-            }
-        }
-        double embedded = median(waits, STARTS / 2);
-        if (withRedis) {
-            double reference = createRealCluster();
-            row(
-                    "start of 3+3, warm JVM",
-                    ms(embedded),
-                    ms(reference),
-                    text("%.0f times; < 30 ms", reference / embedded));
-        } else {
-            row("start of 3+3, warm JVM", ms(embedded), "", "< 30 ms");
-        }
-    }
-
-    private static double createRealCluster() throws IOException, InterruptedException {
-        try (RedisProcesses redis = new RedisProcesses()) {
-            long startNs = System.nanoTime();
-            for (int i = 0; i < 6; i++) {
-                redis.start(true);
-            }
-            redis.awaitPongs();
-            redis.createCluster();
-            return (System.nanoTime() - startNs) / NS_PER_MS;
-        }
-    }
-
-    private void advance() {
-        double[] waits = new double[STARTS];
-        try (EmbeddedCluster cluster = cluster()) {
-            for (int i = 0; i < STARTS; i++) {
-                long startNs = System.nanoTime();
-                cluster.clock().advance(Duration.ofSeconds(20));
-                waits[i] = (System.nanoTime() - startNs) / NS_PER_MS;
-            }
-        }
-        row("advance of an idle 3+3 by 20 s", ms(median(waits, STARTS / 2)), "", "< 50 ms");
     }
 
     private void idle() throws InterruptedException {
@@ -233,16 +139,6 @@ public final class CompareWithRedis {
         return text(
                 "%.0f k/s, %.2f us CPU",
                 Result.median(results, Result::rate) / 1e3, Result.median(results, Result::cpuUs));
-    }
-
-    private static double median(double[] values, int from) {
-        double[] sorted = Arrays.copyOfRange(values, from, values.length);
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
-    }
-
-    private static String ms(double value) {
-        return text(value < 10 ? "%.1f ms" : "%.0f ms", value);
     }
 
     private static String text(String format, Object... values) {

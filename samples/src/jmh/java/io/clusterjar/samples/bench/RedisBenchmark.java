@@ -70,7 +70,7 @@ record RedisBenchmark(String test, List<String> request, int pipeline, int reque
     /**
      * Returns the last rate in the output, because redis-benchmark first reports an LPUSH test before it reads a list.
      */
-    private double rate(int port) throws IOException, InterruptedException {
+    double rate(int port) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("redis-benchmark", "-p", "" + port, "-c", "50", "-q"));
         command.addAll(List.of("-P", "" + pipeline, "-n", "" + requests, "-r", "100000"));
         command.addAll(options);

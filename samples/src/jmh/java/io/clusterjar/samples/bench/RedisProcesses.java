@@ -4,6 +4,7 @@ import io.clusterjar.engine.port.net.Address;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -124,7 +125,7 @@ final class RedisProcesses implements AutoCloseable {
     private static void awaitReply(int port, String expected, String request) throws IOException, InterruptedException {
         long endNs = System.nanoTime() + TIMEOUT_NS;
         while (System.nanoTime() - endNs < 0) {
-            try (java.net.Socket socket = new java.net.Socket(java.net.InetAddress.getLoopbackAddress(), port)) {
+            try (java.net.Socket socket = new java.net.Socket(InetAddress.getLoopbackAddress(), port)) {
                 socket.getOutputStream().write((request + "\r\n").getBytes(StandardCharsets.US_ASCII));
                 byte[] reply = new byte[2048];
                 int length = socket.getInputStream().read(reply);
@@ -181,12 +182,13 @@ final class RedisProcesses implements AutoCloseable {
 
     /** Returns a free port whose cluster bus port is also free. */
     static int freePort() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         while (true) {
-            try (ServerSocket probe = new ServerSocket(0)) {
+            try (ServerSocket probe = new ServerSocket(0, 0, loopback)) {
                 if (probe.getLocalPort() > Address.MAX_PORT - Address.BUS_PORT_OFFSET) {
                     continue;
                 }
-                try (ServerSocket bus = new ServerSocket(probe.getLocalPort() + Address.BUS_PORT_OFFSET)) {
+                try (ServerSocket bus = new ServerSocket(probe.getLocalPort() + Address.BUS_PORT_OFFSET, 0, loopback)) {
                     return bus.getLocalPort() - Address.BUS_PORT_OFFSET;
                 }
             } catch (java.net.BindException e) {

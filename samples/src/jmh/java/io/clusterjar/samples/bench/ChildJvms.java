@@ -1,0 +1,211 @@
+package io.clusterjar.samples.bench;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs scenarios in new JVMs. A child's class path has only the libraries that its scenario needs, so that no library
+ * pays for another's jars and two clusterjar versions never mix. Closing deletes the children's files.
+ */
+final class ChildJvms implements AutoCloseable {
+    /** The prefix of a line in which a child reports a figure: {@code figure NAME VALUE}. */
+    static final String FIGURE = "figure ";
+
+    // A library is a list of classes, one from each of its jars.
+    static final List<String> JEDIS = List.of(
+            "redis.clients.jedis.Jedis",
+            "redis.clients.authentication.core.Token",
+            "org.apache.commons.pool2.ObjectPool",
+            "org.json.JSONObject",
+            "com.google.gson.Gson",
+            "org.slf4j.Logger",
+            "org.slf4j.nop.NOPServiceProvider");
+    static final List<String> JUNIT = List.of(
+            "org.junit.jupiter.api.Test",
+            "org.junit.jupiter.engine.JupiterTestEngine",
+            "org.junit.platform.commons.JUnitException",
+            "org.junit.platform.engine.TestEngine",
+            "org.junit.platform.launcher.Launcher",
+            "org.opentest4j.AssertionFailedError");
+    static final List<String> JEDIS_MOCK = List.of(
+            "com.github.fppt.jedismock.RedisServer",
+            "org.reflections.Reflections",
+            "javassist.ClassPool",
+            "org.luaj.vm2.LuaValue");
+    static final List<String> EMBEDDED_REDIS = List.of("redis.embedded.RedisServer");
+
+    private static final List<String> CLUSTERJAR = List.of(
+            "io.clusterjar.EmbeddedCluster",
+            "io.clusterjar.engine.port.net.Address",
+            "io.clusterjar.runtime.RealTimeRuntime",
+            "io.clusterjar.lua.LuaVm",
+            "io.clusterjar.junit5.RedisCluster");
+    private static final List<String> CLUSTERJAR_DEPENDENCIES = List.of(
+            "org.agrona.BitUtil",
+            "org.jctools.queues.MessagePassingQueue",
+            "org.jctools.queues.varhandle.MpscVarHandleArrayQueue");
+    private static final long TIMEOUT_MINUTES = 10;
+
+    /**
+     * A version of clusterjar.
+     *
+     * @param name its label in the output
+     * @param classPath its jars and their dependencies
+     * @param baseline false for the version that this class was built with
+     */
+    record Build(String name, List<Path> classPath, boolean baseline) {}
+
+    /**
+     * The outcome of a child that exited normally.
+     *
+     * @param wallMs the time from launch to exit
+     * @param figures the figures that it reported
+     */
+    record Outcome(double wallMs, Map<String, Double> figures) {
+        double figure(String name) {
+            return figures.getOrDefault(name, Double.NaN);
+        }
+    }
+
+    private final List<Build> builds = new ArrayList<>();
+    private final Path directory;
+
+    ChildJvms(BenchmarkOptions options) throws IOException {
+        List<Path> dependencies = locate(CLUSTERJAR_DEPENDENCIES);
+        builds.add(new Build("clusterjar", concat(locate(CLUSTERJAR), dependencies), false));
+        if (!options.baseline().isEmpty()) {
+            builds.add(new Build(options.baselineName(), concat(options.baseline(), dependencies), true));
+        }
+        directory = Files.createTempDirectory("clusterjar-benchmarks");
+        copyScenarios();
+    }
+
+    /** Returns this version, followed by the baseline if there is one. */
+    List<Build> builds() {
+        return List.copyOf(builds);
+    }
+
+    /** Returns the command line that runs a class, with the given system properties. */
+    List<String> command(List<Path> classPath, Map<String, String> properties, Class<?> main, Object... args) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-Djava.io.tmpdir=" + directory);
+        properties.forEach((name, value) -> command.add("-D" + name + "=" + value));
+        command.add("-cp");
+        command.add(concat(classPath, List.of(directory.resolve("classes"))).stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator)));
+        command.add(main.getName());
+        Stream.of(args).map(String::valueOf).forEach(command::add);
+        return command;
+    }
+
+    /** Runs a class to completion. Throws {@link IllegalStateException} with its output if it fails. */
+    Outcome run(List<Path> classPath, Class<?> main, Object... args) throws IOException, InterruptedException {
+        Path log = directory.resolve("output");
+        ProcessBuilder builder = new ProcessBuilder(command(classPath, Map.of(), main, args))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        long startNs = System.nanoTime();
+        Process process = builder.start();
+        try {
+            if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
+                throw new IllegalStateException(main.getName() + " timed out after " + TIMEOUT_MINUTES + " minutes");
+            }
+            double wallMs = (System.nanoTime() - startNs) / 1e6;
+            if (process.exitValue() != 0) {
+                throw new IllegalStateException(main.getName() + " failed:\n" + Files.readString(log));
+            }
+            return new Outcome(wallMs, figures(Files.readAllLines(log)));
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+
+    private static Map<String, Double> figures(List<String> lines) {
+        Map<String, Double> figures = new HashMap<>();
+        for (String line : lines) {
+            if (line.startsWith(FIGURE)) {
+                int space = line.lastIndexOf(' ');
+                figures.put(line.substring(FIGURE.length(), space), Double.valueOf(line.substring(space + 1)));
+            }
+        }
+        return figures;
+    }
+
+    /** Returns the jars or directories from which this JVM would load the classes. */
+    static List<Path> locate(List<String> classNames) throws IOException {
+        Set<Path> entries = new LinkedHashSet<>();
+        for (String className : classNames) {
+            String resource = className.replace('.', '/') + ".class";
+            URL url = ClassLoader.getSystemResource(resource);
+            if (url == null) {
+                throw new IllegalStateException(className + " is not on the class path; build with -Pbenchmarks");
+            }
+            String file = url.toString();
+            try {
+                URL entry = url.openConnection() instanceof JarURLConnection jar
+                        ? jar.getJarFileURL()
+                        : new java.net.URI(file.substring(0, file.length() - resource.length())).toURL();
+                entries.add(Path.of(entry.toURI()));
+            } catch (URISyntaxException e) {
+                throw new IOException("Cannot locate " + url, e);
+            }
+        }
+        return List.copyOf(entries);
+    }
+
+    static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    /** Copies this package out of the samples jar, whose manifest would add every library to a child's class path. */
+    private void copyScenarios() throws IOException {
+        Path source = locate(List.of(ChildJvms.class.getName())).get(0);
+        String packagePath = ChildJvms.class.getPackageName().replace('.', '/');
+        Path target = Files.createDirectories(directory.resolve("classes").resolve(packagePath));
+        if (Files.isDirectory(source)) {
+            copyFiles(source.resolve(packagePath), target);
+        } else {
+            try (FileSystem jar = FileSystems.newFileSystem(source)) {
+                copyFiles(jar.getPath(packagePath), target);
+            }
+        }
+    }
+
+    private static void copyFiles(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, to.resolve(file.getFileName().toString()));
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.clusterjar.samples.bench;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Locale;
+
+/** The Markdown output of {@link Benchmarks}, printed as it grows. A figure that was not measured is NaN. */
+final class Report {
+    private static final int MAX_COLUMNS = 120;
+    private static final String NOT_MEASURED = "n/a";
+
+    private final StringBuilder markdown = new StringBuilder();
+    private final PrintStream out;
+
+    Report(PrintStream out) {
+        this.out = out;
+    }
+
+    String markdown() {
+        return markdown.toString();
+    }
+
+    void heading(String title) {
+        block("## " + title);
+    }
+
+    /** Adds a paragraph, wrapped at {@link #MAX_COLUMNS}. */
+    void paragraph(String text) {
+        StringBuilder wrapped = new StringBuilder();
+        int lineStart = 0;
+        for (String word : text.strip().split("\\s+", -1)) {
+            if (wrapped.length() - lineStart + 1 + word.length() > MAX_COLUMNS) {
+                lineStart = wrapped.append('\n').length();
+            } else if (!wrapped.isEmpty()) {
+                wrapped.append(' ');
+            }
+            wrapped.append(word);
+        }
+        block(wrapped.toString());
+    }
+
+    /** Adds a table whose first row is the header. */
+    void table(List<List<String>> rows) {
+        StringBuilder table = new StringBuilder(row(rows.get(0)));
+        table.append('\n').append("|---".repeat(rows.get(0).size())).append('|');
+        rows.stream().skip(1).forEach(cells -> table.append('\n').append(row(cells)));
+        block(table.toString());
+    }
+
+    private static String row(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |";
+    }
+
+    private void block(String text) {
+        markdown.append(text).append("\n\n");
+        out.print(text + "\n\n");
+    }
+
+    static String time(double ms) {
+        if (ms >= 1000) {
+            return format("%.2f s", ms / 1000);
+        }
+        return format(ms < 10 ? "%.1f ms" : "%.0f ms", ms);
+    }
+
+    static String ratio(double value, double reference) {
+        double ratio = value / reference;
+        return format(ratio >= 10 ? "%.0f" : ratio >= 0.01 ? "%.2f" : "%.4f", ratio);
+    }
+
+    static String count(int count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
+
+    static String format(String pattern, double value) {
+        return Double.isFinite(value) ? String.format(Locale.ROOT, pattern, value) : NOT_MEASURED;
+    }
+}
