@@ -290,8 +290,10 @@ public final class Await {
         /** Waits until a running node other than {@code old} is the master, and returns that node. */
         public ClusterNode isNot(ClusterNode old) {
             ClusterNode.requireIn(deployment, "old", old);
-            boolean hasReplicas = deployment.nodes().stream()
-                    .anyMatch(node -> !node.managedNode().startsAsMaster() || !node.isMaster());
+            boolean hasReplicas = false;
+            for (ClusterNode node : deployment.nodes()) {
+                hasReplicas = hasReplicas || !node.managedNode().startsAsMaster() || !node.isMaster();
+            }
             String hint = hasReplicas ? "" : ". There is no replica to promote; configure replicas = 1";
             return awaitMaster("the " + subject + " to change from " + old.name() + hint, node -> node != old);
         }

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class ClassPreloader implements Runnable, AutoCloseable {
     private static final Logger LOG = LazyLogger.of(ClassPreloader.class);
+    private static final String JDK_PREFIX = "java.base/";
 
     private final Class<?> owner;
     private final String resource;
@@ -34,7 +35,7 @@ public final class ClassPreloader implements Runnable, AutoCloseable {
      * Starts the thread, unless the JVM has only one processor.
      *
      * @param owner the class whose loader finds the resource and the listed classes
-     * @param resource one binary class name per line; a line that starts with {@code #} is a comment
+     * @param resource one binary class name per line, after {@code java.base/} for a class of the JDK; a line that starts with {@code #} is a comment
      */
     public static ClassPreloader start(Class<?> owner, String resource) {
         return start(owner, resource, Runtime.getRuntime().availableProcessors());
@@ -72,8 +73,13 @@ public final class ClassPreloader implements Runnable, AutoCloseable {
             return;
         }
         try {
-            // Reflection links, and thus verifies, a class without initialising it.
-            var unused = Class.forName(name, false, owner.getClassLoader()).getFields();
+            if (name.startsWith(JDK_PREFIX)) {
+                // Returns null if this platform or JDK version has no such class.
+                var unused = Class.forName(Object.class.getModule(), name.substring(JDK_PREFIX.length()));
+            } else {
+                // Reflection links, and thus verifies, a class without initialising it.
+                var unused = Class.forName(name, false, owner.getClassLoader()).getFields();
+            }
         } catch (ClassNotFoundException | LinkageError e) {
             // A thread that needs the class gets the same error.
             LOG.log(Level.DEBUG, "Cannot preload " + name, e);

@@ -31,7 +31,8 @@ public interface DiskFactory {
      * @throws java.io.UncheckedIOException if the disk cannot be opened
      */
     default Optional<Disk> deploymentDisk() {
-        return directory().map(FileDisk::new);
+        Optional<Path> root = directory();
+        return root.isPresent() ? Optional.of(new FileDisk(root.get())) : Optional.empty();
     }
 
     /** Returns the persistent directory, if there is one. */

@@ -80,7 +80,8 @@ class ClassPreloaderTest {
 
     @Test
     void shouldVerifyButNotInitialiseAClassWhenItFollowsAMissingOne() throws Exception {
-        var loader = new SampleLoader("# comment\r\n\r\n" + PREFIX + "Missing\r\n" + PREFIX + "Listed\r\n");
+        var loader = new SampleLoader(
+                "# comment\r\n\r\njava.base/sun.nio.ch.Missing\r\n" + PREFIX + "Missing\r\n" + PREFIX + "Listed\r\n");
 
         loader.start(2);
         loader.reader.get().join();

@@ -49,8 +49,12 @@ public final class MachineClock {
 
     /** Applies the settings to the clock of a new incarnation. */
     void attach(SkewedClock clock) {
-        clock.skew(skew);
-        clock.rate(rate);
+        if (!skew.isZero()) {
+            clock.skew(skew);
+        }
+        if (rate != 1) {
+            clock.rate(rate);
+        }
         clock.setWallDriftNs(driftNs);
         running = clock;
     }

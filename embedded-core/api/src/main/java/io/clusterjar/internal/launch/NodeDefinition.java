@@ -50,7 +50,10 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
 
     /** Defines a Redis node on loopback. Index 0 is named {@code node-1}, and port 0 selects a free port. */
     public static NodeDefinition ofRedis(int index, ServerConfig config, int port) {
-        return new NodeDefinition(Kind.REDIS, nameOf(index), config, new Address(LOOPBACK, port), RedisNode::new);
+        // A constructor reference would link RedisNode now, before the class preloader runs.
+        InstanceFactory factory =
+                (ports, settings, at, trace, process) -> new RedisNode(ports, settings, at, trace, process);
+        return new NodeDefinition(Kind.REDIS, nameOf(index), config, new Address(LOOPBACK, port), factory);
     }
 
     /** Defines a sentinel on loopback. Index 0 is named {@code sentinel-1}, and port 0 selects a free port. */

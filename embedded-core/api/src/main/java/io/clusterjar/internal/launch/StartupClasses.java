@@ -7,8 +7,11 @@ import io.clusterjar.runtime.ClassPreloader;
  * fails when it is outdated.
  */
 public final class StartupClasses {
+    /** Outside every package, because a module hides the resources of its packages from the preloader's module. */
+    private static final String LIST = "/META-INF/clusterjar/startup-classes.txt";
+
     /** One per class loader, because classes are loaded only once. */
-    private static final ClassPreloader PRELOADER = ClassPreloader.start(StartupClasses.class, "startup-classes.txt");
+    private static final ClassPreloader PRELOADER = ClassPreloader.start(StartupClasses.class, LIST);
 
     private StartupClasses() {}
 
