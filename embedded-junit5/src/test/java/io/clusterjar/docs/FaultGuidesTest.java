@@ -169,6 +169,16 @@ class FaultGuidesTest {
     }
 
     @Test
+    void shouldExpireKeyWhenAMonthHasPassed(EmbeddedCluster cluster, RedisClusterClient jedis) {
+        jedis.set("session:2", "bob");
+        jedis.expire("session:2", Duration.ofDays(30).toSeconds());
+
+        cluster.clock().advance(Duration.ofDays(31));
+
+        assertNull(jedis.get("session:2"));
+    }
+
+    @Test
     void shouldExpireKeyEarlyWhenClockIsSkewed(RedisClusterClient jedis, @Master("cart:42") ClusterNode master) {
         jedis.set("cart:42", "book");
         jedis.expire("cart:42", 600);

@@ -180,6 +180,11 @@ class OperationRoutesTest {
                             .get("timeMs")
                             .asLong())
                     .isEqualTo(startMs + 660_000);
+            RedisDeployment deployment = single.session().deployment();
+            single.post("/v1/clock/advance", "{'duration':'365d'}").ok();
+            assertThat(deployment.timeline().jsonLines())
+                    .contains("\"byMs\":660000", "\"byMs\":" + ClockRoutes.MAX_ADVANCE.toMillis());
+            deployment.network().allLinks().loss(0.1); // prevents skipping
             Instant before = single.session().deployment().clock().now();
 
             assertThatThrownBy(
