@@ -235,7 +235,8 @@ class OperationRoutesTest {
         Map<String, String> requests = Map.of(
                 "/v1/await", "{'condition':'down','node':'node-1','timeout':'10m'}",
                 "/v1/clock/advance", "{'duration':'365d'}");
-        try (ApiFixture second = new ApiFixture(EmbeddedRedis.builder().start())) {
+        try (ApiFixture second =
+                new ApiFixture(EmbeddedRedis.builder().skipIdleTime(false).start())) {
             List<CompletableFuture<?>> pending = new ArrayList<>();
             requests.forEach((path, body) -> pending.add(
                     CompletableFuture.supplyAsync(() -> second.post(path, body), task -> new Thread(task).start())));
