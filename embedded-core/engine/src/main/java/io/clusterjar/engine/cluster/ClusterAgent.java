@@ -143,7 +143,7 @@ public final class ClusterAgent {
         role.attachRedirects(new SlotRouter(this, env, dataset, blockedClients));
         env.timers().allowSkipping(new ClusterSkipping(this));
         for (ConfigKey key : ConfiguredClusterSettings.ANNOUNCED) {
-            config.onChange(key, () -> stateMachine.membership().refreshAnnouncement());
+            config.onChange(key, changed -> stateMachine.membership().refreshAnnouncement());
         }
         subscribers.setClusterPublisher(new ClusterPublisher() {
             @Override

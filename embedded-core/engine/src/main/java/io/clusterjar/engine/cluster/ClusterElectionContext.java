@@ -6,6 +6,7 @@ import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.profile.ClusterFeature;
+import io.clusterjar.engine.slot.SlotSet;
 
 /** {@link ElectionContext} backed by the cluster state. */
 final class ClusterElectionContext implements ElectionContext {
@@ -98,9 +99,17 @@ final class ClusterElectionContext implements ElectionContext {
     }
 
     @Override
-    public long epochOfSlot(int slot) {
-        KnownNode owner = state.owner(slot);
-        return owner == null || state.isUnclaimed(slot) ? -1 : owner.configEpoch();
+    public long maxEpochOf(SlotSet slots) {
+        long max = Long.MIN_VALUE;
+        SlotSet unclaimed = new SlotSet(slots);
+        for (KnownNode node : state.nodes()) {
+            int before = unclaimed.count();
+            unclaimed.removeAll(state.claimedSlots(node));
+            if (unclaimed.count() < before) {
+                max = Math.max(max, node.configEpoch());
+            }
+        }
+        return unclaimed.isEmpty() ? max : Math.max(max, -1);
     }
 
     @Override

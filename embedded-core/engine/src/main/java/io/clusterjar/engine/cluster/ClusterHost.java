@@ -217,6 +217,13 @@ final class ClusterHost implements ClusterPorts {
         subscribers.dropShardChannels(slot);
     }
 
+    @Override
+    public void onAllUnassigned(SlotSet slots, KnownNode formerOwner) {
+        if (subscribers.shardChannelCount() > 0) {
+            slots.forEach(subscribers::dropShardChannels);
+        }
+    }
+
     /** Drops shard subscriptions from before a reset if neither this node nor its master now owns the slot. */
     void dropLostChannels(ClusterState state) {
         KnownNode myself = state.myself();

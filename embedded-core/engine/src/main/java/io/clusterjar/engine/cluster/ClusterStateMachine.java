@@ -338,7 +338,7 @@ public final class ClusterStateMachine {
                     master == null ? 0 : master.votedMs(),
                     request.currentEpoch,
                     request.configEpoch,
-                    request.slots::get,
+                    request.slots,
                     (request.messageFlags & BusPacket.FORCE_ACK) != 0);
             if (voter.onRequest(voteRequest, nowMs) == VoteDecision.GRANTED && master != null) {
                 master.votedMs(nowMs);

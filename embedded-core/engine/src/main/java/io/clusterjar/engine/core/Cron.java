@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Periodic maintenance that runs {@code hz} times per second, like Redis' {@code serverCron}. */
-final class Cron implements Skippable {
+final class Cron implements Skippable, Runnable {
     private static final int KEYS_PER_ROUND = 1000;
     /** Compaction rounds per run while the heap is low, because sparse pages may hold the missing memory. */
     private static final int LOW_MEMORY_ROUNDS = 16;
@@ -33,7 +33,7 @@ final class Cron implements Skippable {
     private final Clients clients;
     private final BlockedClients blockedClients;
     private final IdleClients idleClients;
-    private final Runnable task = this::run;
+
     private Timers.@Nullable Timer timer;
     private long clientsCheckedMs;
     private long sampledMs;
@@ -84,14 +84,15 @@ final class Cron implements Skippable {
     }
 
     private void scheduleNext() {
-        timer = env.timers().heartbeat().after(tickMs(), task);
+        timer = env.timers().heartbeat().after(tickMs(), this);
     }
 
     private long tickMs() {
         return 1000 / env.settings().hz;
     }
 
-    private void run() {
+    @Override
+    public void run() {
         if (execution.isCronPaused()) {
             scheduleNext();
             return;

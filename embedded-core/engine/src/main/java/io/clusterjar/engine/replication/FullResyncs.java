@@ -77,11 +77,17 @@ final class FullResyncs {
             startBuffering(functionsOnly);
             writeFunctions(functionsOnly);
         }
-        withKeys.removeIf(this::tryAttach);
+        for (ReplicaLink link : List.copyOf(withKeys)) {
+            if (tryAttach(link)) {
+                withKeys.remove(link);
+            }
+        }
         if (!withKeys.isEmpty()
                 && snapshotWriter.task() == null) { // otherwise they wait until the snapshot writer is free
             RdbDialect dialect = replication.replicas().rdbDialect(withKeys.get(0));
-            withKeys.removeIf(link -> replication.replicas().rdbDialect(link) != dialect);
+            if (withKeys.size() > 1) {
+                withKeys.removeIf(link -> replication.replicas().rdbDialect(link) != dialect);
+            }
             startBuffering(withKeys);
             write(withKeys, dialect);
         }

@@ -23,7 +23,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas of a node in order of connection, and the master's side of their synchronisation. */
-final class Replicas {
+final class Replicas implements SnapshotWriter.IdleListener {
     /** The exclusive limit on the length of an announced address. */
     private static final int MAX_IP_LENGTH = 256;
 
@@ -52,7 +52,12 @@ final class Replicas {
         this.clients = clients;
         this.replication = replication;
         this.fullResyncs = new FullResyncs(env, dataset, replication, snapshotWriter, timers, random);
-        snapshotWriter.onIdle(() -> startDueTransfers(replication.nowMs()));
+        snapshotWriter.onIdle(this);
+    }
+
+    @Override
+    public void onSnapshotWriterIdle() {
+        startDueTransfers(replication.nowMs());
     }
 
     /** Returns the link for a connection, creating it on the first {@code REPLCONF} or {@code PSYNC}. */

@@ -4,7 +4,6 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
@@ -26,7 +25,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code FCALL} and {@code FUNCTION}. */
-final class FunctionCommands implements CommandGroup {
+final class FunctionCommands {
     private static final int FIRST_KEY = 3;
     private static final String ENGINE = "LUA";
 
@@ -42,21 +41,14 @@ final class FunctionCommands implements CommandGroup {
         this.runner = runner;
     }
 
-    @Override
-    public CommandDefinition[] definitions() {
-        return FunctionCommand.values();
-    }
-
-    @Override
-    public int flags(CommandDefinition definition, Args args, int commandFlags) {
+    int flags(Args args, int commandFlags) {
         LibraryFunction function = args.count() < 2 ? null : functions.find(args, 1);
         return function == null
                 ? commandFlags
                 : ScriptFlag.toCommandFlags(function.script().flags(), commandFlags);
     }
 
-    @Override
-    public CallOutcome run(CommandDefinition definition, Call call) {
+    CallOutcome run(CommandDefinition definition, Call call) {
         return switch ((FunctionCommand) definition) {
             case FCALL -> call(EngineCall.of(call), false);
             case FCALL_RO -> call(EngineCall.of(call), true);
@@ -90,8 +82,8 @@ final class FunctionCommands implements CommandGroup {
             throw error("Number of keys can't be negative");
         }
         int firstValue = FIRST_KEY + (int) keys;
-        LuaTable names = ScriptingService.toTable(args, FIRST_KEY, (int) keys);
-        LuaTable values = ScriptingService.toTable(args, firstValue, args.count() - firstValue);
+        LuaTable names = ScriptRuntime.toTable(args, FIRST_KEY, (int) keys);
+        LuaTable values = ScriptRuntime.toTable(args, firstValue, args.count() - firstValue);
         return runner.run(call, function.sandbox(), function.script(), false, readOnly, names, values);
     }
 

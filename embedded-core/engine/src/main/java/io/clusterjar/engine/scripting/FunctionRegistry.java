@@ -64,7 +64,6 @@ final class FunctionRegistry {
         this.currentRun = currentRun;
         this.hook = hook;
         generation = sources.generation();
-        sources.setCompiler(this::compileFromSnapshot);
     }
 
     private LibraryCompiler compiler() {
@@ -136,7 +135,7 @@ final class FunctionRegistry {
     /**
      * Compiles a library from an RDB. The target is the live set of libraries, or a temporary one that may replace it.
      */
-    private FunctionLibrary compileFromSnapshot(byte[] source, FunctionLibraries target) {
+    FunctionLibraries.Library compileFromSnapshot(byte[] source, FunctionLibraries target) {
         Map<String, LibraryFunction> index = functions;
         if (target == sources) {
             refresh();

@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A Lua state with the read-only globals that Redis provides to scripts or functions. */
 final class LuaSandbox {
+    static final LuaString CHUNK = LuaString.of("@user_script");
+    static final LuaString KEYS = LuaString.of("KEYS");
+    static final LuaString ARGV = LuaString.of("ARGV");
+
     private static final Logger LOG = LazyLogger.of(LuaSandbox.class);
     private static final LuaString INDEX = LuaString.of("__index");
 

@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
  * Converts a script's result to a RESP reply. Uses an explicit stack, because tables can be nested arbitrarily deep.
  */
 final class LuaToResp {
-    private static final LuaString OK = LuaString.of("ok");
-    private static final LuaString DOUBLE = LuaString.of("double");
-    private static final LuaString MAP = LuaString.of("map");
-    private static final LuaString SET = LuaString.of("set");
-    private static final LuaString BIG_NUMBER = LuaString.of("big_number");
-    private static final LuaString VERBATIM = LuaString.of("verbatim_string");
-    private static final LuaString FORMAT = LuaString.of("format");
-    private static final LuaString STRING = LuaString.of("string");
+    // Not static: see ScriptRuntime.
+    private final LuaString okField = LuaString.of("ok");
+    private final LuaString doubleField = LuaString.of("double");
+    private final LuaString mapField = LuaString.of("map");
+    private final LuaString setField = LuaString.of("set");
+    private final LuaString bigNumberField = LuaString.of("big_number");
+    private final LuaString verbatimField = LuaString.of("verbatim_string");
+    private final LuaString formatField = LuaString.of("format");
+    private final LuaString stringField = LuaString.of("string");
     private static final int FORMAT_LENGTH = 3;
     /** Nesting depth at which Redis reaches the Lua stack limit. */
     private static final int MAX_DEPTH = 7995;
@@ -136,21 +137,21 @@ final class LuaToResp {
     private void writeTable(LuaTable table) {
         if (table.get(ErrorTables.ERR) instanceof LuaString error) {
             out.error(ErrorTables.trimmed(error));
-        } else if (table.get(OK) instanceof LuaString status) {
+        } else if (table.get(okField) instanceof LuaString status) {
             out.status(line(ErrorTables.toCString(status)));
-        } else if (table.get(DOUBLE) instanceof Double number) {
+        } else if (table.get(doubleField) instanceof Double number) {
             out.dbl(Numbers.formatDouble(number));
-        } else if (table.get(BIG_NUMBER) instanceof LuaString digits) {
+        } else if (table.get(bigNumberField) instanceof LuaString digits) {
             out.bigNumber(line(Bytes.text(digits.bytes())));
-        } else if (table.get(VERBATIM) instanceof LuaTable verbatim
-                && verbatim.get(STRING) instanceof LuaString text
-                && verbatim.get(FORMAT) instanceof LuaString format) {
+        } else if (table.get(verbatimField) instanceof LuaTable verbatim
+                && verbatim.get(stringField) instanceof LuaString text
+                && verbatim.get(formatField) instanceof LuaString format) {
             String name = Bytes.text(format.bytes()) + "   ";
             out.verbatim(name.substring(0, FORMAT_LENGTH), text.bytes());
-        } else if (table.get(MAP) instanceof LuaTable map) {
+        } else if (table.get(mapField) instanceof LuaTable map) {
             out.map(count(map));
             stack.add(new OpenTable(Kind.MAP, map));
-        } else if (table.get(SET) instanceof LuaTable set) {
+        } else if (table.get(setField) instanceof LuaTable set) {
             out.set(count(set));
             stack.add(new OpenTable(Kind.SET, set));
         } else {

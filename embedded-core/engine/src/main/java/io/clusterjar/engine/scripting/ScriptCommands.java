@@ -4,35 +4,27 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.protocol.Args;
 
 /** Dispatches the {@code EVAL} family and {@code SCRIPT}. */
-final class ScriptCommands implements CommandGroup {
-    private final ScriptingService scripts;
+final class ScriptCommands {
+    private final ScriptRuntime scripts;
 
-    ScriptCommands(ScriptingService scripts) {
+    ScriptCommands(ScriptRuntime scripts) {
         this.scripts = scripts;
-    }
-
-    @Override
-    public CommandDefinition[] definitions() {
-        return ScriptCommand.values();
     }
 
     private static boolean isEvalSha(CommandDefinition definition) {
         return definition == ScriptCommand.EVALSHA || definition == ScriptCommand.EVALSHA_RO;
     }
 
-    @Override
-    public int flags(CommandDefinition definition, Args args, int commandFlags) {
+    int flags(CommandDefinition definition, Args args, int commandFlags) {
         return scripts.flags(args, isEvalSha(definition), commandFlags);
     }
 
-    @Override
-    public CallOutcome run(CommandDefinition definition, Call call) {
+    CallOutcome run(CommandDefinition definition, Call call) {
         return switch ((ScriptCommand) definition) {
             case EVAL, EVALSHA -> scripts.eval(EngineCall.of(call), isEvalSha(definition), false);
             case EVAL_RO, EVALSHA_RO -> scripts.eval(EngineCall.of(call), isEvalSha(definition), true);

@@ -95,8 +95,8 @@ final class ScriptDebugger {
         sandbox.lua.setLineListener(session);
         try {
             CompiledScript script =
-                    ScriptingService.compile(env, sandbox, call.args().copy(1));
-            ScriptingService.setKeysAndArgv(sandbox, call.args());
+                    ScriptRuntime.compile(env, sandbox, call.args().copy(1));
+            ScriptRuntime.setKeysAndArgv(sandbox, call.args());
             CallOutcome outcome = sessionRunner.debug(call, sandbox, script, readOnly, session);
             if (!mode.synchronous) {
                 forks.add(sessionRunner);

@@ -2,44 +2,30 @@ package io.clusterjar.engine.scripting;
 
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
-import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.command.CommandDefinition;
+import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.core.BlockedClients;
-import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.Dataset;
-import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.core.NestedCalls;
 import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
-import io.clusterjar.engine.profile.ScriptFeature;
-import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.engine.profile.VersionedError;
 import io.clusterjar.engine.protocol.Args;
-import io.clusterjar.lua.library.MathLibrary;
-import io.clusterjar.lua.value.LuaError;
+import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.lua.value.LuaString;
-import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
-/** The scripting support of one node: the script cache, functions, the debugger and a lazily created Lua state. */
+/** Registers the scripting commands of one node, and creates its {@link ScriptRuntime} when it is first needed. */
 public final class ScriptingService {
-    private static final LuaString CHUNK = LuaString.of("@user_script");
-
-    private static final LuaString KEYS = LuaString.of("KEYS");
-    private static final LuaString ARGV = LuaString.of("ARGV");
-    private static final int FIRST_KEY = 3;
-
     private final NodeEnvironment env;
+    private final Dataset dataset;
+    private final ExecutionState execution;
+    private final NodeConditions conditions;
     private final CommandTable commands;
+    private final BlockedClients blockedClients;
     private final NestedCalls nestedCalls;
-    private final ScriptCache cache = new ScriptCache();
-    private final ScriptRunner runner;
-    private final MathLibrary math = new MathLibrary();
-    private final FunctionRegistry functions;
-    private final ScriptDebugger debugger;
-    private @Nullable LuaSandbox sandbox;
+    private @Nullable ScriptRuntime runtime;
 
     /** Registers the scripting commands. Create one instance per engine. */
     public ScriptingService(
@@ -51,191 +37,91 @@ public final class ScriptingService {
             BlockedClients blockedClients,
             NestedCalls nestedCalls) {
         this.env = env;
+        this.dataset = dataset;
+        this.execution = execution;
+        this.conditions = conditions;
         this.commands = commands;
+        this.blockedClients = blockedClients;
         this.nestedCalls = nestedCalls;
-        ScriptChecks checks = new ScriptChecks(env, commands, nestedCalls);
-        runner = new ScriptRunner(env, execution, conditions, blockedClients, nestedCalls, checks, nestedCalls);
-        conditions.setCheck(CommandCheck.Stage.BUSY, new BusyCheck(runner));
-        debugger = new ScriptDebugger(env, commands, nestedCalls, runner, math);
-        commands.add(new ScriptCommands(this));
-        functions = new FunctionRegistry(env, dataset, commands, nestedCalls, math, runner::current, runner);
-        commands.add(new FunctionCommands(env, dataset, functions, runner));
+        // Runs the only static initializers that the runtime needs now, instead of later under low memory.
+        LuaString unused = LuaString.EMPTY;
+        Functions functions = new Functions();
+        commands.add(new Scripts());
+        commands.add(functions);
+        dataset.libraries().setCompiler(functions);
     }
 
-    ScriptRunner runner() {
-        return runner;
-    }
-
-    ScriptDebugger debugger() {
-        return debugger;
-    }
-
-    ScriptCache cache() {
-        return cache;
-    }
-
-    private LuaSandbox sandbox() {
-        LuaSandbox current = sandbox;
+    ScriptRuntime runtime() {
+        ScriptRuntime current = runtime;
         if (current == null) {
-            current = new LuaSandbox(env, commands, nestedCalls, math, runner::current, false);
-            current.lua.setSupervisor(runner);
-            sandbox = current;
+            current = new ScriptRuntime(env, dataset, execution, conditions, commands, blockedClients, nestedCalls);
+            runtime = current;
         }
         return current;
     }
 
-    /** Clears the script cache and discards the Lua state. */
-    void flush() {
-        cache.clear();
-        sandbox = null;
-        updateStats();
-    }
-
     /** Returns true if a paused script is deferring other clients and is not yet busy. */
     public boolean isDeferringClients() {
-        return runner.isDeferringClients();
+        return runtime != null && runtime.runner().isDeferringClients();
     }
 
     /** Continues such a script for up to two seconds, for a caller that cannot be blocked. */
     public void drain() {
-        runner.drain();
+        if (runtime != null) {
+            runtime.runner().drain();
+        }
     }
 
     /** Finishes a paused script before shutdown. Gives up after a few seconds. */
     public void finish() {
-        runner.finish();
+        if (runtime != null) {
+            runtime.runner().finish();
+        }
     }
 
     /** Aborts running scripts and deletes all scripts and functions. */
     public void reset() {
-        debugger.reset();
-        runner.abort();
-        flush();
-        functions.flush();
-    }
-
-    private void updateStats() {
-        env.stats().cachedScripts = cache.size();
-        env.stats().scriptBytes = cache.sizeBytes();
-    }
-
-    /** Returns the effective command flags for the script whose source or SHA-1 is argument 1. */
-    int flags(Args args, boolean bySha, int commandFlags) {
-        if (args.count() < 2) {
-            return commandFlags; // The arity check rejects it.
-        }
-        CompiledScript script = bySha ? cache.findBySha(args, 1) : cache.findRecent(args, 1);
-        if (script != null) {
-            return ScriptFlag.toCommandFlags(script.flags(), commandFlags);
-        } else if (bySha) {
-            return commandFlags;
-        }
-        try {
-            int flags =
-                    Shebang.parse(args.buffer(), args.offset(1), args.length(1)).flags();
-            return ScriptFlag.toCommandFlags(flags, commandFlags);
-        } catch (CommandError e) {
-            return commandFlags; // The error is reported when the command runs.
+        if (runtime != null) {
+            runtime.reset();
         }
     }
 
-    CallOutcome eval(EngineCall call, boolean bySha, boolean readOnly) {
-        call.feedMonitors();
-        if (bySha && call.args().length(1) != ScriptCache.HEX_DIGITS) {
-            throw noScript(call);
+    private final class Scripts implements CommandGroup {
+        @Override
+        public CommandDefinition[] definitions() {
+            return ScriptCommand.values();
         }
-        if (debugger.isEnabledFor(call.connection())) {
-            if (bySha) {
-                throw new CommandError("ERR Please use EVAL instead of EVALSHA for debugging");
-            }
-            return debugger.startSession(call, readOnly);
+
+        @Override
+        public int flags(CommandDefinition definition, Args args, int commandFlags) {
+            return runtime().scriptCommands().flags(definition, args, commandFlags);
         }
-        keyCount(call.args()); // An invalid key count is reported before the script is looked up.
-        CompiledScript script = bySha ? cache.findBySha(call.args(), 1) : cache.findRecent(call.args(), 1);
-        if (script == null) {
-            if (bySha) {
-                throw noScript(call);
-            }
-            script = load(call.args(), 1, true);
+
+        @Override
+        public CallOutcome run(CommandDefinition definition, Call call) {
+            return runtime().scriptCommands().run(definition, call);
         }
-        cache.touch(script);
-        LuaSandbox vm = sandbox();
-        setKeysAndArgv(vm, call.args());
-        return runner.run(call, vm, script, true, readOnly);
     }
 
-    CallOutcome show(Call call) {
-        CompiledScript script = cache.findBySha(call.args(), 2);
-        if (script == null) {
-            throw noScript(call);
+    private final class Functions implements CommandGroup, FunctionLibraries.Compiler {
+        @Override
+        public CommandDefinition[] definitions() {
+            return FunctionCommand.values();
         }
-        return call.reply().bulk(script.source());
-    }
 
-    private static CommandError noScript(Call call) {
-        return new CommandError(call.profile().text(VersionedError.NO_SCRIPT));
-    }
-
-    /** Sets the {@code KEYS} and {@code ARGV} globals. */
-    static void setKeysAndArgv(LuaSandbox sandbox, Args args) {
-        int keys = keyCount(args);
-        LuaTable globals = sandbox.lua.globals();
-        globals.set(KEYS, toTable(args, FIRST_KEY, keys));
-        globals.set(ARGV, toTable(args, FIRST_KEY + keys, args.count() - FIRST_KEY - keys));
-    }
-
-    /** Parses and validates {@code numkeys}. */
-    static int keyCount(Args args) {
-        long count = NumericArgs.parseLong(args, 2);
-        if (count > args.count() - FIRST_KEY) {
-            throw new CommandError("ERR Number of keys can't be greater than number of args");
-        } else if (count < 0) {
-            throw new CommandError("ERR Number of keys can't be negative");
+        @Override
+        public int flags(CommandDefinition definition, Args args, int commandFlags) {
+            return runtime().functionCommands().flags(args, commandFlags);
         }
-        return (int) count;
-    }
 
-    static LuaTable toTable(Args args, int from, int count) {
-        LuaTable table = new LuaTable(count, 0);
-        for (int i = 0; i < count; i++) {
-            table.set(i + 1, LuaString.copyOf(args.buffer(), args.offset(from + i), args.length(from + i)));
+        @Override
+        public CallOutcome run(CommandDefinition definition, Call call) {
+            return runtime().functionCommands().run(definition, call);
         }
-        return table;
-    }
 
-    /** Compiles and caches the script in an argument, unless it is already cached. */
-    CompiledScript load(Args args, int argIndex, boolean byEval) {
-        ServerProfile profile = env.config().profile();
-        byte[] source = args.copy(argIndex);
-        CompiledScript script = cache.findBySha(Sha1.hex(source, 0, source.length));
-        if (script == null) {
-            script = compile(env, sandbox(), source);
-            cache.add(script);
-            if (byEval && profile.has(ScriptFeature.EVAL_CACHE_LIMIT)) {
-                cache.makeEvictable(script);
-            }
-            updateStats();
-        } else if (!byEval && profile.has(ScriptFeature.LOAD_PINS_CACHED_SCRIPT)) {
-            cache.pin(script);
-        }
-        cache.markUsed(script);
-        return script;
-    }
-
-    static CompiledScript compile(NodeEnvironment env, LuaSandbox sandbox, byte[] source) {
-        Shebang shebang = Shebang.parse(source, 0, source.length);
-        try {
-            return new CompiledScript(
-                    Sha1.hex(source, 0, source.length),
-                    source,
-                    shebang.flags(),
-                    sandbox.lua.load(CHUNK, LuaString.of(shebang.strip(source))));
-        } catch (LuaError error) {
-            throw new CommandError("ERR Error compiling script (new function): " + error.getMessage());
-        } catch (RuntimeException unexpected) {
-            String name = Sha1.hex(source, 0, source.length);
-            throw new CommandError("ERR Error compiling script (new function): "
-                    + LuaSandbox.logInternalError(env.log(), name, unexpected));
+        @Override
+        public FunctionLibraries.Library compile(byte[] source, FunctionLibraries target) {
+            return runtime().functions().compileFromSnapshot(source, target);
         }
     }
 }

@@ -49,14 +49,14 @@ class ScriptInternalErrorsTest {
                 fixture.engine().commands(),
                 fixture.engine().nestedCalls(),
                 new MathLibrary(),
-                scripts.runner()::current,
+                scripts.runtime().runner()::current,
                 false);
         LuaTable redis = (LuaTable) Objects.requireNonNull(machine.lua.globals().get("redis"));
         return (LuaFunction) Objects.requireNonNull(redis.get("call"));
     }
 
     private void add(JavaFunction script) {
-        scripts.cache().add(new CompiledScript(NAME, Bytes.EMPTY, ScriptFlag.EVAL_COMPAT_MODE, script));
+        scripts.runtime().cache().add(new CompiledScript(NAME, Bytes.EMPTY, ScriptFlag.EVAL_COMPAT_MODE, script));
     }
 
     private static final class RecordingHandler extends Handler {

@@ -2,6 +2,7 @@ package io.clusterjar.engine.cluster.election;
 
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.profile.ClusterFeature;
+import io.clusterjar.engine.slot.SlotSet;
 
 /** The state and configuration that an election reads. */
 public interface ElectionContext {
@@ -31,8 +32,8 @@ public interface ElectionContext {
 
     long lastVoteEpoch();
 
-    /** Returns the config epoch of the slot's owner, or -1 if the slot is unclaimed. */
-    long epochOfSlot(int slot);
+    /** Returns the greatest config epoch among the owners of one or more slots. An unclaimed slot counts as -1. */
+    long maxEpochOf(SlotSet slots);
 
     /** {@code cluster-node-timeout} in milliseconds. */
     long nodeTimeoutMs();

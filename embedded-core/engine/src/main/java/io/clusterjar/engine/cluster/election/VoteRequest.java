@@ -1,6 +1,6 @@
 package io.clusterjar.engine.cluster.election;
 
-import java.util.function.IntPredicate;
+import io.clusterjar.engine.slot.SlotSet;
 
 /**
  * A replica's vote request, combined with the voter's view of that replica's master.
@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
  * @param masterVotedMs the time of the voter's last vote for a replica of that master
  * @param currentEpoch the epoch of the election
  * @param configEpoch the config epoch of the claimed slots
- * @param claims tests whether the candidate claims a slot
+ * @param claims the slots that the candidate claims
  * @param force true if the master need not be marked as FAIL
  */
 public record VoteRequest(
@@ -19,5 +19,5 @@ public record VoteRequest(
         long masterVotedMs,
         long currentEpoch,
         long configEpoch,
-        IntPredicate claims,
+        SlotSet claims,
         boolean force) {}

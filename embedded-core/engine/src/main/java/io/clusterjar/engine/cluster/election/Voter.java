@@ -2,7 +2,6 @@ package io.clusterjar.engine.cluster.election;
 
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.profile.ClusterFeature;
-import io.clusterjar.engine.slot.Slots;
 
 /**
  * The master's side of an election ({@code clusterSendFailoverAuthIfNeeded}). It grants at most one vote per epoch and
@@ -52,10 +51,8 @@ public final class Voter {
         if (!repeatable && nowMs - request.masterVotedMs() < context.nodeTimeoutMs() * 2) {
             return VoteDecision.TOO_SOON;
         }
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
-            if (request.claims().test(slot) && context.epochOfSlot(slot) > request.configEpoch()) {
-                return VoteDecision.STALE_SLOTS;
-            }
+        if (!request.claims().isEmpty() && context.maxEpochOf(request.claims()) > request.configEpoch()) {
+            return VoteDecision.STALE_SLOTS;
         }
         return VoteDecision.GRANTED;
     }

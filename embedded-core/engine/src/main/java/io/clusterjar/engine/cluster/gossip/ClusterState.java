@@ -45,6 +45,11 @@ public final class ClusterState {
     @FunctionalInterface
     public interface SlotListener {
         void onUnassigned(int slot, KnownNode formerOwner);
+
+        /** Reports several slots in ascending order. */
+        default void onAllUnassigned(SlotSet slots, KnownNode formerOwner) {
+            slots.forEach(slot -> onUnassigned(slot, formerOwner));
+        }
     }
 
     /** Creates the state of a master that knows no other nodes. */
@@ -231,7 +236,7 @@ public final class ClusterState {
     }
 
     /** Returns the slots of {@code owner}, except those that it no longer claims. */
-    SlotSet claimedSlots(KnownNode owner) {
+    public SlotSet claimedSlots(KnownNode owner) {
         SlotSet slots = new SlotSet(owner.slots());
         slots.removeAll(notClaimed);
         return slots;
@@ -311,19 +316,15 @@ public final class ClusterState {
         if (!moved.isEmpty() && to.slots().isEmpty() && mastersHaveReplicas()) {
             to.markMigrationTarget();
         }
-        List<SlotSpan> ranges = moved.ranges();
+
         to.slots().addAll(moved);
         from.slots().clear();
         notClaimed.removeAll(moved);
         generation += 2L * moved.count();
-        for (SlotSpan range : ranges) {
+        for (SlotSpan range : moved.ranges()) {
             Arrays.fill(owners, range.first(), range.last() + 1, to);
         }
-        for (SlotSpan range : ranges) {
-            for (int slot = range.first(), last = range.last(); slot <= last; slot++) {
-                listener.onUnassigned(slot, from);
-            }
-        }
+        listener.onAllUnassigned(moved, from);
     }
 
     /** Clears all migrating and importing marks. */

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * two replace all earlier files. Enabling {@code appendonly} at run time starts with a rewrite, and the AOF is valid
  * only after it. Confined to the node's thread.
  */
-public final class AppendOnlyFile implements PropagationSink, ConfigListener {
+public final class AppendOnlyFile implements PropagationSink, ConfigListener, SnapshotWriter.IdleListener {
     private static final long DISK_WARNING_INTERVAL_MS = 10_000;
     private static final long CHECK_INTERVAL_MS = 1000;
 
@@ -129,7 +129,7 @@ public final class AppendOnlyFile implements PropagationSink, ConfigListener {
         dataset.propagation().add(this);
         commands.add(new AofCommands(this));
         conditions.setCheck(CommandCheck.Stage.AOF, new AofCheck(this));
-        snapshotWriter.onIdle(this::rewriteIfScheduled);
+        snapshotWriter.onIdle(this);
         config.onChange(ConfigKey.APPENDONLY, this);
     }
 
@@ -534,6 +534,11 @@ public final class AppendOnlyFile implements PropagationSink, ConfigListener {
         backoff.reset();
         env.timers().after(0, this::rewriteIfScheduled);
         scheduleCheck();
+    }
+
+    @Override
+    public void onSnapshotWriterIdle() {
+        rewriteIfScheduled();
     }
 
     private void rewriteIfScheduled() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Writes a {@link KeyspaceSnapshot} incrementally, as an RDB or in another format, while commands continue. Each value
  * is written in one step, however large it is. Used by the node's thread only.
  */
-public final class IncrementalSnapshot {
+public final class IncrementalSnapshot implements KeyspaceSnapshot.Visitor {
     /** The cost in bytes charged per scan step, because scanning takes time even if nothing is written. */
     private static final int SCAN_STEP_BYTES = 64;
 
@@ -64,11 +64,12 @@ public final class IncrementalSnapshot {
         for (Database database : keyspace.all()) {
             sizes[database.index()] = new int[] {database.size(), database.expiresCount()};
         }
-        snapshot = keyspace.beginSnapshot(this::writeEntry);
+        snapshot = keyspace.beginSnapshot(this);
     }
 
     /** Records failures instead of throwing them, because it may run in the middle of a command. */
-    private void writeEntry(int database, KeyEntry entry) {
+    @Override
+    public void visit(int database, KeyEntry entry) {
         if (failure != null) {
             return;
         }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Background saves use a {@link SnapshotWriter} instead of a child process. Used by the node's thread only.
  */
-public final class RdbPersistence implements Persistence, ConfigListener {
+public final class RdbPersistence implements Persistence, ConfigListener, SnapshotWriter.IdleListener {
     /** Interval between checks of the save points. */
     private static final long CHECK_INTERVAL_MS = 1000;
     /** Delay before a save point retries a failed save ({@code CONFIG_BGSAVE_RETRY_DELAY}). */
@@ -103,7 +103,7 @@ public final class RdbPersistence implements Persistence, ConfigListener {
         this.disk = disk;
         recordSaveTime();
         conditions.setCheck(CommandCheck.Stage.DISK, new SaveCheck(this));
-        snapshotWriter.onIdle(this::startIfScheduled);
+        snapshotWriter.onIdle(this);
         config.onChange(ConfigKey.SAVE, this);
         config.onChange(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR, this);
     }
@@ -451,6 +451,11 @@ public final class RdbPersistence implements Persistence, ConfigListener {
     /** Returns the number of keys that the last load of the file added. */
     public long lastLoaded() {
         return lastLoaded;
+    }
+
+    @Override
+    public void onSnapshotWriterIdle() {
+        startIfScheduled();
     }
 
     private void startIfScheduled() {

@@ -45,10 +45,15 @@ public final class SnapshotWriter {
         void onWritten(@Nullable UncheckedIOException failure);
     }
 
+    /** A component that may be waiting to start a snapshot. */
+    public interface IdleListener {
+        void onSnapshotWriterIdle();
+    }
+
     private final NodeEnvironment env;
     private final Dataset dataset;
     private final ServerConfig config;
-    private final List<Runnable> idleCallbacks = new ArrayList<>();
+    private final List<IdleListener> idleCallbacks = new ArrayList<>();
     private @Nullable Task task;
     private @Nullable IncrementalSnapshot snapshot;
     private @Nullable Callback callback;
@@ -70,7 +75,7 @@ public final class SnapshotWriter {
     }
 
     /** Registers a callback that runs from a timer whenever the writer becomes idle. */
-    public void onIdle(Runnable action) {
+    public void onIdle(IdleListener action) {
         idleCallbacks.add(action);
     }
 
@@ -158,7 +163,7 @@ public final class SnapshotWriter {
 
     private void notifyIdle() {
         for (int i = 0; i < idleCallbacks.size() && task == null; i++) {
-            idleCallbacks.get(i).run();
+            idleCallbacks.get(i).onSnapshotWriterIdle();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.cluster.election;
 
+import io.clusterjar.engine.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -89,7 +90,7 @@ final class FakeElectionContext implements ElectionContext, ElectionActions {
     }
 
     @Override
-    public long epochOfSlot(int slot) {
+    public long maxEpochOf(SlotSet slots) {
         return slotEpoch;
     }
 

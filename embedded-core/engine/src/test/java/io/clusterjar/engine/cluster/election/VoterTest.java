@@ -2,6 +2,8 @@ package io.clusterjar.engine.cluster.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.SlotSpan;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +28,14 @@ class VoterTest {
     private VoteDecision requestVote() {
         return voter.onRequest(
                 new VoteRequest(
-                        "a", replica, masterFailed, masterVotedMs, currentEpoch, configEpoch, slot -> slot == 7, force),
+                        "a",
+                        replica,
+                        masterFailed,
+                        masterVotedMs,
+                        currentEpoch,
+                        configEpoch,
+                        SlotSet.of(new SlotSpan(7, 7)),
+                        force),
                 NOW_MS);
     }
 
