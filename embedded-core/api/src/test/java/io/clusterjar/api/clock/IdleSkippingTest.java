@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
+import io.clusterjar.CutMode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 
 /** The runtime's part of skipping idle time: clocks, faults, sockets and timers. Cost is measured as played time. */
 class IdleSkippingTest {
@@ -154,6 +156,25 @@ class IdleSkippingTest {
     }
 
     @Test
+    void shouldSkipAndThenRecoverWhenReconnectsFailOverAOneWayCut() {
+        try (EmbeddedRedis redis = replicated().startStepped(1)) {
+            ClusterNode replica = redis.replicas().get(0);
+            Fault cut = redis.network()
+                    .link(redis.initialMaster(), replica)
+                    .oneWay()
+                    .cut(CutMode.BLACKHOLE);
+            redis.initialMaster().execute("SET", "key", "value");
+
+            assertThat(play(redis, MONTH)).isLessThan(TEN_MINUTES);
+            assertThat(replica.keyCount()).isZero();
+            cut.close();
+            redis.clock().advance(Duration.ofMinutes(2));
+
+            assertThat(replica.keyCount()).isOne();
+        }
+    }
+
+    @Test
     void shouldPlayEverythingWhenAFaultDependsOnChanceOrTraffic() {
         List<Function<Network.Link, Fault>> faults = List.of(
                 links -> links.latency(Duration.ofMillis(1), Duration.ofMillis(1)),
@@ -244,11 +265,20 @@ class IdleSkippingTest {
                 Duration.ofSeconds(7200), redis -> redis.network().isolate(redis.initialMaster()));
     }
 
+    @Test
+    void shouldTimeOutAClientByRetransmissionWhenDataIsUnacknowledged() {
+        assertClientTimesOutAt(Duration.ofMillis(924_600), redis -> {
+            redis.network().isolate(redis.initialMaster());
+            redis.initialMaster().execute("PUBLISH", "news", "lost");
+        });
+    }
+
     /** Keepalive ends a silent connection after two hours: one idle hour, and three probes 20 minutes apart. */
     private static void assertClientTimesOutAt(Duration timeout, Consumer<EmbeddedRedis> fault) {
         try (EmbeddedRedis redis = frozen(EmbeddedRedis.builder().config("tcp-keepalive", "3600"));
                 Jedis jedis = new Jedis(redis.initialMaster().host(), redis.port())) {
             jedis.clientSetname("idle");
+            jedis.sendCommand(Protocol.Command.SUBSCRIBE, "news");
             fault.accept(redis);
 
             assertThat(play(redis, timeout.minus(SECOND))).isLessThan(HOUR);

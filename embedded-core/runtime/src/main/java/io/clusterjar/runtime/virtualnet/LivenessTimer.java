@@ -30,13 +30,17 @@ public final class LivenessTimer {
      * @param closed true if the process has closed the stream, which selects the shorter orphan timeout
      */
     public void onUnacknowledged(long atNs, boolean closed) {
+        onUnacknowledged(atNs, closed, SkipPolicy.PREVENT);
+    }
+
+    void onUnacknowledged(long atNs, boolean closed, SkipPolicy policy) {
         orphaned = closed;
         sentNs = Math.min(sentNs, atNs);
         long untilNs = orphaned ? Math.max(sentNs + times.orphanTimeoutNs(), loop.nowNs()) : sentNs + times.timeoutNs();
         if (retransmissions == null || untilNs < endNs) {
             cancelRetransmission();
             endNs = untilNs;
-            retransmissions = loop.schedule(untilNs, SkipPolicy.PREVENT, this::expire);
+            retransmissions = loop.schedule(untilNs, policy, this::expire);
         }
     }
 

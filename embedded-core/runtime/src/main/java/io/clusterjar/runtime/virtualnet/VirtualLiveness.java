@@ -28,7 +28,9 @@ final class VirtualLiveness {
             return;
         }
         if (state == TcpState.OPEN || state.retransmits() && peer.state.acceptsSegments()) {
-            timer().onUnacknowledged(sentNs, state.isTerminated());
+            // A handshake that cannot complete is a futile retry, which a one-way cut repeats indefinitely.
+            SkipPolicy policy = peer.state == TcpState.CONNECTING ? SkipPolicy.POSTPONE : SkipPolicy.PREVENT;
+            timer().onUnacknowledged(sentNs, state.isTerminated(), policy);
         }
     }
 
