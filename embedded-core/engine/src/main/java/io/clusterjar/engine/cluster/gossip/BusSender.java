@@ -93,7 +93,7 @@ final class BusSender {
     }
 
     private void selectGossipNodes(@Nullable KnownNode receiver) {
-        List<KnownNode> nodes = state.nodes();
+        List<KnownNode> nodes = state.snapshot();
         pings++;
         int fresh = nodes.size() - 2;
         int wanted = Math.min(fresh, Math.max(MIN_GOSSIP, nodes.size() / 10));

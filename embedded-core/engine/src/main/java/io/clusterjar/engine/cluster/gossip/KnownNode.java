@@ -30,6 +30,7 @@ public final class KnownNode extends PeerState {
     private long votedMs = Long.MIN_VALUE / 4;
     private long orphanedMs;
     private long offset;
+    /** The encoded ID and IP address, or null if either has changed since the last use. */
     private @Nullable NodeIdentity identity;
 
     KnownNode(String id, String shardId, int flags, long createdMs, NodeCheckSchedule schedule) {
@@ -48,6 +49,7 @@ public final class KnownNode extends PeerState {
 
     void id(String realId) {
         id = realId;
+        identity = null;
     }
 
     /** Returns the shard ID, which a master shares with its replicas. */
@@ -107,7 +109,7 @@ public final class KnownNode extends PeerState {
     /** Returns the ID and address in encoded form. */
     NodeIdentity identity() {
         NodeIdentity known = identity;
-        if (known == null || !known.matches(id, ip)) {
+        if (known == null) {
             known = new NodeIdentity(id, ip);
             identity = known;
         }
@@ -266,7 +268,7 @@ public final class KnownNode extends PeerState {
 
     /** Sets a new address and closes the link to the old one. */
     void updateAddress(String newIp, int newPort, int newTlsPort, int newBusPort) {
-        ip = newIp;
+        ip(newIp);
         port = newPort;
         tlsPort = newTlsPort;
         busPort = newBusPort;
@@ -282,7 +284,7 @@ public final class KnownNode extends PeerState {
 
     /** Sets NOADDR, because another node answers at this address. */
     void clearAddress() {
-        ip = "";
+        ip("");
         port = 0;
         tlsPort = 0;
         busPort = 0;
@@ -290,7 +292,10 @@ public final class KnownNode extends PeerState {
     }
 
     void ip(String newIp) {
-        ip = newIp;
+        if (!ip.equals(newIp)) {
+            ip = newIp;
+            identity = null;
+        }
     }
 
     void ports(int newPort, int newTlsPort, int newBusPort) {

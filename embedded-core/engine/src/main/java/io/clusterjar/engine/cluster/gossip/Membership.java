@@ -221,7 +221,7 @@ public final class Membership {
     }
 
     private void pingRandomNode(long nowMs) {
-        List<KnownNode> nodes = state.nodes();
+        List<KnownNode> nodes = state.snapshot();
         KnownNode oldest = null;
         for (int i = 0; i < RANDOM_PING_SAMPLE; i++) {
             KnownNode node = nodes.get(random.nextInt(nodes.size()));

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.cluster.gossip;
 
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,6 +24,9 @@ public final class NodeBlacklist {
 
     /** Returns the remaining TTL of each entry, in seconds. */
     Map<String, Long> remainingTtlsS(long nowMs) {
+        if (untilMs.isEmpty()) { // called for every ping
+            return Collections.emptyMap();
+        }
         purge(nowMs);
         Map<String, Long> remaining = new LinkedHashMap<>();
         for (Map.Entry<String, Long> entry : untilMs.entrySet()) {
