@@ -67,7 +67,7 @@ final class CallFrame {
         this.below = below;
         this.origin = origin;
         javaCalls = origin == CallOrigin.CODE || origin == CallOrigin.VM ? 0 : 1;
-        int registers = closure.code.prototype.registers();
+        int registers = closure.code.frameSize;
         refs = new Object[registers];
         numbers = new double[registers];
     }

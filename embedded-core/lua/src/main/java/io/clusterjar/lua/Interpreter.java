@@ -396,16 +396,20 @@ final class Interpreter {
     // ---- instructions kept out of the main loop
 
     private void prepareLoop(CallFrame frame, int a) {
-        String[] names = {"initial", "limit", "step"};
-        for (int i = 0; i < names.length; i++) {
-            Double number = LuaOperations.number(frame.get(a + i));
-            if (number == null) {
-                String operand = i == 0 ? "initial value" : names[i];
-                throw operations.error("'for' " + operand + " must be a number");
-            }
-            frame.set(a + i, number);
-        }
+        convertLoopOperand(frame, a, "initial value");
+        convertLoopOperand(frame, a + 1, "limit");
+        convertLoopOperand(frame, a + 2, "step");
         frame.numbers[a] -= frame.numbers[a + 2];
+    }
+
+    private void convertLoopOperand(CallFrame frame, int register, String name) {
+        if (frame.refs[register] != NUMBER) {
+            Double number = LuaOperations.number(frame.refs[register]);
+            if (number == null) {
+                throw operations.error("'for' " + name + " must be a number");
+            }
+            frame.set(register, number);
+        }
     }
 
     private void createClosure(CallFrame frame, int instruction) {
@@ -744,7 +748,14 @@ final class Interpreter {
                     case Opcode.FORPREP -> {
                         frame.pc = pc;
                         prepareLoop(frame, a);
-                        pc += Opcode.sbx(i);
+                        NumericLoop loop = compiled.numericLoopAt(pc);
+                        if (loop == null || !loop.enter(frame)) {
+                            pc += Opcode.sbx(i);
+                        } else if (loop.run(vm, frame)) {
+                            return PAUSED;
+                        } else {
+                            pc = frame.pc;
+                        }
                     }
                     case Opcode.TFORLOOP -> {
                         frame.pc = pc;

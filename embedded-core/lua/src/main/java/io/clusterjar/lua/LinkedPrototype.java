@@ -20,6 +20,10 @@ final class LinkedPrototype {
 
     final double[] numbers;
     final LinkedPrototype[] functions;
+    /** The initial length of a frame's register arrays. */
+    final int frameSize;
+
+    private final @Nullable NumericLoop[] numericLoops;
 
     LinkedPrototype(Prototype prototype, LuaString source, boolean hooked) {
         this.source = source;
@@ -36,5 +40,17 @@ final class LinkedPrototype {
         for (int i = 0; i < functions.length; i++) {
             functions[i] = new LinkedPrototype(prototype.functions()[i], source, hooked);
         }
+        numericLoops = hooked ? new NumericLoop[0] : NumericLoopDecoder.decodeAll(prototype);
+        int size = prototype.registers();
+        for (NumericLoop loop : numericLoops) {
+            size = loop == null ? size : Math.max(size, loop.frameSize());
+        }
+        frameSize = size;
+    }
+
+    /** Returns the fast path of the loop whose body starts at {@code pc}, or null. */
+    @Nullable
+    NumericLoop numericLoopAt(int pc) {
+        return pc < numericLoops.length ? numericLoops[pc] : null;
     }
 }

@@ -375,6 +375,10 @@ public final class LuaTable extends LuaObject {
 
     /** Resizes for one more key, choosing the largest array part that is more than half used. */
     private void rehash(Object newKey) {
+        if (isAppendToFullArray(newKey)) { // the usual case, in which counting would choose the next power of two
+            array = Arrays.copyOf(array, 1 << ceilLog2(array.length + 1));
+            return;
+        }
         int[] slices = new int[MAX_BITS + 1]; // counts of keys in (2^(i-1), 2^i]
         int candidates = 0;
         for (int i = 0; i < array.length; i++) {
@@ -408,6 +412,18 @@ public final class LuaTable extends LuaObject {
             }
         }
         resize(arraySize, total - inArray);
+    }
+
+    private boolean isAppendToFullArray(Object key) {
+        if (keys != NO_NODES || arrayIndex(key) != array.length + 1 || array.length >= MAX_ARRAY) {
+            return false;
+        }
+        for (Object value : array) {
+            if (value == null) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Resizes both parts. The table is unchanged if an allocation fails. */
