@@ -11,7 +11,7 @@ import java.util.Random;
 
 /** Starts small deployments with short timeouts, so that they settle soon and are cheap to play. */
 enum DeploymentKind {
-    /** A fault is absorbed within detection (4 s), an election, its retry (8 s later) and a resynchronisation. */
+    /** A fault is absorbed within detection (8 s), an election and a resynchronisation. */
     CLUSTER(20_000),
     /** TILT mode lasts 30 s, and a former master is demoted only after two {@code INFO} periods of 10 s. */
     SENTINEL(35_000),
@@ -34,7 +34,7 @@ enum DeploymentKind {
                         .config("cluster-require-full-coverage", "no")
                         .masters(3)
                         .replicas(allReplicated ? 1 : 0)
-                        .nodeTimeout(Duration.ofSeconds(2))
+                        .nodeTimeout(Duration.ofSeconds(4))
                         .startStepped(seed);
                 if (!allReplicated) {
                     cluster.addReplica(cluster.node(0));

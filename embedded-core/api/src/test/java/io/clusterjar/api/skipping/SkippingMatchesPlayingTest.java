@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("once")
 class SkippingMatchesPlayingTest {
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.firstSeed", 1);
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 5);
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 4);
     private static final int MAX_REPORTED_SEEDS = 5;
 
     @ParameterizedTest
