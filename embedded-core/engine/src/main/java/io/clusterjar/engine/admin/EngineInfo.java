@@ -268,7 +268,7 @@ final class EngineInfo {
                 .add("reply_buffer_expands", 0)
                 .add("eventloop_cycles", stats.iterations)
                 .add("eventloop_duration_sum", stats.iterationNanos / 1000)
-                .add("eventloop_duration_cmd_sum", Math.min(stats.iterationNanos / 1000, commandMicros()))
+                .add("eventloop_duration_cmd_sum", commandMicros(stats.iterationNanos / 1000))
                 .add("instantaneous_eventloop_cycles_per_sec", stats.iterationsPerSecond())
                 .add("instantaneous_eventloop_duration_usec", stats.microsPerIteration())
                 .add("acl_access_denied_auth", stats.deniedAuth)
@@ -277,12 +277,16 @@ final class EngineInfo {
                 .add("acl_access_denied_channel", stats.deniedChannels);
     }
 
-    private long commandMicros() {
+    /** Returns the time spent in commands, capped at the time of all iterations. */
+    private long commandMicros(long iterationMicros) {
+        if (iterationMicros == 0) {
+            return 0; // usual in virtual time, where sentinels request INFO thousands of times per second
+        }
         long micros = 0;
         for (Command command : commands.commands()) {
             micros += command.totalMicros();
         }
-        return micros;
+        return Math.min(iterationMicros, micros);
     }
 
     /** Writes the defaults of a node without replication. The replication package replaces this section. */
