@@ -9,6 +9,7 @@ import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.ConfigDraft;
 import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.NodePorts;
 import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.internal.settings.RedisServerSpecs;
 import io.clusterjar.internal.settings.StartChecks;

@@ -1,14 +1,14 @@
-package io.clusterjar;
+package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.port.net.Address;
 import java.util.Arrays;
 
 /** Assigns the ports that were set on a builder to the nodes. */
-final class NodePorts {
+public final class NodePorts {
     private NodePorts() {}
 
     /** Returns the port of each node, or 0 where a free port is to be chosen. */
-    static int[] assign(int[] ports, boolean consecutivePorts, int nodes) {
+    public static int[] assign(int[] ports, boolean consecutivePorts, int nodes) {
         if (ports.length == 0) {
             return new int[nodes];
         }
