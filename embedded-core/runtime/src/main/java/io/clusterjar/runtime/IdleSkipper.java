@@ -85,6 +85,10 @@ final class IdleSkipper {
             nextSearchNs = nowNs + Math.min(missingNs, MAX_SEARCH_INTERVAL_NS);
             quietUntilNs = 0;
         }
+        if (missingNs > targetNs - nowNs) { // cannot settle in this advance, so sampling would be wasted
+            nextSampleNs = nextSearchNs;
+            sampled = false;
+        }
         return missingNs <= 0;
     }
 
