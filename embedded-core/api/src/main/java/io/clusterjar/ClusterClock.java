@@ -36,9 +36,9 @@ public interface ClusterClock {
      * Advances the clock as fast as possible and returns when the time has passed. All events that are due run in
      * order, and real clients are served in between. Other threads can use or close the deployment meanwhile.
      *
-     * <p>Once the deployment has settled, the clock skips from one observable deadline to the next, such as an expiry or
-     * a timeout. The cost therefore depends on what is due, not on the duration. Only counters of heartbeats differ from
-     * running every heartbeat, which {@link DeploymentBuilder#skipIdleTime skipIdleTime(false)} selects.
+     * <p>Once the deployment has settled, the clock skips from one observable deadline to the next, such as an expiry
+     * or a timeout. The cost therefore depends on what is due, not on the duration. Skipped heartbeats are not counted.
+     * {@link DeploymentBuilder#skipIdleTime skipIdleTime(false)} runs every heartbeat.
      *
      * @param duration zero to 50 years
      * @throws IllegalArgumentException if a clock would pass 120 years since the start of the deployment

@@ -325,7 +325,7 @@ public abstract class NodeRuntime implements AutoCloseable {
     /** Advances by {@code durationNs} or until the condition holds. */
     abstract boolean advance(long durationNs, BooleanSupplier condition);
 
-    /** Advances by {@code durationNs} and skips idle time, if enabled. Returns false if it ended by {@code timedOut}. */
+    /** Advances by {@code durationNs} and skips idle time, if enabled. Returns false if it timed out. */
     abstract boolean advanceSkipping(long durationNs, BooleanSupplier timedOut);
 
     /** Releases the ports reserved for a dead node that will not restart. */

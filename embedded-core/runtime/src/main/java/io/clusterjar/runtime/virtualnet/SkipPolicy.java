@@ -6,6 +6,6 @@ public enum SkipPolicy {
     POSTPONE,
     /** The timer is observable, so a skip ends before it. */
     END_BEFORE,
-    /** The timer is observable and depends on timestamps in heartbeat time, so nothing is skipped while it is pending. */
+    /** The timer is observable and depends on timestamps in heartbeat time, so it prevents any skip. */
     PREVENT
 }
