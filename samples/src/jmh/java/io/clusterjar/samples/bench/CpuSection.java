@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 final class CpuSection {
     private static final int PIPELINE = 16;
     private static final int ROUNDS = 3;
-    private static final int WARM_UP_ROUNDS = 2;
+    private static final int MAX_WARM_UP_TURNS_PER_ROUND = 4;
+
+    /** A server is warm once the JVM's own threads use at most this share of its CPU time in a turn. */
+    private static final double WARM_JVM_SHARE = 0.1;
 
     /** The placeholder that redis-benchmark replaces with a random number of {@link #RANDOM_DIGITS} digits. */
     private static final String RANDOM = "__rand_int__";
@@ -40,8 +43,9 @@ final class CpuSection {
                 Microseconds of server CPU time per request, and in parentheses the ratio to the better real server.
                 Each server is a standalone process without persistence. The time is the user and system time of the
                 whole process, so it includes garbage collection and JIT compilation. The servers hold %s strings,
-                and a hash, a sorted set and a stream of that size. After a warm-up, they take %d turns of %s requests
-                from `redis-benchmark -c 50 -P %d`.""".formatted(Report.count(sizes.keys()), ROUNDS, Report.count(requests), PIPELINE));
+                and a hash, a sorted set and a stream of that size. After a warm-up that lasts until the JIT is quiet,
+                they take %d turns of %s requests from `redis-benchmark -c 50 -P %d`.
+                """.formatted(Report.count(sizes.keys()), ROUNDS, Report.count(requests), PIPELINE));
         write(
                 report,
                 List.of(ServerVersion.values()),
@@ -58,7 +62,8 @@ final class CpuSection {
         report.heading("CPU per script");
         report.paragraph("""
                 Microseconds of server CPU time per `EVAL` of a loop with 200 iterations, measured like the CPU per
-                request in %d turns of %s requests. One loop runs `s=s+i`, the other `t[i]=i*2 s=s+t[i]%%7`.""".formatted(ROUNDS, Report.count(requests)));
+                request in %d turns of %s requests. One loop runs `s=s+i`, the other `t[i]=i*2 s=s+t[i]%%7`.
+                """.formatted(ROUNDS, Report.count(requests)));
         write(
                 report,
                 List.of(ServerVersion.REDIS_7_2),
@@ -111,12 +116,8 @@ final class CpuSection {
                 PIPELINE,
                 workload.requestsPerRound(),
                 List.of("-r", "" + sizes.keys()));
-        for (int round = 0; round < WARM_UP_ROUNDS; round++) {
-            for (Server server : all) {
-                if (round == 0 || !Servers.isReal(server)) {
-                    turn.rate(server.port());
-                }
-            }
+        for (Server server : all) {
+            warmUp(server, turn);
         }
         long[] beforeNs = all.stream().mapToLong(Server::cpuNs).toArray();
         for (int round = 0; round < ROUNDS; round++) {
@@ -129,6 +130,18 @@ final class CpuSection {
             cpuUs[i] = (all.get(i).cpuNs() - beforeNs[i]) / 1e3 / ROUNDS / workload.requestsPerRound();
         }
         return cpuUs;
+    }
+
+    /** Sends turns without a break, because the JIT drops queued methods that are no longer called. */
+    private void warmUp(Server server, RedisBenchmark turn) throws IOException, InterruptedException {
+        for (int i = 0; i < sizes.rounds() * MAX_WARM_UP_TURNS_PER_ROUND; i++) {
+            long jvmNs = server.jvmCpuNs();
+            long totalNs = server.cpuNs();
+            turn.rate(server.port());
+            if (server.jvmCpuNs() - jvmNs <= WARM_JVM_SHARE * (server.cpuNs() - totalNs)) {
+                return;
+            }
+        }
     }
 
     private static List<String> withKey(List<String> request, int key) {

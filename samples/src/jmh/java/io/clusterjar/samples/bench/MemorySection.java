@@ -44,7 +44,8 @@ final class MemorySection {
         report.heading("Memory");
         report.paragraph("""
                 Bytes per item with %s items: the growth of the live heap for clusterjar, and of `used_memory` for the
-                real servers. The ratio is that of clusterjar to the better real server.""".formatted(Report.count(sizes.keys())));
+                real servers. The ratio is that of clusterjar to the better real server.
+                """.formatted(Report.count(sizes.keys())));
         try (Servers servers = new Servers()) {
             for (Build build : jvms.builds()) {
                 servers.startEmbedded(jvms, build);

@@ -29,6 +29,9 @@ final class Servers implements AutoCloseable {
         /** Returns the user and system time of all threads of the process. */
         long cpuNs();
 
+        /** Returns the part of {@link #cpuNs()} that a JVM spent on itself, mostly on JIT compilation. */
+        long jvmCpuNs() throws IOException;
+
         /** Returns the live heap of a JVM, or {@code used_memory} of a real server. */
         long usedBytes() throws IOException;
 
@@ -42,8 +45,17 @@ final class Servers implements AutoCloseable {
         }
 
         @Override
+        public long jvmCpuNs() throws IOException {
+            return cpuNs() - ask(ServerScenario.NODE_CPU);
+        }
+
+        @Override
         public long usedBytes() throws IOException {
-            process.getOutputStream().write('\n');
+            return ask(ServerScenario.HEAP);
+        }
+
+        private long ask(int query) throws IOException {
+            process.getOutputStream().write(query);
             process.getOutputStream().flush();
             return readNumber(name, output);
         }
@@ -58,6 +70,11 @@ final class Servers implements AutoCloseable {
         @Override
         public long cpuNs() {
             return process.cpuNs();
+        }
+
+        @Override
+        public long jvmCpuNs() {
+            return 0;
         }
 
         @Override
