@@ -37,7 +37,7 @@ record BenchmarkOptions(
               --write FILE          Replace the text between the markers in FILE with the output
               --quick               Use small workloads, to check the setup
 
-            The peers redis-server-8.8 and valkey-server-9.1, and redis-cli and redis-benchmark, are taken from the PATH.
+            redis-server-8.8, valkey-server-9.1, redis-cli and redis-benchmark are taken from the PATH.
             """;
 
     /** A part of the output. */

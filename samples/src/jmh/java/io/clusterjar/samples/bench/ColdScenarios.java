@@ -15,8 +15,8 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import redis.clients.jedis.Jedis;
 
 /**
- * The programs that {@link ColdSection} times from launch to exit. Each is a class of its own, so that it loads only its
- * own library. All use the same client, and only released clusterjar API.
+ * The programs that {@link ColdSection} times from launch to exit. Each is a class of its own, so that it loads only
+ * its own library. All use the same client, and only released clusterjar API.
  */
 final class ColdScenarios {
     private static final String KEY = "cart";

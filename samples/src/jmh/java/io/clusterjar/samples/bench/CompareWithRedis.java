@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Prints the cost of an idle cluster and the request rates, and compares with redis-server if it is installed. On a busy machine, rely
- * on the ratios and CPU times, not the rates. {@link FamiliesBesideRedis} covers all command families, and
- * {@link Benchmarks} start-up, CPU time and memory.
+ * Prints the cost of an idle cluster and the request rates, and compares with redis-server if it is installed. On a busy
+ * machine, rely on the ratios and CPU times, not the rates. {@link FamiliesBesideRedis} covers all command families,
+ * and {@link Benchmarks} start-up, CPU time and memory.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.CompareWithRedis}
  */
