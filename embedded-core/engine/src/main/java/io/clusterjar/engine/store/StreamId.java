@@ -66,7 +66,24 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
         return Long.toUnsignedString(ms) + "-" + Long.toUnsignedString(seq);
     }
 
+    /** Returns {@link #toString()} as bytes. Usual IDs need no intermediate strings. */
     public byte[] text() {
-        return Bytes.latin1(toString());
+        if (ms < 0 || seq < 0) {
+            return Bytes.latin1(toString());
+        }
+        int dash = IntegerText.digits(ms);
+        byte[] text = new byte[dash + 1 + IntegerText.digits(seq)];
+        putDigits(ms, text, 0, dash);
+        text[dash] = '-';
+        putDigits(seq, text, dash + 1, text.length);
+        return text;
+    }
+
+    private static void putDigits(long value, byte[] text, int from, int to) {
+        long rest = value;
+        for (int at = to - 1; at >= from; at--) {
+            text[at] = (byte) ('0' + rest % 10);
+            rest /= 10;
+        }
     }
 }
