@@ -63,7 +63,8 @@ enum DeploymentKind {
         return builder.version(version)
                 .skipIdleTime(skip)
                 .config("notify-keyspace-events", "KA")
-                .config("repl-timeout", "5")
+                // Longer than the ping period plus the largest skew, so that a clock jump never drops a link.
+                .config("repl-timeout", "8")
                 .config("repl-ping-replica-period", "2")
                 .config("repl-diskless-sync-delay", "0")
                 .config("tcp-keepalive", random.nextBoolean() ? "0" : "300")

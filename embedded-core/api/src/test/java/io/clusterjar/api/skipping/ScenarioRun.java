@@ -194,10 +194,7 @@ final class ScenarioRun {
         Cut cut = pick(CUTS);
         switch (round.action()) {
             case NONE -> {}
-            case HEAL -> {
-                faults.forEach(Fault::close);
-                faults.clear();
-            }
+            case HEAL -> heal();
             case CRASH -> faults.add(node.crash());
             case POWER_LOSS -> faults.add(node.crash(CrashMode.POWER_LOSS));
             case RESTART -> node.restart();
@@ -222,6 +219,19 @@ final class ScenarioRun {
             }
         }
         return "node=" + node.name() + " master=" + master.name() + " cut=" + cut;
+    }
+
+    /**
+     * Heals the faults, newest first. A restarted master is reachable before its replica can resynchronise; otherwise
+     * the phase of the replica's reconnection attempts would decide whether it is still promoted.
+     */
+    private void heal() {
+        while (!faults.isEmpty()) {
+            faults.remove(faults.size() - 1).close();
+            if (!faults.isEmpty()) {
+                deployment.clock().advance(Duration.ofSeconds(3));
+            }
+        }
     }
 
     /** Pauses writes. Sentinel's hello messages are writes, so there the pause ends before the master appears down. */

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.Cut;
 import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.Fault;
+import io.clusterjar.Plane;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.TimelineEvent;
 import io.clusterjar.internal.Internals;
@@ -83,6 +86,41 @@ class SentinelSkippingTest {
         assertThat(field(sentinel.execute("SENTINEL", "MASTER", NAME), "last-ok-ping-reply"))
                 .isBetween(0L, 1200L);
         assertThat(sentinel.isTilted()).isFalse();
+    }
+
+    @Test
+    void shouldCountSkippedHelloMessagesAgainstTheBacklog() {
+        // 16 KiB hold about 250 seconds of hello messages.
+        for (boolean skip : List.of(false, true)) {
+            assertThat(resyncIsFull(skip, Duration.ofSeconds(200)))
+                    .as("skip=%s", skip)
+                    .isFalse();
+            assertThat(resyncIsFull(skip, Duration.ofSeconds(450)))
+                    .as("skip=%s", skip)
+                    .isTrue();
+        }
+    }
+
+    private static boolean resyncIsFull(boolean skip, Duration outage) {
+        try (EmbeddedSentinel small = EmbeddedSentinel.builder()
+                .replicas(2)
+                .sentinels(1)
+                .quorum(1)
+                .config("repl-backlog-size", "16384")
+                .config("repl-timeout", "12")
+                .skipIdleTime(skip)
+                .startStepped(1)) {
+            Fault cut = small.network().isolate(small.node(2), Cut.RESET.on(Plane.REPLICATION));
+            small.clock().advance(outage);
+            long cursor = small.timeline().cursor();
+            cut.close();
+            small.clock().advance(Duration.ofSeconds(10));
+            TimelineEvent linkUp = small.timeline().eventsAfter(cursor, Integer.MAX_VALUE).events().stream()
+                    .filter(event -> event.kind().equals("link-up"))
+                    .findFirst()
+                    .orElseThrow();
+            return Long.valueOf(1).equals(linkUp.fields().get("full"));
+        }
     }
 
     private void advanceMostlySkipping(Duration duration) {

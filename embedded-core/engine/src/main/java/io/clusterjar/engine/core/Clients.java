@@ -71,6 +71,10 @@ public final class Clients {
         return connections.open(this, stream, Caller.Kind.MASTER);
     }
 
+    public Connections connections() {
+        return connections;
+    }
+
     /** Creates an unregistered connection without a stream. The caller must {@link #free} it afterwards. */
     Connection openDetached(Caller.Kind kind) {
         return new Connection(this, null, 0, kind, env.nowMs());

@@ -101,7 +101,7 @@ public final class Replication implements Replicator, PropagationSink, ConfigLis
         this.failover = new CoordinatedFailover(env, execution, this);
         this.waiters = new AckWaiters(blockedClients, this);
         this.backlogExpiry = new BacklogExpiry(env, this);
-        this.skipping = new ReplicationSkipping(env, this, backlogExpiry);
+        this.skipping = new ReplicationSkipping(env, clients, this, backlogExpiry);
         timers.allowSkipping(skipping);
         config.onChange(ConfigKey.REPL_BACKLOG_SIZE, this);
     }

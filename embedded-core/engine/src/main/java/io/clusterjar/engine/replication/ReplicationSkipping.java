@@ -1,6 +1,8 @@
 package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Clients;
+import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.port.net.DirectStream;
 import io.clusterjar.engine.port.time.Skippable;
@@ -15,14 +17,20 @@ import java.util.Objects;
 final class ReplicationSkipping implements Skippable {
     /** The length of {@code PING} in the stream. */
     private static final int PING_BYTES = 14;
+    /** The typical length of a sentinel's hello message in the stream. It varies with the master's name and ports. */
+    private static final int HELLO_BYTES = 132;
+    /** The default period of hello messages, plus the mean delay until a sentinel's next timer run. */
+    private static final long HELLO_PERIOD_MS = 2040;
     /** Covers the cron ticks that detect a timeout and reconnect. */
     private static final long SETTLING_MARGIN_MS = 3 * Replication.CRON_PERIOD_MS;
 
     private final NodeEnvironment env;
+    private final Clients clients;
     private final Replication replication;
     private final BacklogExpiry backlogExpiry;
 
-    ReplicationSkipping(NodeEnvironment env, Replication replication, BacklogExpiry backlogExpiry) {
+    ReplicationSkipping(NodeEnvironment env, Clients clients, Replication replication, BacklogExpiry backlogExpiry) {
+        this.clients = clients;
         this.env = env;
         this.replication = replication;
         this.backlogExpiry = backlogExpiry;
@@ -64,9 +72,10 @@ final class ReplicationSkipping implements Skippable {
         return version * 31 + (replication.isMasterLinkUp() ? 1 : 0);
     }
 
+    /** Pings are sent at fixed cron ticks, so their phase also matters for replicas that connect later. */
     @Override
     public long periodMs() {
-        return replication.replicas().countOnline() > 0 ? pingPeriodMs() : Replication.CRON_PERIOD_MS;
+        return pingPeriodMs();
     }
 
     @Override
@@ -90,8 +99,22 @@ final class ReplicationSkipping implements Skippable {
         }
         Backlog backlog = replication.replState().backlog();
         if (pinged && backlog != null) { // a replica assumes that its master has the same ping period
-            backlog.addSkipped(skippedMs / pingPeriodMs() * PING_BYTES);
+            backlog.addSkipped(skippedMs / pingPeriodMs() * PING_BYTES + skippedHelloBytes(skippedMs));
         }
+    }
+
+    /** Estimates the hello messages that the connected sentinels would have published, which are also replicated. */
+    private long skippedHelloBytes(long skippedMs) {
+        long activeSinceMs = replication.nowMs() - skippedMs - 2 * HELLO_PERIOD_MS;
+        long sentinels = 0;
+        for (Connection client : clients.connections().all()) {
+            if (client.session().isSentinel()
+                    && client.session().name().endsWith("-cmd")
+                    && client.lastActiveMs() >= activeSinceMs) {
+                sentinels++;
+            }
+        }
+        return sentinels * skippedMs * HELLO_BYTES / HELLO_PERIOD_MS;
     }
 
     /** See {@link Replication#timeToGrowBacklogMs}. */
