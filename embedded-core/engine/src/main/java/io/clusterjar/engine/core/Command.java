@@ -34,6 +34,7 @@ public final class Command implements AclTarget {
     final boolean hasKeys;
 
     long calls;
+    private long callsBeforeReset;
     long nanos;
     private @Nullable CommandHistogram histogram;
     long rejected;
@@ -108,6 +109,15 @@ public final class Command implements AclTarget {
         return calls;
     }
 
+    /** Returns the number of calls, including those of subcommands and those before a reset of the statistics. */
+    long lifetimeCalls() {
+        long total = callsBeforeReset + calls;
+        for (Command child : children) {
+            total += child.lifetimeCalls();
+        }
+        return total;
+    }
+
     public long micros() {
         return nanos / 1000;
     }
@@ -137,6 +147,7 @@ public final class Command implements AclTarget {
     }
 
     public void resetStats() {
+        callsBeforeReset += calls;
         calls = 0;
         nanos = 0;
         histogram = null;

@@ -130,6 +130,7 @@ public final class Engine {
                 clients,
                 blockedClients);
         cron.start();
+        ports.timers().allowSkipping(new CommandSkipping(commands, dispatcher, pauses));
     }
 
     private void onSettingsChanged() {

@@ -39,7 +39,12 @@ final class IdleClients {
         boolean heartbeats = false;
         for (Connection client : connections.all()) {
             monitored |= client.isMonitor();
-            if (hasHeartbeats(client, nowMs)) {
+            if (isRefreshedAtRandom(client)) {
+                if (timeoutMs(client) != Long.MAX_VALUE) {
+                    return Skippable.NOT_NOW; // the random choices decide whether the connection times out
+                }
+                heartbeats = true;
+            } else if (hasHeartbeats(client, nowMs)) {
                 heartbeats = true;
             } else if (timeoutMs(client) != Long.MAX_VALUE) {
                 idleMs = Math.min(idleMs, timeoutMs(client) - (nowMs - client.lastActiveMs));
@@ -62,12 +67,25 @@ final class IdleClients {
         if (client.kind() == Caller.Kind.MASTER || client.kind() == Caller.Kind.REPLICA) {
             return true; // repl-timeout has closed a silent link before the deployment settled
         }
-        Stream stream = client.stream();
-        if (stream == null || stream.isExternal() || stream instanceof DirectStream) {
-            return false;
-        }
-        return Math.abs(nowMs - client.lastActiveMs) <= MAX_HEARTBEAT_GAP_MS
+        return isFromNode(client)
+                && Math.abs(nowMs - client.lastActiveMs) <= MAX_HEARTBEAT_GAP_MS
                 && (client.session().isSentinel() || isTopologyQuery(client));
+    }
+
+    /**
+     * Returns true for a connection of predixy, which queries one random server per refresh. In a cluster it sends
+     * {@code READONLY} on every connection, which identifies those whose last command came from a client.
+     */
+    private static boolean isRefreshedAtRandom(Connection client) {
+        return client.kind() == Caller.Kind.CLIENT
+                && isFromNode(client)
+                && !client.session().isSentinel()
+                && (client.session().readOnly() || isTopologyQuery(client));
+    }
+
+    private static boolean isFromNode(Connection client) {
+        Stream stream = client.stream();
+        return stream != null && !stream.isExternal() && !(stream instanceof DirectStream);
     }
 
     /** Returns true if the client's last command is one that a proxy repeats to follow the topology. */

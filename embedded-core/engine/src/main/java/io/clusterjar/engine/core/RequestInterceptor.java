@@ -42,6 +42,8 @@ final class RequestInterceptor {
     private long lastNs;
 
     private RequestRules rules;
+    /** The number of rule changes and journal entries. */
+    private long changes;
     /** Actions that wait for their client's reply to be written. */
     private final List<PendingAction> pending = new ArrayList<>();
     /** Actions to run after replication, before replies are sent. */
@@ -76,6 +78,7 @@ final class RequestInterceptor {
     /** Replaces the rules. Delays caused by removed rules are cancelled. */
     void setRules(RequestRules newRules) {
         rules = newRules;
+        changes++;
         for (BlockingState state : blockedClients.all()) {
             List<RequestRule> remaining =
                     state.delays.stream().filter(rules.rules()::contains).toList();
@@ -99,6 +102,15 @@ final class RequestInterceptor {
     boolean isIdle() {
         pending.removeIf(item -> item.client().closed);
         return rules.isEmpty() && pending.isEmpty() && beforeReplies.isEmpty() && afterReplies.isEmpty();
+    }
+
+    /** Returns a hash that changes when the rules change, a rule matches or a request is recorded. */
+    long stateVersion() {
+        long matched = 0;
+        for (RequestRule rule : rules.rules()) {
+            matched += rule.matched();
+        }
+        return (changes << Integer.SIZE) + matched + 1;
     }
 
     private static boolean isIntercepted(Connection client) {
@@ -353,6 +365,7 @@ final class RequestInterceptor {
             secrecy = secrecy == Secrecy.NONE ? Secrecy.REPLY : secrecy;
         }
         JournalRecord entry = toRecord(client, source, command, args, reply, secrecy);
+        changes++;
         for (JournalBuffer journal : rules.journals()) {
             journal.add(entry);
         }

@@ -19,7 +19,10 @@ final class PredixySkipping implements Skippable {
         pool = dispatcher.pool;
     }
 
-    /** Returns the time until {@code ClientTimeout} closes a client. A wait for {@code ServerTimeout} is played. */
+    /**
+     * Returns the time until {@code ClientTimeout} closes a client. Every wait of a client is played, because a skip
+     * would postpone the TCP connect timeout. So is a wait for {@code ServerTimeout}.
+     */
     @Override
     public long idleForMs() {
         if (pool.config.servers.serverTimeoutUs > 0 && pool.servers().stream().anyMatch(server -> server.pending > 0)) {
@@ -27,11 +30,12 @@ final class PredixySkipping implements Skippable {
         }
         long timeoutNs = dispatcher.localCommands().config().clientTimeoutNs();
         long idleMs = NO_DEADLINE;
-        if (timeoutNs > 0) {
-            for (PredixyClient client : dispatcher.clients()) {
-                if (!client.isWaiting()) {
-                    idleMs = Math.min(idleMs, TimeUnit.NANOSECONDS.toMillis(timeoutNs - client.idleNs()));
-                }
+        for (PredixyClient client : dispatcher.clients()) {
+            if (client.isWaiting()) {
+                return NOT_NOW;
+            }
+            if (timeoutNs > 0) {
+                idleMs = Math.min(idleMs, TimeUnit.NANOSECONDS.toMillis(timeoutNs - client.idleNs()));
             }
         }
         return idleMs;

@@ -62,6 +62,11 @@ final class Backend implements Upstream.Owner {
         return ejectedUntilNs > nowNs;
     }
 
+    /** Returns true while a connection is being established or a request has no reply. */
+    boolean isAwaited() {
+        return connections() < linkCount() || queued(true) > 0;
+    }
+
     long ejectedUntilNs() {
         return ejectedUntilNs;
     }

@@ -45,11 +45,16 @@ public final class TwemproxyServer implements ServerInstance {
         ports.timers().allowSkipping(new WithoutHeartbeats());
     }
 
-    /** twemproxy polls for nothing: reply timeouts are ordinary timers, and an ejection ends on the next request. */
-    private static final class WithoutHeartbeats implements Skippable {
+    /**
+     * twemproxy polls for nothing: reply timeouts are ordinary timers, and an ejection ends on the next request. A wait
+     * for a server is played, because a skip would postpone the TCP connect timeout.
+     */
+    private final class WithoutHeartbeats implements Skippable {
         @Override
         public long idleForMs() {
-            return NO_DEADLINE;
+            boolean waiting =
+                    pools.stream().flatMap(pool -> pool.servers.stream()).anyMatch(Backend::isAwaited);
+            return waiting ? NOT_NOW : NO_DEADLINE;
         }
 
         @Override
