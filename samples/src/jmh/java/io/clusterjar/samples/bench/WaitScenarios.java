@@ -103,15 +103,17 @@ final class WaitScenarios {
         report("small", jump(() -> cluster(3), SHORT_JUMP));
     }
 
+    /** Measures the shorter jumps last, so that a warmer JVM does not flatter the longer ones. */
     private void jumps(String kind, Supplier<RedisDeployment> deployments, Duration longJump, boolean withYear) {
         jump(deployments, SHORT_JUMP); // JIT warm-up
-        report(kind + " short", jump(deployments, SHORT_JUMP));
         double longMs = jump(deployments, longJump);
-        report(kind + " long", longMs);
         double dayMs = longMs * Duration.ofDays(1).toHours() / longJump.toHours();
         if (withYear && dayMs <= MAX_DAY_BEFORE_YEAR.toMillis()) {
             report(kind + " year", jump(deployments, YEAR));
+            longMs = jump(deployments, longJump);
         }
+        report(kind + " long", longMs);
+        report(kind + " short", jump(deployments, SHORT_JUMP));
     }
 
     /** Returns the median time of the first jump of a new deployment. */
