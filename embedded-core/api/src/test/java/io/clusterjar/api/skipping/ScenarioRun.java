@@ -76,6 +76,7 @@ final class ScenarioRun {
     private final List<ProxyNode> proxies = new ArrayList<>();
     private final Map<String, RecordingClient> subscribers = new HashMap<>();
     private final List<Fault> faults = new ArrayList<>();
+    private boolean partitioned;
 
     static Result run(DeploymentKind kind, long seed, boolean skip) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
@@ -172,7 +173,8 @@ final class ScenarioRun {
             }
         }
         for (ProxyNode proxy : proxies) {
-            connect(proxy, "SET {b}" + proxy.name() + "-" + nowMs() + " v");
+            // A proxy asks a random node for the topology, and the sides of a partition disagree.
+            connect(proxy, partitioned ? "PING" : "SET {b}" + proxy.name() + "-" + nowMs() + " v");
         }
     }
 
@@ -192,6 +194,7 @@ final class ScenarioRun {
         ServerNode node = random.nextBoolean() || !faults.isEmpty() ? master : pick(servers);
         List<ServerNode> others = servers.stream().filter(each -> each != node).toList();
         Cut cut = pick(CUTS);
+        partitioned = round.action() == Schedule.Action.PARTITION;
         switch (round.action()) {
             case NONE -> {}
             case HEAL -> heal();
