@@ -6,7 +6,6 @@ import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.Bytes;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -88,35 +87,43 @@ public final class InProcessConnections implements AutoCloseable {
     }
 
     /**
-     * Sends several requests without waiting for each reply. The first error reply is the last one returned, and closes
-     * the connection, which discards the requests that have not started. Not supported with a {@link Login}.
+     * Sends several requests without waiting for each reply. The first error reply is the last one collected. An error
+     * reply or an exception closes the connection, which discards the requests that have not started. Not supported
+     * with a {@link Login}.
      *
+     * @param replies an empty list that receives the replies; it keeps those that arrived before an exception
      * @throws IllegalStateException if the node is not running, or a reply takes longer than {@code timeout}
      */
-    public List<RespValue> pipeline(ManagedNode node, Duration timeout, List<byte[][]> requests) {
-        List<RespValue> replies = new ArrayList<>(requests.size());
-        InProcessStream link = launcher.lifecycle().callOnNode(node, () -> {
-            RespValue first = sendNow(node, requests.get(0));
-            if (first != null) {
-                replies.add(first);
+    public void pipeline(ManagedNode node, Duration timeout, List<byte[][]> requests, List<RespValue> replies) {
+        try {
+            InProcessStream link = launcher.lifecycle().callOnNode(node, () -> {
+                RespValue first = sendNow(node, requests.get(0));
+                if (first != null) {
+                    replies.add(first);
+                }
+                InProcessStream open = Objects.requireNonNull(links.get(node));
+                if (!endsWithError(replies)) {
+                    requests.subList(1, requests.size()).forEach(open::send);
+                }
+                return open;
+            });
+            while (replies.size() < requests.size() && !endsWithError(replies)) {
+                int before = replies.size();
+                // Far cheaper than a wait, which stops the nodes after each iteration.
+                launcher.runtime().time().settle();
+                launcher.atSafepoint(() -> takeReplies(link, replies));
+                if (replies.size() == before) {
+                    replies.add(waitForReply(node, timeout));
+                }
             }
-            InProcessStream open = Objects.requireNonNull(links.get(node));
-            requests.subList(1, requests.size()).forEach(open::send);
-            return open;
-        });
-        while (replies.size() < requests.size() && !endsWithError(replies)) {
-            int before = replies.size();
-            launcher.runtime().time().settle(); // far cheaper than a wait, which stops the nodes after each iteration
-            launcher.atSafepoint(() -> takeReplies(link, replies));
-            if (replies.size() == before) {
-                replies.add(waitForReply(node, timeout));
+        } finally {
+            if (replies.size() < requests.size() || endsWithError(replies)) {
+                InProcessStream link = links.remove(node);
+                if (link != null) {
+                    disconnect(node, link);
+                }
             }
         }
-        if (endsWithError(replies)) {
-            links.remove(node);
-            disconnect(node, link);
-        }
-        return replies;
     }
 
     private static void takeReplies(InProcessStream link, List<RespValue> replies) {

@@ -126,7 +126,7 @@ public final class SlotMigration {
         }
     }
 
-    private boolean knowsOwner(ClusterNode node, ClusterNode owner) {
+    boolean knowsOwner(ClusterNode node, ClusterNode owner) {
         return Internals.managedNode(owner)
                 .isAt(Internals.managedNode(node).ownerOf(slot).orElse(null));
     }

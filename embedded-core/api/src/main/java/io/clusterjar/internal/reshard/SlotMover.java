@@ -50,6 +50,7 @@ public final class SlotMover implements AutoCloseable {
     /** Completes the migrations in order, and calls the listener after each slot. */
     public ReshardProgress move(List<Move> moves, Consumer<ReshardProgress> listener) {
         cancelConflicting(moves);
+        reopenAfterFailover(moves);
         int done = 0;
         while (done < moves.size()) {
             int next = step(moves, done);
@@ -70,6 +71,7 @@ public final class SlotMover implements AutoCloseable {
             return move(moves, progress -> {});
         }
         cancelConflicting(moves);
+        reopenAfterFailover(moves);
         int done = 0;
         while (done < moves.size()) {
             SlotPipeline pipeline = new SlotPipeline(cluster, links, moves.subList(done, moves.size()));
@@ -93,6 +95,26 @@ public final class SlotMover implements AutoCloseable {
     /** Cancels migrations of these slots to other targets and returns their keys to the owners. */
     private void cancelConflicting(List<Move> moves) {
         rollback.rollBack(rollback.findConflicts(moves));
+    }
+
+    /**
+     * Reopens the slots that a target still imports from a former owner. The target ignores gossip about them, so it
+     * reports the cluster as down and rejects every key until all of them are corrected.
+     */
+    private void reopenAfterFailover(List<Move> moves) {
+        List<Move> stale = cluster.atOneMoment(
+                () -> moves.stream().filter(this::importsFromFormerOwner).toList());
+        if (!stale.isEmpty()) {
+            runBatch(cluster, () -> stale.forEach(move -> open(move.slot, owner(move.slot), move.target)));
+        }
+    }
+
+    private boolean importsFromFormerOwner(Move move) {
+        SlotMigration migration = new SlotMigration(move.slot);
+        return move.target.isRunning()
+                && migration.isOpen(move.target)
+                && owner(move.slot) != move.target
+                && !migration.knowsOwner(move.target, owner(move.slot));
     }
 
     /** Moves empty slots and opens the first one that has keys. Returns the index of the first unfinished move. */

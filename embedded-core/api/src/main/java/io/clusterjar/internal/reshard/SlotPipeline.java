@@ -2,6 +2,7 @@ package io.clusterjar.internal.reshard;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.NodeState;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.internal.InternalCalls;
@@ -24,18 +25,27 @@ final class SlotPipeline {
     /** No further {@code MIGRATE} joins a pipeline that has this many keys, because writes wait during each. */
     static final int PIPELINE_KEYS = 1000;
 
+    /** The keys of one {@code MIGRATE} command. A full batch may leave keys of its slot on the source. */
+    private record Batch(int moveIndex, List<byte[]> keys) {
+        boolean isFull() {
+            return keys.size() == SlotMover.KEY_BATCH_SIZE;
+        }
+    }
+
     private final EmbeddedCluster cluster;
     private final InProcessConnections links;
     private final List<SlotMover.Move> moves;
     private final ClusterNode source;
     private final ClusterNode target;
     /** The keys of the next {@code MIGRATE} commands. */
-    private final List<List<byte[]>> batches = new ArrayList<>();
+    private final List<Batch> batches = new ArrayList<>();
 
     /** The index of the first move whose new owner some masters may not know yet. */
     private int announced;
     /** The index of the first unfinished move. */
     private int done;
+    /** The index after the last slot that {@code MIGRATE} has emptied. The open slots before it are empty too. */
+    private int emptied;
     /** The index after the last open slot. */
     private int opened;
 
@@ -88,10 +98,13 @@ final class SlotPipeline {
         }
         int selected = 0;
         for (int i = done; i < opened && selected < PIPELINE_KEYS; i++) {
-            List<byte[]> batch = migration(i).keys(source, SlotMover.KEY_BATCH_SIZE);
-            if (!batch.isEmpty()) {
+            Batch batch = new Batch(i, migration(i).keys(source, SlotMover.KEY_BATCH_SIZE));
+            if (!batch.keys().isEmpty()) {
                 batches.add(batch);
-                selected += batch.size();
+                selected += batch.keys().size();
+            }
+            if (batch.isFull()) {
+                break; // at most one slot has keys on both nodes, so a failure leaves only that one open
             }
         }
         stopped = done == opened;
@@ -102,13 +115,22 @@ final class SlotPipeline {
             return;
         }
         SlotMover.awaitClusterOk(cluster, target);
-        List<byte[][]> commands = SlotMigration.migrateCommands(target, batches);
-        List<RespValue> replies = InternalCalls.call(
-                () -> links.pipeline(Internals.managedNode(source), SlotMover.REPLY_TIMEOUT, commands));
-        for (int i = 0; i < replies.size(); i++) {
-            SlotMover.requireMigrated(replies.get(i), source, target);
-            keys += batches.get(i).size();
+        List<byte[][]> commands = SlotMigration.migrateCommands(
+                target, batches.stream().map(Batch::keys).toList());
+        List<RespValue> replies = new ArrayList<>(commands.size());
+        try {
+            InternalCalls.run(
+                    () -> links.pipeline(Internals.managedNode(source), SlotMover.REPLY_TIMEOUT, commands, replies));
+        } finally {
+            for (int i = 0; i < replies.size() && !(replies.get(i) instanceof RespValue.ErrorReply); i++) {
+                Batch batch = batches.get(i);
+                keys += batch.keys().size();
+                if (!batch.isFull()) {
+                    emptied = batch.moveIndex() + 1;
+                }
+            }
         }
+        replies.forEach(reply -> SlotMover.requireMigrated(reply, source, target));
     }
 
     /**
@@ -117,6 +139,9 @@ final class SlotPipeline {
      */
     private void closeWindow() {
         if (target.isRunning() && target.isMaster()) {
+            if (source.state() == NodeState.DOWN) {
+                assignEmptied();
+            }
             announceCompleted();
         }
         boolean keepOpen = true;
@@ -134,6 +159,15 @@ final class SlotPipeline {
                 migration.stabilise(source);
                 migration.stabilise(target);
             }
+        }
+    }
+
+    /** Assigns the slots that a crashed source had emptied. Its successor would report their keys as missing. */
+    private void assignEmptied() {
+        while (done < emptied
+                && belongsToRun(moves.get(done))
+                && migration(done).isOpen(target)) {
+            migration(done++).assign(target);
         }
     }
 

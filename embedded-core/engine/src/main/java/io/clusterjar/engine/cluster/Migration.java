@@ -201,5 +201,9 @@ final class Migration {
                 reply.error(message);
             }
         });
+        if (message != null && options.administrative && client.queryBufferBytes() > 0) {
+            // Ends the deployment's own pipeline. Its next MIGRATE would pause writes for another timeout.
+            client.closeAfterReply();
+        }
     }
 }
