@@ -25,7 +25,8 @@ final class ClockRange {
     private static void check(String clock, double elapsedNs, long durationNs) {
         if (elapsedNs > MAX_ELAPSED_NS) {
             throw new IllegalArgumentException("duration=" + Durations.format(Duration.ofNanos(durationNs))
-                    + " would take " + clock + " more than " + MAX_YEARS + " years past the start of the deployment");
+                    + " would take " + clock + " more than " + MAX_YEARS
+                    + " years past the start of the deployment. Advance by less, or start a new deployment");
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.clusterjar.internal.timeline;
 
+import io.clusterjar.engine.port.time.Durations;
+import java.time.Duration;
+
 /** Formats events as text. */
 final class EventFormatter {
     private static final long MILLIS_PER_DAY = 24L * 60 * 60 * 1000;
@@ -101,7 +104,7 @@ final class EventFormatter {
             case NOTE, DEPLOYMENT, SENTINEL -> event.text();
             case CLOCK_SKEWED -> "clock skewed by " + event.a() + "ms";
             case CLOCK_DRIFTS -> "clock runs at rate " + event.text();
-            case CLOCK_ADVANCED -> "time advanced by " + event.a() + "ms";
+            case CLOCK_ADVANCED -> "time advanced by " + Durations.format(Duration.ofMillis(event.a()));
             case VIOLATION -> "VIOLATION: " + event.text();
         };
     }

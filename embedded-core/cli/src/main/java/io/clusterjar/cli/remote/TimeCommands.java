@@ -68,7 +68,9 @@ final class TimeCommands {
             description = {"Advance the cluster clock, so that TTLs and timeouts expire."},
             footer = {"", "Examples:", "  clusterjar advance 30s", "  clusterjar advance 2h"})
     static final class Advance extends JsonCommand {
-        @Parameters(paramLabel = "DURATION", description = "For example 250ms, 15s, 5m, 2h or 30d.")
+        @Parameters(
+                paramLabel = "DURATION",
+                description = "For example 250ms, 15s, 5m, 2h or 30d. At most 365d; repeat the command for more.")
         private String duration = "";
 
         @Override
