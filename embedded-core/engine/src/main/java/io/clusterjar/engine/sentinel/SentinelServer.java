@@ -333,7 +333,7 @@ public final class SentinelServer implements ServerInstance {
         return commands.info().render(sections, client);
     }
 
-    /** Forwards to the current state machine, which a reset replaces. */
+    /** Adapts the current state machine, which a reset replaces, to the port. */
     private final class CurrentSkipping implements Skippable {
         @Override
         public long idleForMs() {

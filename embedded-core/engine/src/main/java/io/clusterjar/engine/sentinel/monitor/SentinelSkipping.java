@@ -1,6 +1,5 @@
 package io.clusterjar.engine.sentinel.monitor;
 
-import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.sentinel.monitor.MonitoredServer.Role;
 import io.clusterjar.engine.sentinel.monitor.SentinelTimings.Timing;
 import java.util.HashSet;
@@ -11,9 +10,11 @@ import java.util.Set;
  * its pings, hello messages and TILT check unaffected. Timestamps that no heartbeat would have refreshed, such as the
  * start of an SDOWN, are moved back by the skipped time. Reports and decisions then see their true age.
  */
-final class SentinelSkipping implements Skippable {
+public final class SentinelSkipping {
     /** Caps configured timeouts, so that sums cannot overflow. No advance is this long. */
     private static final long MAX_TIMEOUT_MS = Long.MAX_VALUE / 16;
+
+    private static final long NOT_NOW = 0;
 
     private final SentinelState state;
     private final ScriptQueue scripts;
@@ -34,13 +35,11 @@ final class SentinelSkipping implements Skippable {
         }
     }
 
-    @Override
     public long stateVersion() {
         return state.eventCount + timersBehind;
     }
 
     /** Covers the longest wait that emits no event, followed by a reconnection and a hello message. */
-    @Override
     public long settlingMs() {
         long waitMs = Math.max(time(Timing.MIN_LINK_RECONNECT_PERIOD), time(Timing.TILT_TRIGGER));
         waitMs = Math.max(waitMs, refreshPeriodMs());
@@ -61,7 +60,7 @@ final class SentinelSkipping implements Skippable {
         return Math.min(state.time(timing), MAX_TIMEOUT_MS);
     }
 
-    @Override
+    /** Returns the time until the next deadline, or at most 0 if work is due or in progress. */
     public long idleForMs() {
         if (state.tilt && !state.masters.isEmpty()) { // without masters, TILT mode never ends and has no effect
             return NOT_NOW;
@@ -101,7 +100,6 @@ final class SentinelSkipping implements Skippable {
         return false;
     }
 
-    @Override
     public void onSkipped(long skippedMs) {
         scripts.onSkipped(skippedMs);
         Aging aging = new Aging(skippedMs);

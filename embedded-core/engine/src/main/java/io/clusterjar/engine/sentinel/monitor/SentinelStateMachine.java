@@ -2,7 +2,6 @@ package io.clusterjar.engine.sentinel.monitor;
 
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.port.time.RandomSource;
-import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.sentinel.monitor.SentinelState.SimulatedFailure;
 import io.clusterjar.engine.sentinel.monitor.SentinelTimings.Timing;
 import java.util.ArrayList;
@@ -289,7 +288,7 @@ public final class SentinelStateMachine {
         return scripts;
     }
 
-    public Skippable skipping() {
+    public SentinelSkipping skipping() {
         return skipping;
     }
 
