@@ -23,6 +23,15 @@ public final class IncrementalSnapshot implements KeyspaceSnapshot.Visitor {
 
     private static final int NO_DATABASE = -1;
 
+    /** Reports whether a step has used its byte budget or its time budget. */
+    private record StepLimit(KeyspaceWriter writer, long untilBytes, BooleanSupplier timeUp)
+            implements BooleanSupplier {
+        @Override
+        public boolean getAsBoolean() {
+            return writer.lengthBytes() >= untilBytes || timeUp.getAsBoolean();
+        }
+    }
+
     private final KeyspaceWriter writer;
     private final KeyspaceSnapshot snapshot;
     /** The initial key and TTL counts of each database; null once they are written. */
@@ -106,7 +115,7 @@ public final class IncrementalSnapshot implements KeyspaceSnapshot.Visitor {
     public boolean write(int bytes, BooleanSupplier timeUp) {
         long until = writer.lengthBytes() + bytes;
         boolean allVisited = complete;
-        BooleanSupplier shouldStop = () -> writer.lengthBytes() >= until || timeUp.getAsBoolean();
+        BooleanSupplier shouldStop = new StepLimit(writer, until, timeUp);
         boolean budgetSpent = false;
         for (long scanCost = SCAN_STEP_BYTES;
                 failure == null && !allVisited && !budgetSpent;

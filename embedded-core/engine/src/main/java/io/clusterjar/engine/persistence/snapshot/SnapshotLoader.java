@@ -162,11 +162,15 @@ public final class SnapshotLoader {
             throw new IllegalStateException("an RDB is already being loaded");
         }
         rdb = newRdb;
-        nestedCalls.runWhenIdle(() -> {
-            if (rdb == newRdb) { // otherwise it was cancelled meanwhile
-                startNow(newRdb, newMode, keepExpired, onLoaded);
-            }
-        });
+        nestedCalls.runWhenIdle(
+                new Runnable() { // a lambda with these captures is slow to link in a new JVM
+                    @Override
+                    public void run() {
+                        if (rdb == newRdb) { // otherwise it was cancelled meanwhile
+                            startNow(newRdb, newMode, keepExpired, onLoaded);
+                        }
+                    }
+                });
     }
 
     private void startNow(ByteSource newRdb, Mode newMode, boolean keepExpired, Callback onLoaded) {

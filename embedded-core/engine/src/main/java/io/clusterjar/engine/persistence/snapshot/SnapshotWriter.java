@@ -12,6 +12,7 @@ import io.clusterjar.engine.profile.RdbDialect;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,14 @@ public final class SnapshotWriter {
     /** A component that may be waiting to start a snapshot. */
     public interface IdleListener {
         void onSnapshotWriterIdle();
+    }
+
+    /** Reports whether a step has used its time budget. */
+    private record StepTimer(NodeEnvironment env, long startNs) implements BooleanSupplier {
+        @Override
+        public boolean getAsBoolean() {
+            return env.clock().monotonicNs() - startNs >= STEP_NS;
+        }
     }
 
     private final NodeEnvironment env;
@@ -130,9 +139,8 @@ public final class SnapshotWriter {
             paused = true;
             return;
         }
-        long startNs = env.clock().monotonicNs();
         try {
-            if (!current.write(STEP_BYTES, () -> env.clock().monotonicNs() - startNs >= STEP_NS)) {
+            if (!current.write(STEP_BYTES, new StepTimer(env, env.clock().monotonicNs()))) {
                 nextStep = env.timers().after(0, this::write);
                 return;
             }
