@@ -186,6 +186,23 @@ public final class DeploymentSpec {
         }
     }
 
+    /**
+     * Starts the builder's deployment. The preloader starts first, so that it loads the runtime and the engine while
+     * the calling thread resolves the configuration.
+     */
+    static RedisDeployment start(DeploymentBuilder<?> builder) {
+        if (builder.engine().resolve() != NodeEngine.EMBEDDED) {
+            return builder.spec().start();
+        }
+        ClassPreloader preloader = StartupClasses.preload();
+        try {
+            return builder.spec().start();
+        } catch (RuntimeException | Error e) {
+            preloader.close();
+            throw e;
+        }
+    }
+
     private RedisDeployment startEmbedded(ClassPreloader preloader) {
         Long seed = launch.seed();
         KeyRing ring = needsCertificates() ? Certificates.generate(config()) : null;

@@ -166,7 +166,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
      * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
      */
     public EmbeddedCluster start() {
-        return (EmbeddedCluster) spec().start();
+        return (EmbeddedCluster) DeploymentSpec.start(this);
     }
 
     /**

@@ -101,7 +101,7 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
      * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
      */
     public EmbeddedRedis start() {
-        return (EmbeddedRedis) spec().start();
+        return (EmbeddedRedis) DeploymentSpec.start(this);
     }
 
     /**

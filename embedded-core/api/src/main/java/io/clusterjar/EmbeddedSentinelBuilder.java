@@ -349,7 +349,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
      */
     public EmbeddedSentinel start() {
-        return (EmbeddedSentinel) spec().start();
+        return (EmbeddedSentinel) DeploymentSpec.start(this);
     }
 
     /**

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigDraft {
     /** Names and unquoted values in order of definition. */
     private final List<Map.Entry<String, String>> settings = new ArrayList<>();
-    /** The settings that Redis 7.2 accepts. */
-    private final ServerConfig baseline = new ServerConfig();
+    /** The settings that Redis 7.2 accepts. Created on first use, because a new JVM must parse the defaults. */
+    private @Nullable ServerConfig baseline;
 
     private boolean baselineComplete = true;
     private boolean skipsModules;
@@ -38,7 +38,7 @@ public final class ConfigDraft {
     /** Adds a parameter whose value is not quoted. */
     public void addLiteral(String name, String value) {
         try {
-            baseline.set(name, value);
+            baseline().set(name, value);
         } catch (IllegalArgumentException e) {
             if (isDirective(name)) {
                 throw e;
@@ -49,6 +49,13 @@ public final class ConfigDraft {
             baselineComplete = false;
         }
         settings.add(Map.entry(name, value));
+    }
+
+    private ServerConfig baseline() {
+        if (baseline == null) {
+            baseline = new ServerConfig();
+        }
+        return baseline;
     }
 
     /** Returns true for a directive that is the same in all versions and is validated against the earlier ones. */
@@ -103,7 +110,8 @@ public final class ConfigDraft {
      * @throws IllegalArgumentException if the profile lacks a parameter or value
      */
     public ServerConfig resolve(ServerProfile profile) {
-        ServerConfig config = profile == baseline.profile() && baselineComplete ? baseline.copy() : replay(profile);
+        ServerConfig config =
+                profile == baseline().profile() && baselineComplete ? baseline().copy() : replay(profile);
         if (bug != null) {
             config.inject(bug);
         }

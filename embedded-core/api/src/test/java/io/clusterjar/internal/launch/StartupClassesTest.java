@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.Repository;
 import io.clusterjar.testing.RespClient;
@@ -62,6 +64,31 @@ class StartupClassesTest {
         }
     }
 
+    /** Prints the error of a start with conflicting options, and the threads that remain. */
+    static final class InvalidProgram {
+        private InvalidProgram() {}
+
+        public static void main(String[] args) {
+            EmbeddedClusterBuilder builder = EmbeddedCluster.builder().config("requirepass", "secret");
+            try {
+                builder.start().close();
+            } catch (IllegalArgumentException e) {
+                System.out.println(Thread.getAllStackTraces().keySet());
+                System.out.println(e.getMessage());
+            }
+        }
+    }
+
+    @Test
+    void shouldStopThePreloaderWhenOptionsConflict() throws Exception {
+        List<String> options = List.of("-XX:ActiveProcessorCount=2", "-XX:TieredStopAtLevel=1");
+        Process process = OtherJvm.start(System.getProperty("java.home"), options, InvalidProgram.class);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).contains("requirepass without masterauth").doesNotContain("clusterjar-class-preloader");
+    }
+
     @Test
     void shouldListTheClassesThatAFailoverTestNeeds() throws Exception {
         List<String> all = classesInOrderOfUse();
@@ -87,7 +114,7 @@ class StartupClassesTest {
                 .toList();
     }
 
-    /** Returns the classes that the program needs after the preloader would have started. */
+    /** Omits the classes of the configuration, which the calling thread loads while the preloader works ahead. */
     private static List<String> classesInOrderOfUse() throws IOException, InterruptedException {
         // With one processor, the preloader does not run.
         List<String> options =
@@ -97,7 +124,7 @@ class StartupClassesTest {
         assertThat(process.waitFor()).as(output).isZero();
         return output.lines()
                 .flatMap(line -> entryFor(line).stream())
-                .dropWhile(name -> !name.equals(StartupClasses.class.getName()))
+                .dropWhile(name -> !name.equals(NodeRuntime.class.getName()))
                 .toList();
     }
 
