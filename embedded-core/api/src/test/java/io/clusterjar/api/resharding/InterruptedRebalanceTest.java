@@ -137,9 +137,12 @@ class InterruptedRebalanceTest {
         cluster.clock().advance(Duration.ofSeconds(62)); // one MIGRATE timeout
 
         assertThatThrownBy(rebalance::join).hasMessageContaining("IOERR");
-        assertThat(String.valueOf(source.execute("INFO", "commandstats")))
-                .as("three MIGRATE commands succeeded and one timed out")
-                .contains("cmdstat_migrate:calls=4,");
+        try (LocalClient client = source.client()) {
+            // Another MIGRATE would block this write for 60 seconds.
+            var write = CompletableFuture.supplyAsync(() -> client.del(tagOf(5000)));
+            assertThat(cluster.await().atMost(Duration.ofSeconds(10)).resultOf(write))
+                    .isFalse();
+        }
         target.resume();
         cluster.await().fastForward().node(target).isClusterOk();
         assertRepeatedCallCompletes();
