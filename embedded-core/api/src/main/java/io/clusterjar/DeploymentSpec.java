@@ -196,7 +196,7 @@ public final class DeploymentSpec {
         }
         ClassPreloader preloader = StartupClasses.preload();
         try {
-            return builder.spec().start();
+            return builder.spec().startEmbedded(preloader);
         } catch (RuntimeException | Error e) {
             preloader.close();
             throw e;

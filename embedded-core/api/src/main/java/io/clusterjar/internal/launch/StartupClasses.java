@@ -10,13 +10,13 @@ public final class StartupClasses {
     /** Outside every package, because a module hides the resources of its packages from the preloader's module. */
     private static final String LIST = "/META-INF/clusterjar/startup-classes.txt";
 
-    /** One per class loader, because classes are loaded only once. */
-    private static final ClassPreloader PRELOADER = ClassPreloader.start(StartupClasses.class, LIST);
-
     private StartupClasses() {}
 
-    /** Returns the preloader, which the first call starts. The caller must close it with its deployment. */
+    /**
+     * Starts a preloader, which the caller must close with its deployment. If the classes are loaded already, its
+     * thread ends after a few milliseconds.
+     */
     public static ClassPreloader preload() {
-        return PRELOADER;
+        return ClassPreloader.start(StartupClasses.class, LIST);
     }
 }
