@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Key expiry: lazily on access, and actively in a sampling cycle.
  *
+ * <p>While a clock advance skips idle time, the cycle deletes expired keys in the order of their expiry times instead.
+ * Sampling needs many seconds to find one expired key among thousands, and all of them would have to be played.
+ *
  * <p>A replica expires only keys written by its own clients. Other expired keys are hidden from clients, but stay
  * visible to the replication stream until the master deletes them.
  */
@@ -24,6 +27,8 @@ public final class Expiry {
     static final int CYCLE_LIMIT = 20_000;
     /** The weight of the previous estimate in {@link #stalePercent}. */
     private static final double STALE_DECAY = 0.95;
+    /** How long ordered expiry outlasts the search for a deadline. Exceeds the longest interval between searches. */
+    private static final long ORDERED_EXPIRY_MS = 20_000;
 
     private final NodeEnvironment env;
     private final Dataset dataset;
@@ -37,6 +42,10 @@ public final class Expiry {
     private boolean active = true;
     private int nextDatabase;
     private double stalePercent;
+    /** True from a skip until the first cycle after {@link #orderedUntilMs}. */
+    private boolean ordered;
+
+    private long orderedUntilMs;
 
     Expiry(NodeEnvironment env, Dataset dataset, ExecutionState execution, NodeRole role, RandomSource random) {
         this.env = env;
@@ -119,6 +128,12 @@ public final class Expiry {
 
     /** Runs one active expiry cycle over all databases. */
     void cycle() {
+        if (ordered && env.monotonicMs() > orderedUntilMs) {
+            ordered = false;
+            for (int i = 0; i < dataset.databases().count(); i++) {
+                dataset.database(i).releaseExpiryQueue();
+            }
+        }
         if (isSuspended()) {
             return;
         }
@@ -128,7 +143,8 @@ public final class Expiry {
         }
         int budget = CYCLE_LIMIT;
         for (int i = 0; i < dataset.databases().count() && budget > 0; i++) {
-            budget = cycle(dataset.database(nextDatabase), budget);
+            Database db = dataset.database(nextDatabase);
+            budget = ordered && db.expiresCount() > SAMPLE_SIZE ? cycleInOrder(db, budget) : cycle(db, budget);
             nextDatabase = (nextDatabase + 1) % dataset.databases().count();
         }
         if (budget <= 0) {
@@ -150,6 +166,9 @@ public final class Expiry {
 
     /** Returns the time during which {@link #cycle} deletes nothing, as defined by {@link Skippable#idleForMs}. */
     long idleForMs(long nowMs) {
+        if (ordered && env.monotonicMs() <= orderedUntilMs) { // the advance that skipped is still running
+            orderedUntilMs = env.monotonicMs() + ORDERED_EXPIRY_MS;
+        }
         if (isSuspended()) {
             return Skippable.NO_DEADLINE; // a pause ends with a timer, and the other causes with a command
         }
@@ -167,8 +186,10 @@ public final class Expiry {
         return earliestMs == Long.MAX_VALUE ? Skippable.NO_DEADLINE : earliestMs - nowMs;
     }
 
-    /** Accounts for skipped cycles, whose samples would have contained no expired key. */
+    /** Accounts for skipped cycles, whose samples would have contained no expired key, and starts ordered expiry. */
     void onCyclesSkipped(long cycles) {
+        ordered = true;
+        orderedUntilMs = env.monotonicMs() + ORDERED_EXPIRY_MS;
         if (isSuspended() || expiresOwnKeysOnly()) {
             return;
         }
@@ -194,6 +215,19 @@ public final class Expiry {
     /** Returns how many keys with a TTL the clients of this replica have written. */
     public int replicaTrackedKeys() {
         return replicaExpiry.expiringCount();
+    }
+
+    private int cycleInOrder(Database db, int budget) {
+        stalePercent *= STALE_DECAY;
+        for (int remaining = budget; remaining > 0; remaining--) {
+            KeyEntry entry = db.firstExpired(env.nowMs());
+            if (entry == null) {
+                return remaining;
+            }
+            remove(db, entry);
+            dataset.propagation().end(false);
+        }
+        return 0;
     }
 
     private int cycle(Database db, int budget) {

@@ -381,8 +381,18 @@ public final class Database {
      * {@code nowMs} only if one has expired. Takes constant time until the previous result has passed.
      */
     public long earliestExpiryMs(long nowMs) {
-        long keysMs = keys.earliestExpiryMs(nowMs);
+        long keysMs = keys.earliestExpiryMs(this, nowMs);
         return keys.fieldExpiries == null ? keysMs : Math.min(keysMs, keys.fieldExpiries.earliestMs());
+    }
+
+    /** Returns the key that expired first, or null. Keeps an index until {@link #releaseExpiryQueue} is called. */
+    public @Nullable KeyEntry firstExpired(long nowMs) {
+        return keys.firstExpired(this, nowMs);
+    }
+
+    /** Frees the index that {@link #firstExpired} has built. */
+    public void releaseExpiryQueue() {
+        keys.releaseExpiryQueue();
     }
 
     /** Sets the expiry time of a key, in Unix milliseconds. */

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.store;
 
 import io.clusterjar.engine.util.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TTL layer of the key table. The expiry time follows the value, and a list of all keys with a TTL allows random
@@ -16,10 +17,12 @@ abstract class ExpiringKeyTable extends SlotKeyTable {
     private static final int INDEX_AT = 8;
 
     private final IntList expiring = new IntList();
-    /** No key expires before this time. It is exact only after {@link #earliestExpiryMs} has scanned the keys. */
+    /** No key outside {@link #queue} expires before this time. It is exact only after a scan of the keys. */
     private long earliestMs = Long.MIN_VALUE;
     /** The index in {@link #expiring} at which the last scan found an expired key. */
     private int expiredIndex;
+    /** Exists only while a clock advance skips idle time. */
+    private @Nullable ExpiryQueue queue;
 
     ExpiringKeyTable(long hashSeed, boolean bySlot) {
         super(hashSeed, bySlot, TAIL_BYTES);
@@ -90,7 +93,11 @@ abstract class ExpiringKeyTable extends SlotKeyTable {
     }
 
     /** See {@link Database#earliestExpiryMs}. Scans the keys only if the known bound has passed. */
-    final long earliestExpiryMs(long nowMs) {
+    final long earliestExpiryMs(Database db, long nowMs) {
+        if (queue != null) {
+            KeyEntry head = queueHead(db, nowMs);
+            return head == null ? earliestMs : Math.min(earliestMs, head.expireAtMs());
+        }
         if (earliestMs >= nowMs) {
             return earliestMs;
         }
@@ -107,6 +114,30 @@ abstract class ExpiringKeyTable extends SlotKeyTable {
         }
         earliestMs = foundMs;
         return foundMs;
+    }
+
+    /** See {@link Database#firstExpired}. */
+    final @Nullable KeyEntry firstExpired(Database db, long nowMs) {
+        KeyEntry head = queueHead(db, nowMs);
+        return head != null && head.isExpired(nowMs) ? head : null;
+    }
+
+    /** Returns the head of the queue. Rebuilds the queue first if a key outside it may have expired earlier. */
+    private @Nullable KeyEntry queueHead(Database db, long nowMs) {
+        KeyEntry head = queue == null ? null : queue.head(db);
+        if (earliestMs >= nowMs || (head != null && head.expireAtMs() <= earliestMs)) {
+            return head;
+        }
+        queue = new ExpiryQueue(db, this);
+        earliestMs = queue.boundMs();
+        return queue.head(db);
+    }
+
+    final void releaseExpiryQueue() {
+        if (queue != null) {
+            queue = null;
+            earliestMs = Long.MIN_VALUE;
+        }
     }
 
     final void clearExpire(KeyEntry entry) {
