@@ -3,7 +3,6 @@ package io.clusterjar.engine.admin;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.connection.ClientCommands;
 import io.clusterjar.engine.connection.ClientLibrary;
-import io.clusterjar.engine.connection.CommandCounter;
 import io.clusterjar.engine.connection.ConnectionCommands;
 import io.clusterjar.engine.connection.Tracking;
 import io.clusterjar.engine.core.CommandTable;
@@ -112,14 +111,11 @@ public final class EngineCommands {
     private void addVersionedServices(Engine engine, ServerProfile profile) {
         new VersionedInfo(engine).register(info, aclLog);
         if (profile.has(AdminFeature.KEY_STATISTICS)) {
-            HotKeys hotKeys = new HotKeys(engine.env(), engine.role());
+            HotKeys hotKeys = new HotKeys(engine.env(), engine.role(), engine.callListeners());
             commands.add(hotKeys);
-            engine.callListeners().add(hotKeys);
+            engine.callListeners().addInactive(hotKeys);
             info.add(InfoSections.Name.HOTKEYS, hotKeys::writeInfo);
             versionedResets.add(hotKeys::reset);
-        }
-        if (profile.has(AdminFeature.CLIENT_TRAFFIC)) {
-            engine.callListeners().add(new CommandCounter());
         }
         if (profile.has(AdminFeature.COMMAND_LOG)) {
             CommandLog log = new CommandLog(engine.env(), slowLog);

@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
 import io.clusterjar.engine.command.KeyFinder;
 import io.clusterjar.engine.core.CallListener;
+import io.clusterjar.engine.core.CallListeners;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.NodeEnvironment;
@@ -21,11 +22,13 @@ import org.jspecify.annotations.Nullable;
 final class HotKeys implements CommandGroup, CallListener {
     private final NodeEnvironment env;
     private final NodeRole role;
+    private final CallListeners callListeners;
     private final RandomSource random;
     private final KeyFinder keys = new KeyFinder();
     private @Nullable HotKeysMeasurement measurement;
 
-    HotKeys(NodeEnvironment env, NodeRole role) {
+    HotKeys(NodeEnvironment env, NodeRole role, CallListeners callListeners) {
+        this.callListeners = callListeners;
         this.env = env;
         this.role = role;
         random = env.random().fork("hotkeys");
@@ -70,6 +73,7 @@ final class HotKeys implements CommandGroup, CallListener {
         }
         HotKeysOptions options = new HotKeysOptions(call.args(), call.clusterEnabled() ? served : null);
         measurement = new HotKeysMeasurement(env, options, served, random);
+        callListeners.activate(this);
         return call.reply().ok();
     }
 

@@ -202,6 +202,11 @@ public interface Call {
 
     // ---- Propagation: by default, the request itself is propagated if it made changes
 
+    /** Returns false if no replica, backlog or AOF receives commands, so that a handler can skip a costly rewrite. */
+    default boolean hasPropagationTarget() {
+        return true;
+    }
+
     /** Propagates the given command instead of the request. */
     void propagateAs(byte[]... argv);
 

@@ -94,7 +94,7 @@ public final class ClientInfoFormatter {
         if (profile.has(AdminFeature.CLIENT_TRAFFIC)) {
             line.append(" tot-net-in=").append(client.receivedBytes());
             line.append(" tot-net-out=").append(client.sentBytes());
-            line.append(" tot-cmds=").append(CommandCounter.of(client));
+            line.append(" tot-cmds=").append(client.completedCommands());
         }
         return line;
     }

@@ -42,6 +42,7 @@ public final class Tracking implements KeyListener, CallListener {
     private final ExecutionState execution;
     private final Connections connections;
     private final Dispatcher dispatcher;
+    private final CallListeners callListeners;
     private final KeyEvents.ListenerHandle registration;
     private final KeyFinder keys = new KeyFinder();
     /** The IDs of the clients that have read each key, oldest key first. */
@@ -69,7 +70,8 @@ public final class Tracking implements KeyListener, CallListener {
         this.connections = connections;
         this.dispatcher = dispatcher;
         registration = dataset.keyEvents().add(this);
-        callListeners.add(this);
+        this.callListeners = callListeners;
+        callListeners.addInactive(this);
     }
 
     // ---- enabling and disabling
@@ -83,6 +85,7 @@ public final class Tracking implements KeyListener, CallListener {
         if (!state.on) {
             state.on = true;
             clients.put(client.id(), client);
+            callListeners.activate(this);
             registration.setEnabled(true);
             if (!state.hasCloseListener) {
                 state.hasCloseListener = true;

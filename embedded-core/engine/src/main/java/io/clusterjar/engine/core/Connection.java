@@ -79,6 +79,8 @@ public final class Connection implements StreamHandler {
     /** Where the output of the running request starts to be discarded if replies are off when the request ends. */
     int mutedFromBytes;
 
+    long completedCommands;
+
     /** Bytes passed to the stream. */
     long sentBytes;
 
@@ -582,6 +584,11 @@ public final class Connection implements StreamHandler {
     /** Returns the attachment of the given type, creating it if necessary. */
     public <T> T attach(Class<T> type, Supplier<T> factory) {
         return attached.get(type, factory);
+    }
+
+    /** Returns the number of finished commands, including nested ones: {@code tot-cmds} in {@code CLIENT LIST}. */
+    public long completedCommands() {
+        return completedCommands;
     }
 
     /** Identifies the client in a log line, with the field names of {@code CLIENT LIST}. */

@@ -472,6 +472,7 @@ public final class Dispatcher {
                     && !request.caller().isNested()) {
                 propagationErrors.fromMaster(request.client().lastCommand, errorText(out, start));
             }
+            request.client().completedCommands++;
             for (CallListener listener : callListeners.all()) {
                 listener.onCompleted(request.client(), request.command(), request.args(), spentNs);
             }
@@ -575,6 +576,7 @@ public final class Dispatcher {
         reply.run();
         if (state.command != null && state.args != null) {
             recordStats(state.command, client.out, start, state.spentNs, state.errorCounted);
+            client.completedCommands++;
             for (CallListener listener : callListeners.all()) {
                 listener.onUnblocked(client, state.command, state.args, state.spentNs);
             }

@@ -423,6 +423,11 @@ public final class EngineCall implements Call {
     // ---- propagation
 
     @Override
+    public boolean hasPropagationTarget() {
+        return !dataset.propagation().isIdle();
+    }
+
+    @Override
     public void propagateAs(byte[]... argv) {
         rewrite.replace(Args.of(argv));
     }

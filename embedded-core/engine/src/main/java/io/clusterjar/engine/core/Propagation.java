@@ -71,7 +71,8 @@ public final class Propagation {
         nextCheckBytes = Memory.SMALL_BYTES;
     }
 
-    private boolean isIdle() {
+    /** Returns true if no sink would receive a command. */
+    boolean isIdle() {
         if (muted) {
             return true;
         }

@@ -58,7 +58,9 @@ final class StreamWrites {
             call.notify(call.db(), args.copy(1), KeyEvent.STREAM, "xtrim");
         }
         byte[] text = id.text();
-        if (requested == null || trim.autoSeq || trim.isApproximate()) {
+        if (!call.hasPropagationTarget()) {
+            call.propagateNothing();
+        } else if (requested == null || trim.autoSeq || trim.isApproximate()) {
             byte[][] argv = args.toArray();
             argv[trim.idArg] = requested == null || trim.autoSeq ? text : argv[trim.idArg];
             if (trim.isApproximate()) {
