@@ -54,6 +54,19 @@ class ServerProfileTest {
     }
 
     @Test
+    void shouldCountNestedAndTimedOutCommandsWhenTheProfileReportsClientTraffic() throws IOException {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                        .version(ServerVersion.VALKEY_9_1)
+                        .start();
+                RespClient client = connect(redis)) {
+            client.call("EVAL", "return redis.call('PING')", "0");
+            client.call("BLPOP", "missing", "0.001");
+
+            assertThat(client.call("CLIENT", "INFO")).containsPattern("tot-cmds=3\\s");
+        }
+    }
+
+    @Test
     void shouldCancelARunningBackgroundSave() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .version(ServerVersion.VALKEY_8_1)
