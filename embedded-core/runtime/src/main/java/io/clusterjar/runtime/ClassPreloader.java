@@ -41,6 +41,11 @@ public final class ClassPreloader implements Runnable, AutoCloseable {
         return start(owner, resource, Runtime.getRuntime().availableProcessors());
     }
 
+    /** Returns a preloader that starts no thread. */
+    public static ClassPreloader idle() {
+        return new ClassPreloader(ClassPreloader.class, "");
+    }
+
     static ClassPreloader start(Class<?> owner, String resource, int processors) {
         ClassPreloader preloader = new ClassPreloader(owner, resource);
         if (processors > 1) {
