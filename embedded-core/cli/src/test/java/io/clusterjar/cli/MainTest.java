@@ -3,6 +3,7 @@ package io.clusterjar.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.OptionalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +128,8 @@ class MainTest {
                 try clusterjar parti
                 try clusterjar crash --pow
                 """;
-        Process bash = new ProcessBuilder("bash", "-c", session, "bash", script.toString())
+        Process bash = new ProcessBuilder(
+                        OptionalProgram.BASH.require().toString(), "-c", session, "bash", script.toString())
                 .redirectErrorStream(true)
                 .start();
 

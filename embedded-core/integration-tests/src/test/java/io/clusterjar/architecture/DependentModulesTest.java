@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -30,6 +31,17 @@ class DependentModulesTest {
 
     /** The packages that are exported only to the JUnit and Spring modules. */
     private static final Set<String> EXTENSION_PACKAGES = Set.of(".internal", ".internal.integration");
+
+    /** The packages outside the API that each module may use. The samples share {@code serve} with the tool. */
+    private static final Map<String, Set<String>> OTHER_PACKAGES = Map.of(
+            "embedded-junit5",
+            EXTENSION_PACKAGES,
+            "embedded-spring",
+            EXTENSION_PACKAGES,
+            "embedded-core/cli",
+            Set.of(".control", ".server"),
+            "samples",
+            Set.of(".cli.deployment", ".cli.support"));
 
     private static final Pattern PACKAGE = Pattern.compile("io\\.clusterjar((?:\\.[a-z][a-z0-9]*)*)");
     private static final Pattern VARIABLE =
@@ -66,16 +78,14 @@ class DependentModulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"embedded-junit5", "embedded-spring", "samples"})
+    @ValueSource(strings = {"embedded-junit5", "embedded-spring", "embedded-core/cli", "samples"})
     void shouldUseOnlyPackagesExportedToThem(String module) throws IOException {
         List<Line> lines = lines(module);
         Set<String> own = declaredPackages(lines);
         assertThat(own).isNotEmpty().doesNotContainAnyElementsOf(API_PACKAGES);
         Set<String> allowed = new TreeSet<>(own);
         allowed.addAll(API_PACKAGES);
-        if (!module.equals("samples")) {
-            allowed.addAll(EXTENSION_PACKAGES);
-        }
+        allowed.addAll(OTHER_PACKAGES.get(module));
 
         assertThat(lines.stream().filter(line -> usesOtherPackage(line, allowed)))
                 .isEmpty();
@@ -89,7 +99,8 @@ class DependentModulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"embedded-junit5", "embedded-spring", "samples"})
+    @ValueSource(
+            strings = {"embedded-junit5", "embedded-spring", "embedded-core/control", "embedded-core/cli", "samples"})
     void shouldHaveNoMutableStaticState(String module) throws IOException {
         assertThat(lines(module).stream()
                         .filter(line -> VARIABLE.matcher(line.text()).find()

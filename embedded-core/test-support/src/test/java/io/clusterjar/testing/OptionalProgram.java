@@ -18,6 +18,8 @@ public enum OptionalProgram {
     LUA("lua5.1", "lua-5.1"),
     LUAC("luac5.1", "luac-5.1"),
     NUTCRACKER("nutcracker"),
+    BASH("bash"),
+    MKFIFO("mkfifo"),
     NODE("node", "node.exe"),
     NPM(File.separatorChar == '\\' ? "npm.cmd" : "npm"),
     BROWSER("chromium", "chromium-browser", "google-chrome", "chrome");

@@ -3,6 +3,7 @@ package io.clusterjar.cli.support;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.OptionalProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
@@ -43,7 +44,9 @@ class BrowserTest {
     @DisabledOnOs(OS.WINDOWS)
     void shouldPassAPrivatePageInsteadOfTheTokenWhenItStartsTheBrowser(@TempDir Path directory) throws Exception {
         Path pipe = directory.resolve("arguments");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+        assertThat(new ProcessBuilder(OptionalProgram.MKFIFO.require().toString(), pipe.toString())
+                        .start()
+                        .waitFor())
                 .isZero();
         Path program = Files.writeString(directory.resolve("browser"), "#!/bin/sh\necho \"$@\" > '" + pipe + "'\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
