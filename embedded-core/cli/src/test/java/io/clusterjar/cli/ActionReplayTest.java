@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line that the API reports for an action must produce the same action. */
+@Tag("once")
 class ActionReplayTest {
     private static final Pattern SHELL_WORD = Pattern.compile("(?:[^\\s'\\\\]|\\\\'|'[^']*')+");
     private static final Pattern QUOTED = Pattern.compile("\\\\(')|'([^']*)'");

@@ -37,6 +37,7 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Follows the Redis Cluster setup instructions with this server in place of {@code redis-server}. */
+@Tag("slow")
 @Tag("once")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")

@@ -32,10 +32,12 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles the Java of every kind of action, and checks that each one changes a second deployment in the same way. */
+@Tag("once")
 class ActionReplayTest {
     private static final String FAULTS = """
             {'kind':'partition','a':['node-1'],'b':['node-2']}
