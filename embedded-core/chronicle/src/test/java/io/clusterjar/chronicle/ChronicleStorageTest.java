@@ -259,6 +259,12 @@ class ChronicleStorageTest {
             redis.await()
                     .until("it is in sync", () -> String.valueOf(redis.node(0).execute("INFO", "replication"))
                             .contains("master_link_status:up"));
+            // A full resync restarts the AOF, which cannot record an offset until its new base is written.
+            redis.await().until("the AOF is rewritten", () -> {
+                String persistence = String.valueOf(redis.node(0).execute("INFO", "persistence"));
+                return persistence.contains("aof_rewrite_in_progress:0")
+                        && persistence.contains("aof_rewrite_scheduled:0");
+            });
             master.client().execute("INCR", "n");
             String info = String.valueOf(master.client().execute("INFO", "replication"));
             String offset = info.replaceAll("(?s).*(master_repl_offset:\\d+).*", "$1");
