@@ -114,7 +114,7 @@ class MainTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
     void shouldCompleteCommandsAndOptionsWhenBashLoadsTheScript() throws Exception {
         Path script = Files.writeString(
                 home.resolve("completion"), Invocation.start(home, "completion").succeeds());

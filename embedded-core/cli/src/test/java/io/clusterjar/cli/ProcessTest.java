@@ -26,7 +26,7 @@ class ProcessTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
     void shouldSaveAndCleanUpWhenUpIsTerminated(@TempDir Path data) throws Exception {
         Process process = start("up", "--standalone", "--port", "0", "--directory", data.toString());
         try (BufferedReader out = process.inputReader(UTF_8)) {

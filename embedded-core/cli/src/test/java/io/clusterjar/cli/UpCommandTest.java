@@ -195,7 +195,7 @@ class UpCommandTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions")
     void shouldHideTheTokenFromOtherUsersWhenItWritesTheStateFile() throws Exception {
         try (Invocation up = up("--standalone", "--json")) {
             Path file = home.resolve("default.json");

@@ -81,7 +81,7 @@ final class IdleSkipper {
     private boolean hasSettled(long nowNs) {
         long missingNs = state.settlingNs() - (nowNs - changedAtNs);
         if (missingNs > 0) {
-            // Ask again before the end: healing a fault or changing a timeout can shorten the settling.
+            // Recheck before the end: healing a fault or changing a timeout can shorten the settling.
             nextSearchNs = nowNs + Math.min(missingNs, MAX_SEARCH_INTERVAL_NS);
             quietUntilNs = 0;
         }

@@ -84,7 +84,7 @@ public final class AddressListing {
         }
         command.append(" -p ").append(target.port());
         if (login && target instanceof ClusterNode && !deployment.username().isEmpty()) {
-            // The deployment's own user may be a generated one, whose password nobody knows.
+            // The deployment's own user may be a generated one, with a random password.
             command.append(" --user NAME");
         }
         return command.append(login ? " --askpass" : "").toString();

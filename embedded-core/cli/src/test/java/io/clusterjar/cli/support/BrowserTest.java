@@ -41,7 +41,7 @@ class BrowserTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell and named pipes")
     void shouldPassAPrivatePageInsteadOfTheTokenWhenItStartsTheBrowser(@TempDir Path directory) throws Exception {
         Path pipe = directory.resolve("arguments");
         assertThat(new ProcessBuilder(OptionalProgram.MKFIFO.require().toString(), pipe.toString())

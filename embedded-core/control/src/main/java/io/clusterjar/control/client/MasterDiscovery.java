@@ -23,7 +23,7 @@ final class MasterDiscovery {
         this.connections = connections;
     }
 
-    /** Returns a reachable master, or throws an exception whose message says why there is none. */
+    /** Returns a reachable master, or throws an exception with the reason why there is none. */
     ClusterNode find(WriteTarget target) throws IOException {
         IOException failure = new IOException("no node is reachable");
         for (ServerNode server : serversToAsk(target)) {

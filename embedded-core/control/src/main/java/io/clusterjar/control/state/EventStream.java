@@ -49,6 +49,7 @@ final class EventStream implements Reply.EventWriter {
             if (last) {
                 return;
             }
+            // Polling on the request thread means that nodes never notify, or wait for, a reader.
             Thread.sleep(POLL_MS);
         }
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Sums the message counters of pipes per link. The counts of closed pipes are kept only after the first read, so a
- * network that nobody observes retains nothing. Guarded by the network's list of watchers.
+ * network without observers retains nothing. Guarded by the network's list of watchers.
  */
 public final class TrafficCounts {
     /** The number of links whose closed connections are remembered. Further links count only their open ones. */
