@@ -48,7 +48,7 @@ final class RequestHandler implements HttpHandler {
         Exchange exchange = new Exchange(http, workers);
         try {
             serve(http, exchange);
-        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | AssertionError | LinkageError | VirtualMachineError e) {
             // JDK 17 would leave the connection open after an Error, and the client would hang.
             fail(http, exchange, Errors.translate(e));
         }

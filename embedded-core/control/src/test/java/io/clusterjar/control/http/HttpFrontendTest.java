@@ -161,10 +161,11 @@ class HttpFrontendTest {
         logger.setFilter(entry -> !logged.add(entry));
         try {
             assertThat(send("GET /v1/bug", HEADERS, "")).contains(" 500 ", "internal-error", "broken");
+            assertThat(send("GET /v1/huge", HEADERS, "")).contains(" 500 ", "OutOfMemoryError");
         } finally {
             logger.setFilter(null);
         }
-        assertThat(logged).extracting(LogRecord::getLevel).containsExactly(Level.SEVERE);
+        assertThat(logged).extracting(LogRecord::getLevel).containsExactly(Level.SEVERE, Level.SEVERE);
     }
 
     @Test
@@ -241,6 +242,9 @@ class HttpFrontendTest {
                 Route.get("/v1/busy", "").json(Echo.class, request -> block()),
                 Route.get("/v1/bug", "").json(Echo.class, request -> {
                     throw new AssertionError("broken");
+                }),
+                Route.get("/v1/huge", "").json(Echo.class, request -> {
+                    throw new OutOfMemoryError("Java heap space");
                 }),
                 Route.get("/v1/idle", "").events(Echo.class, request -> out -> block()),
                 Route.get("/v1/flood", "").events(Echo.class, request -> out -> {
