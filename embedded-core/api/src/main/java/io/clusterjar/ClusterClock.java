@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.RealTimeLimit;
+import io.clusterjar.runtime.RealTimeLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;

@@ -17,6 +17,10 @@ import java.nio.charset.StandardCharsets;
 public final class ClassPreloader implements Runnable, AutoCloseable {
     private static final Logger LOG = LazyLogger.of(ClassPreloader.class);
     private static final String JDK_PREFIX = "java.base/";
+    private static final long FIRST_USE_NS = System.nanoTime();
+
+    /** Later deployments find their classes loaded, and a preloader would only slow their start. */
+    private static final long COLD_PERIOD_NS = 100_000_000;
 
     private final Class<?> owner;
     private final String resource;
@@ -32,18 +36,16 @@ public final class ClassPreloader implements Runnable, AutoCloseable {
     }
 
     /**
-     * Starts the thread, unless the JVM has only one processor.
+     * Starts the thread if the first call in this JVM was less than 100 ms ago, and the JVM has several processors.
      *
      * @param owner the class whose loader finds the resource and the listed classes
-     * @param resource one binary class name per line, after {@code java.base/} for a class of the JDK; a line that starts with {@code #} is a comment
+     * @param resource one binary class name per line, after {@code java.base/} for a class of the JDK; a line that
+     *     starts with {@code #} is a comment
      */
-    public static ClassPreloader start(Class<?> owner, String resource) {
-        return start(owner, resource, Runtime.getRuntime().availableProcessors());
-    }
-
-    /** Returns a preloader that starts no thread. */
-    public static ClassPreloader idle() {
-        return new ClassPreloader(ClassPreloader.class, "");
+    public static ClassPreloader startIfCold(Class<?> owner, String resource) {
+        return System.nanoTime() - FIRST_USE_NS < COLD_PERIOD_NS
+                ? start(owner, resource, Runtime.getRuntime().availableProcessors())
+                : new ClassPreloader(owner, resource);
     }
 
     static ClassPreloader start(Class<?> owner, String resource, int processors) {

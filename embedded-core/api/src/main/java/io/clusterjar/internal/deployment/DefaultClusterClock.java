@@ -12,6 +12,7 @@ import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.runtime.ClusterTime;
+import io.clusterjar.runtime.RealTimeLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

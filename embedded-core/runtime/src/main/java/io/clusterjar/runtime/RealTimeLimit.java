@@ -1,4 +1,4 @@
-package io.clusterjar.internal.deployment;
+package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.time.TimeLimits;
 import java.time.Duration;
