@@ -47,7 +47,7 @@ public final class ClusterNode extends ServerNode {
     }
 
     private Optional<ClusterNode> masterIn(NodeStatus status) {
-        return status.masterAddress().flatMap(deployment()::nodeAt);
+        return status.masterAddress().flatMap(deployment().serverRegistry()::nodeAt);
     }
 
     /** Returns whether it is a replica of {@code master} and its replication link is up. False while it is down. */

@@ -151,8 +151,10 @@ public final class EmbeddedCluster extends RedisDeployment {
         }
         for (ClusterNode node : nodes()) {
             if (node.isRunning()) {
-                ClusterNode reportedOwner =
-                        node.managedNode().ownerOf(slot).flatMap(this::nodeAt).orElse(null);
+                ClusterNode reportedOwner = node.managedNode()
+                        .ownerOf(slot)
+                        .flatMap(serverRegistry()::nodeAt)
+                        .orElse(null);
                 if (reportedOwner != null) {
                     return reportedOwner;
                 }
@@ -410,11 +412,11 @@ public final class EmbeddedCluster extends RedisDeployment {
         public ClusterNode start(@Nullable ClusterNode master) {
             ServerNode added;
             try {
-                added = serverOf(launcher().add(master == null ? null : master.managedNode()));
+                added = serverRegistry().serverOf(launcher().add(master == null ? null : master.managedNode()));
             } catch (UncheckedIOException | LinkVerifier.RejectedLinkException e) {
                 throw new StartFailedException("The new node cannot start: " + e.getMessage(), e);
             }
-            refreshServers();
+            serverRegistry().refresh();
             return (ClusterNode) added;
         }
 
@@ -422,7 +424,7 @@ public final class EmbeddedCluster extends RedisDeployment {
         public void discard(ClusterNode node) {
             launcher().remove(node.managedNode());
             nodeController().clearProcessFaults(node);
-            refreshServers();
+            serverRegistry().refresh();
         }
 
         @Override

@@ -39,7 +39,7 @@ public final class EmbeddedRedis extends RedisDeployment {
     public ClusterNode initialMaster() {
         ControlPlane control = managed().control();
         if (control != null) {
-            return (ClusterNode) serverOf(control.initialMaster());
+            return (ClusterNode) serverRegistry().serverOf(control.initialMaster());
         }
         return nodes().stream()
                 .filter(node -> node.managedNode().startsAsMaster())
@@ -135,7 +135,7 @@ public final class EmbeddedRedis extends RedisDeployment {
     ClusterNode masterOrNull(String key) {
         ControlPlane control = managed().control();
         if (control != null && control.managesFailover()) { // an isolated old master still reports its role
-            ClusterNode master = (ClusterNode) serverOf(control.master());
+            ClusterNode master = (ClusterNode) serverRegistry().serverOf(control.master());
             return master.isRunning() && master.isMaster() ? master : null;
         }
         return nodes().stream()
@@ -189,7 +189,7 @@ public final class EmbeddedRedis extends RedisDeployment {
         if (control == null || !control.managesFailover()) {
             return true;
         }
-        ClusterNode master = (ClusterNode) serverOf(control.master());
+        ClusterNode master = (ClusterNode) serverRegistry().serverOf(control.master());
         return nodes().stream().allMatch(node -> node == master || !node.isRunning() || node.isLinkedTo(master));
     }
 

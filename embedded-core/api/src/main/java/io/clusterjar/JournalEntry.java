@@ -52,7 +52,7 @@ public final class JournalEntry {
 
     /** Returns the node that received the request. It may have been removed since. */
     public ClusterNode node() {
-        return deployment.currentOrRemovedNode(exchange.node());
+        return deployment.serverRegistry().currentOrRemovedNode(exchange.node());
     }
 
     /** Returns whether the node was a replica at the time of the request. */

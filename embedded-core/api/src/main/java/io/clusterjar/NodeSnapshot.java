@@ -38,7 +38,9 @@ public final class NodeSnapshot {
         state = node.state();
         status = managed.status();
         clusterOk = state != NodeState.DOWN && !managed.isLoading() && status.clusterOk();
-        master = status.masterAddress().flatMap(deployment::nodeAt).orElse(null);
+        master = status.masterAddress()
+                .flatMap(deployment.serverRegistry()::nodeAt)
+                .orElse(null);
         failed = peersAt(node, status.failed(), Set.of());
         suspected = peersAt(node, status.suspected(), status.failed());
         shardId = managed.shardId();

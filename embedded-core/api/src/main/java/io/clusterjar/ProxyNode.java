@@ -80,7 +80,7 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        deployment().nodeController().removeProxy(this, deployment()::refreshServers);
+        deployment().nodeController().removeProxy(this, deployment().serverRegistry()::refresh);
     }
 
     private TwemproxyServer twemproxy() {

@@ -2,7 +2,6 @@ package io.clusterjar;
 
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
-import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.chaos.ChaosController;
@@ -19,22 +18,17 @@ import io.clusterjar.internal.findings.Findings;
 import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
-import io.clusterjar.internal.launch.ManagedNode;
-import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.simulation.plan.FaultSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,15 +46,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class RedisDeployment implements AutoCloseable
         permits EmbeddedCluster, EmbeddedRedis, EmbeddedSentinel {
-    /** The cluster time that {@link #healAllKeepingClock} allows the nodes to recover in. */
-    private static final Duration MAX_RECOVERY = Duration.ofMinutes(10);
-
     private final Launcher launcher;
-    /** Includes removed servers, so that a restored node keeps its identity. */
-    private final List<ServerNode> allServers = new CopyOnWriteArrayList<>();
-
-    private volatile List<ServerNode> servers = List.of();
-    private volatile List<ClusterNode> nodes = List.of();
+    private final ServerRegistry serverRegistry;
     private final ClientViews views = new ClientViews(this);
     final ChaosController chaosController = new ChaosController(this, views);
     private volatile ManagedService managed = new ManagedService(this);
@@ -76,13 +63,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     RedisDeployment(Launcher launcher, @Nullable Tls tls) {
         this.tls = tls;
         this.launcher = launcher;
-        refreshServers();
+        serverRegistry = new ServerRegistry(this, launcher);
+        serverRegistry.refresh();
         faultRegistry = new FaultRegistry(launcher);
         nodeController = new NodeController(this, launcher, faultRegistry);
         network = new Network(this, launcher.runtime().network());
         clock = new DefaultClusterClock(this, launcher.runtime().time());
         timeline = new Timeline(launcher.recorder(), this);
-        launcher.requests().setKillListener(managedNode -> nodeController.onKilled(serverOf(managedNode)));
+        launcher.requests()
+                .setKillListener(managedNode -> nodeController.onKilled(serverRegistry.serverOf(managedNode)));
         journal = launcher.requests().keepsJournal() ? new Journal(this, true) : null;
     }
 
@@ -101,39 +90,16 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns all servers in start order: the Redis nodes, then sentinels and proxies. */
     public List<ServerNode> servers() {
-        return servers;
+        return serverRegistry.servers();
     }
 
     /** Returns all Redis nodes in start order, with the initial masters first. */
     public List<ClusterNode> nodes() {
-        return nodes;
+        return serverRegistry.nodes();
     }
 
-    /** Refreshes the server lists. Must be called at a safepoint. */
-    void refreshServers() {
-        servers = Stream.concat(launcher.nodes().stream(), launcher.proxies().present().stream())
-                .map(this::serverOf)
-                .toList();
-        nodes = NodeLists.redisNodes(servers);
-    }
-
-    ServerNode serverOf(ManagedNode managedNode) {
-        for (ServerNode server : allServers) {
-            if (server.managedNode() == managedNode) {
-                return server;
-            }
-        }
-        ServerNode server = ServerNode.create(this, managedNode);
-        allServers.add(server);
-        return server;
-    }
-
-    /** Returns the current or removed node with this name. Names are never reused. */
-    ClusterNode currentOrRemovedNode(String name) {
-        return NodeLists.redisNodes(allServers).stream()
-                .filter(node -> node.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+    ServerRegistry serverRegistry() {
+        return serverRegistry;
     }
 
     /**
@@ -143,18 +109,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public ClusterNode node(String nameIdOrAddress) {
         Objects.requireNonNull(nameIdOrAddress, "nameIdOrAddress");
-        for (ClusterNode node : nodes) {
-            if (node.name().equals(nameIdOrAddress) || node.address().equals(nameIdOrAddress)) {
-                return node;
-            }
-        }
-        for (ClusterNode node : nodes) {
-            if (node.id().equals(nameIdOrAddress)) {
-                return node;
-            }
-        }
-        throw new IllegalArgumentException("node=" + nameIdOrAddress + " is not one of "
-                + nodes.stream().map(ClusterNode::toString).toList());
+        return serverRegistry.node(nameIdOrAddress);
     }
 
     /**
@@ -173,29 +128,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         Objects.requireNonNull(spec, "spec");
         checkOpen();
         ProxyNode[] started = new ProxyNode[1];
-        InternalCalls.atSafepoint(launcher, () -> started[0] = startProxy(spec));
+        InternalCalls.atSafepoint(launcher, () -> started[0] = serverRegistry.startProxy(spec));
         return started[0];
-    }
-
-    private ProxyNode startProxy(ProxySpec spec) {
-        long count = allServers.stream()
-                .filter(server -> server.name().startsWith(spec.namePrefix()))
-                .count();
-        NodeDefinition definition = spec.definition(this, spec.namePrefix() + "-" + (count + 1));
-        try {
-            ManagedNode managedNode = launcher.proxies().open(definition);
-            refreshServers();
-            return (ProxyNode) serverOf(managedNode);
-        } catch (UncheckedIOException e) {
-            throw new StartFailedException(definition.name() + " cannot start: " + e.getMessage(), e);
-        }
     }
 
     /** Returns the backends for a proxy: the current masters of a cluster, or else the initial masters. */
     List<ClusterNode> mastersForProxies() {
         return this instanceof EmbeddedCluster
                 ? masters()
-                : nodes.stream()
+                : nodes().stream()
                         .filter(node -> node.managedNode().startsAsMaster())
                         .toList();
     }
@@ -206,22 +147,19 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws IllegalArgumentException if the index is out of range
      */
     public ClusterNode node(int index) {
-        List<ClusterNode> all = nodes;
-        if (index < 0 || index >= all.size()) {
-            throw new IllegalArgumentException("index=" + index + " is not within 0 to " + (all.size() - 1));
-        }
-        return all.get(index);
+        return serverRegistry.node(index);
     }
 
     /** Returns the running nodes that report the master role. */
     public List<ClusterNode> masters() {
-        return query(() ->
-                NodeLists.running(nodes).stream().filter(ClusterNode::isMaster).toList());
+        return query(() -> NodeLists.running(nodes()).stream()
+                .filter(ClusterNode::isMaster)
+                .toList());
     }
 
     /** Returns the running nodes that report the replica role. */
     public List<ClusterNode> replicas() {
-        return query(() -> NodeLists.running(nodes).stream()
+        return query(() -> NodeLists.running(nodes()).stream()
                 .filter(node -> !node.isMaster())
                 .toList());
     }
@@ -229,14 +167,14 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     /** Returns the running nodes that report {@code master} as their master. */
     public List<ClusterNode> replicasOf(ClusterNode master) {
         ClusterNode.requireIn(this, "master", master);
-        return query(() -> NodeLists.running(nodes).stream()
+        return query(() -> NodeLists.running(nodes()).stream()
                 .filter(node -> node.master().filter(found -> found == master).isPresent())
                 .toList());
     }
 
     /** Returns the addresses of all Redis nodes as {@code host:port}, for configuring a client. */
     public List<String> addresses() {
-        return nodes.stream().map(ClusterNode::address).toList();
+        return nodes().stream().map(ClusterNode::address).toList();
     }
 
     /**
@@ -344,15 +282,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return query(question);
     }
 
-    Optional<ClusterNode> nodeAt(Address address) {
-        for (ClusterNode node : nodes) {
-            if (node.managedNode().isAt(address)) {
-                return Optional.of(node);
-            }
-        }
-        return Optional.empty();
-    }
-
     abstract @Nullable ClusterNode masterOrNull(String key);
 
     abstract @Nullable ClusterNode masterOfSlotOrNull(int slot);
@@ -364,35 +293,18 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     void requireSlotIdentifiesMaster(int slot) {}
 
     boolean clusterOk() {
-        List<ClusterNode> running = NodeLists.running(nodes);
-        return !running.isEmpty() && running.stream().allMatch(ClusterNode::isClusterOk);
+        return NodeLists.areClusterOk(nodes());
     }
 
     boolean runningAndReplicated() {
-        return nodes.stream().anyMatch(ClusterNode::isRunning) && replicated();
+        return nodes().stream().anyMatch(ClusterNode::isRunning) && replicated();
     }
 
     abstract boolean converged();
 
     /** Returns true if every running replica of a running master has caught up with it. */
     boolean replicated() {
-        for (ClusterNode node : nodes) {
-            if (node.isRunning() && node.managedNode().isLoading()) {
-                return false;
-            }
-            if (!node.isRunning() || node.isMaster()) {
-                continue;
-            }
-            Optional<ClusterNode> master = node.master();
-            if (master.isPresent() && master.get().isRunning()) {
-                boolean caughtUp = node.isLinkedTo(master.get())
-                        && node.replicationOffset() == master.get().replicationOffset();
-                if (!caughtUp) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        return NodeLists.areReplicated(nodes());
     }
 
     /** Returns the network, for injecting network faults. */
@@ -503,7 +415,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *     still healed
      */
     public void healAll() {
-        heal(false);
+        new DeploymentRecovery(this).healAll(false);
     }
 
     /**
@@ -514,23 +426,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public void healAllKeepingClock() {
-        heal(true);
-    }
-
-    private void heal(boolean keepClock) {
-        checkOpen();
-        nodeController.healAll(keepClock);
-        List<? extends Fault> migrations = faultRegistry.active(Category.MIGRATION);
-        if (!migrations.isEmpty()) {
-            // A restarted master can keep its FAIL flag for two node timeouts, and a frozen clock never ends that.
-            if (!keepClock || engine() != NodeEngine.EMBEDDED) {
-                await().clusterOk();
-            } else if (!isClusterOk() && !clock().advanceUntil(this::clusterOk, MAX_RECOVERY)) {
-                throw new IllegalStateException("The other faults are healed, but a held migration cannot complete: "
-                        + "the cluster is still down after " + MAX_RECOVERY.toMinutes() + " minutes of cluster time");
-            }
-            migrations.forEach(Fault::close);
-        }
+        new DeploymentRecovery(this).healAll(true);
     }
 
     /** Returns the slot migrations that a test has paused, oldest first. */
@@ -584,7 +480,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * Returns the acknowledged writes that a failover, crash, restart, resync or slot migration has discarded since the start or the last {@link #reset}, whichever client sent them.
+     * Returns the acknowledged writes that a failover, crash, restart, resync or slot migration has discarded
+     * since the start or the last {@link #reset}, whichever client sent them.
      *
      * @throws IllegalStateException if requests are not {@linkplain DeploymentBuilder#recordRequests recorded}
      * @throws EngineLimitException unless the nodes are embedded
@@ -643,10 +540,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     /**
      * Restores the initial state, typically within milliseconds. All faults are healed and all nodes run with their
      * initial addresses, roles, slots and parameters. Recorded events are deleted, and the keys are replaced by the
-     * {@linkplain DeploymentBuilder#initialData(Path) initial data}, if any.
-     * Added nodes are removed, and
-     * removed nodes are restored. Clocks run at normal speed without skew or drift, but time is not set back. Client
-     * views are no longer placed with nodes.
+     * {@linkplain DeploymentBuilder#initialData(Path) initial data}, if any. Added nodes are removed, and removed nodes
+     * are restored. Clocks run at normal speed without skew or drift, but time is not set back. Client views are no
+     * longer placed with nodes.
      *
      * <p>Connections to nodes that kept running stay open. Clients of a replica that sentinels had promoted must
      * reconnect, as after a failover. A subscriber receives {@code sunsubscribe} if its shard channel moves to another
@@ -660,32 +556,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws EngineLimitException if external servers contain keys and the policy is {@link ExternalData#REFUSE}
      */
     public void reset() {
-        checkOpen();
-        launcher.data().checkAvailable();
-        if (!usesRedisServer() && !faults().isEmpty()) {
-            flushDelayedRequests();
-        }
-        InternalCalls.atSafepoint(launcher, () -> {
-            nodeController.healExceptCrashes();
-            pausedMigrations().forEach(Resharding::release);
-            faultRegistry.active(Category.MIGRATION).forEach(held -> ((AtomicResharding) held).release());
-            views.resetPlacements();
-            launcher.reset();
-            managed.onReset();
-            refreshServers();
-            allServers.forEach(nodeController::clearProcessFaults); // also clears the crash faults of removed nodes
-        });
-        awaitReady();
-        InternalCalls.run(() -> launcher.clearTimeline("reset"));
+        new DeploymentRecovery(this).reset();
         if (journal != null) {
             journal.clear();
         }
-    }
-
-    /** Delivers requests that a fault has delayed, so that they execute before the reset and not after it. */
-    private void flushDelayedRequests() {
-        InternalCalls.atSafepoint(launcher, nodeController::healExceptCrashes);
-        InternalCalls.run(() -> launcher.runtime().time().settle());
     }
 
     /** Returns true if the whole configured topology is available to clients. */
@@ -714,7 +588,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
     void propagateTopology() {
-        BooleanSupplier listed = () -> NodeLists.running(nodes).stream()
+        BooleanSupplier listed = () -> NodeLists.running(nodes()).stream()
                 .allMatch(node -> node.managedNode().listsReplicas());
         if (!query(listed::getAsBoolean)) {
             InternalCalls.run(launcher::announce);

@@ -68,7 +68,10 @@ public final class SentinelNode extends ServerNode {
     }
 
     private @Nullable ClusterNode nodeAt(InstanceAddress address) {
-        return deployment().nodeAt(new Address(address.ip(), address.port())).orElse(null);
+        return deployment()
+                .serverRegistry()
+                .nodeAt(new Address(address.ip(), address.port()))
+                .orElse(null);
     }
 
     /** Returns the configuration epoch of a master, or 0 if the sentinel is down or does not monitor it. */

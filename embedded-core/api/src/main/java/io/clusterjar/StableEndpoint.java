@@ -73,7 +73,7 @@ public final class StableEndpoint {
      */
     public List<ClusterNode> nodes() {
         return deployment.queryEvenIfClosed(() -> record.floating().targets().stream()
-                .map(deployment::nodeAt)
+                .map(deployment.serverRegistry()::nodeAt)
                 .flatMap(Optional::stream)
                 .toList());
     }
