@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Redis } from 'ioredis';
 import { useConsole, waitFor } from './support/harness.js';
+import { actionsEnded } from './support/page.js';
 
 const harness = useConsole(['--masters', '3', '--replicas', '1']);
 const MARKUP = '<img src=x onerror=alert(1)>';
@@ -21,11 +22,13 @@ const focusedName = () => harness.page.evaluate(() =>
   document.activeElement.dataset.endpoint ?? document.activeElement.ariaLabel ?? document.activeElement.textContent);
 const nextPoll = () => harness.page.waitForResponse(response => response.url().endsWith('/v1/state'));
 
-/** Performs a gesture, and waits for the success of the request that it causes. */
+/** Performs a gesture, and waits until the request that it causes has succeeded and its result is shown. */
 async function expectRequest(gesture) {
+  await actionsEnded(harness.page);
   const [response] = await Promise.all(
     [harness.page.waitForResponse(candidate => candidate.request().method() !== 'GET'), gesture()]);
   assert.ok(response.ok(), await response.text());
+  await actionsEnded(harness.page);
 }
 
 const click = (name, scope) => expectRequest(() => button(name, scope).click());

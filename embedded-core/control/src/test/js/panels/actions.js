@@ -41,8 +41,7 @@ export function actionsTests(harness) {
 
   test('shouldCompileAndPassWhenTheRecordedTestIsDownloaded', async () => {
     const { page, tool } = harness;
-    await tool.api('POST', '/v1/reset');
-    await panel().getByText('Each action appears here').waitFor();
+    await harness.reset();
     await tool.api('POST', '/v1/clients/shop/writes', { count: 3, key: 'user' });
     await page.locator('#stage [data-endpoint="node-2"]').press('Enter');
     await button(page.locator('#popover'), 'Crash').press('Enter');

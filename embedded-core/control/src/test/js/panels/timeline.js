@@ -98,7 +98,7 @@ export function timelineTests(harness) {
   });
 
   test('shouldStartAnEmptyTimelineWhenTheDeploymentIsReset', async () => {
-    await harness.tool.api('POST', '/v1/reset');
+    await harness.reset();
 
     await waitFor('the fault to disappear', async () => (await drawn()).faults === 0);
     assert.equal(await frame().locator('.lane[data-type=node]').count(), 6);

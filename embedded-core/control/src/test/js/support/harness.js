@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, afterEach, before } from 'node:test';
 import { launchBrowser, openPage } from './browser.js';
+import { stateShown } from './page.js';
 import { Tool } from './tool.js';
 
 /** @import { Browser, BrowserContextOptions, Page } from 'playwright-core' */
@@ -46,6 +47,12 @@ export class Harness {
     const opened = await openPage(this.#browser ?? assert.fail('The browser is not running'), url, options);
     this.#opened.push(opened);
     return opened.page;
+  }
+
+  /** Resets the deployment, and waits until the shared page has closed its menu and cleared its panels as a result. */
+  async reset() {
+    await this.tool.api('POST', '/v1/reset');
+    await stateShown(this.page);
   }
 
   /** Closes all pages but the shared one, and fails if any page had a problem since the last check. */

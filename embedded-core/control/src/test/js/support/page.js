@@ -12,6 +12,25 @@ export function button(scope, name) {
 }
 
 /**
+ * Waits until the page shows a state that the server reported after this call.
+ *
+ * @param {Page} page
+ */
+export async function stateShown(page) {
+  // Polls never overlap, so a poll implies that the previous one is shown. The first one seen may predate this call.
+  for (let i = 0; i < 3; i++) await page.waitForRequest(request => new URL(request.url()).pathname === '/v1/state');
+}
+
+/**
+ * Waits until every action and the poll that follows it have ended. Until then, the action's button ignores clicks.
+ *
+ * @param {Page} page
+ */
+export function actionsEnded(page) {
+  return page.locator('button[aria-busy=true]').first().waitFor({ state: 'detached' });
+}
+
+/**
  * Presses a button and returns the file that it downloads.
  *
  * @param {Locator} trigger
