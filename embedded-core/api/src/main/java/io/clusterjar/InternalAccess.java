@@ -57,6 +57,11 @@ final class InternalAccess implements Internals.Access {
     }
 
     @Override
+    public ServerNode newServer(RedisDeployment deployment, ManagedNode managedNode) {
+        return ServerNode.create(deployment, managedNode);
+    }
+
+    @Override
     public ClientView newView(RedisDeployment deployment, String name, ViewPorts ports) {
         return new ClientView(deployment, name, ports);
     }

@@ -8,10 +8,12 @@ import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.data.DataExport;
 import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.DefaultClusterClock;
+import io.clusterjar.internal.deployment.DeploymentHealer;
 import io.clusterjar.internal.deployment.DeploymentReport;
 import io.clusterjar.internal.deployment.ManagedService;
 import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.deployment.NodeLists;
+import io.clusterjar.internal.deployment.ServerRegistry;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.findings.Findings;
@@ -128,7 +130,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         Objects.requireNonNull(spec, "spec");
         checkOpen();
         ProxyNode[] started = new ProxyNode[1];
-        InternalCalls.atSafepoint(launcher, () -> started[0] = serverRegistry.startProxy(spec));
+        InternalCalls.atSafepoint(
+                launcher,
+                () -> started[0] = serverRegistry.startProxy(spec.namePrefix(), name -> spec.definition(this, name)));
         return started[0];
     }
 
@@ -415,7 +419,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *     still healed
      */
     public void healAll() {
-        new DeploymentRecovery(this).healAll(false);
+        DeploymentHealer.healAll(this, false);
     }
 
     /**
@@ -426,7 +430,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public void healAllKeepingClock() {
-        new DeploymentRecovery(this).healAll(true);
+        DeploymentHealer.healAll(this, true);
     }
 
     /** Returns the slot migrations that a test has paused, oldest first. */
@@ -556,10 +560,33 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws EngineLimitException if external servers contain keys and the policy is {@link ExternalData#REFUSE}
      */
     public void reset() {
-        new DeploymentRecovery(this).reset();
+        checkOpen();
+        launcher.data().checkAvailable();
+        if (!usesRedisServer() && !faults().isEmpty()) {
+            flushDelayedRequests();
+        }
+        InternalCalls.atSafepoint(launcher, () -> {
+            nodeController.healExceptCrashes();
+            pausedMigrations().forEach(Resharding::release);
+            faultRegistry.active(Category.MIGRATION).forEach(held -> ((AtomicResharding) held).release());
+            views.resetPlacements();
+            launcher.reset();
+            managed.onReset();
+            serverRegistry.refresh();
+            // Removed nodes can have crash faults too.
+            serverRegistry.currentAndRemovedServers().forEach(nodeController::clearProcessFaults);
+        });
+        awaitReady();
+        InternalCalls.run(() -> launcher.clearTimeline("reset"));
         if (journal != null) {
             journal.clear();
         }
+    }
+
+    /** Delivers requests that a fault has delayed, so that they execute before the reset and not after it. */
+    private void flushDelayedRequests() {
+        InternalCalls.atSafepoint(launcher, nodeController::healExceptCrashes);
+        InternalCalls.run(() -> launcher.runtime().time().settle());
     }
 
     /** Returns true if the whole configured topology is available to clients. */

@@ -51,6 +51,8 @@ public final class Internals {
         @Nullable
         ClusterNode masterOfSlot(RedisDeployment deployment, int slot);
 
+        ServerNode newServer(RedisDeployment deployment, ManagedNode managedNode);
+
         ClientView newView(RedisDeployment deployment, String name, ViewPorts ports);
 
         FaultRegistry faults(RedisDeployment deployment);
@@ -127,6 +129,11 @@ public final class Internals {
     /** Returns a snapshot of the timeline, with the recorded client requests. */
     public static Recording recording(Timeline timeline) {
         return ACCESS.recording(timeline);
+    }
+
+    /** Creates the handle of a node, sentinel or proxy. */
+    public static ServerNode newServer(RedisDeployment deployment, ManagedNode managedNode) {
+        return ACCESS.newServer(deployment, managedNode);
     }
 
     /** Creates the handle of a client view. */
