@@ -92,7 +92,7 @@ final class IdleState {
         return periodMs * NANOS_PER_MILLI;
     }
 
-    /** Moves base time ahead by whole milliseconds, while heartbeat time stands still. */
+    /** Moves base time ahead by whole milliseconds, while heartbeat time is paused. */
     void skip(long durationNs) {
         List<NodeHost> hosts = runtime.liveHosts();
         long[] skippedMs = new long[hosts.size()];

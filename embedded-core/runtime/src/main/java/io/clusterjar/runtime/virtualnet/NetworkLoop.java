@@ -8,7 +8,7 @@ public interface NetworkLoop {
     /** Returns the network's time in the current iteration: base time minus {@link #skippedNs}. */
     long nowNs();
 
-    /** Returns the idle time that clock advances have skipped, during which the network's time stood still. */
+    /** Returns the idle time that clock advances have skipped, during which the network's time was paused. */
     long skippedNs();
 
     /** Runs {@code task} on this loop at {@code atNs} of the network's time. A skip of idle time postpones it. */

@@ -16,7 +16,7 @@ public interface Clock {
 
     /**
      * Returns the clock for heartbeats and failure detection. It equals this clock minus {@link #skippedMs}, so it
-     * stands still while a clock advance skips idle time. See {@link Skippable}.
+     * is paused while a clock advance skips idle time. See {@link Skippable}.
      */
     default Clock heartbeat() {
         return this;

@@ -4,7 +4,7 @@ package io.clusterjar.engine.port.time;
  * A node, or a part of one, that lets a clock advance skip idle time instead of running every heartbeat. It is
  * registered with {@link Timers#allowSkipping}.
  *
- * <p>During a skip the node's {@link Clock} jumps, while {@link Clock#heartbeat() heartbeat time} stands still. A skip
+ * <p>During a skip the node's {@link Clock} jumps, while {@link Clock#heartbeat() heartbeat time} is paused. A skip
  * never passes an ordinary timer. This interface reports the deadlines that have no timer, because a cron polls for
  * them.
  *
