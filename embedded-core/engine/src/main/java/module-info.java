@@ -56,6 +56,7 @@ module io.clusterjar.engine {
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.port.time to
+            io.clusterjar.control,
             io.clusterjar.core,
             io.clusterjar.runtime;
     exports io.clusterjar.engine.profile to

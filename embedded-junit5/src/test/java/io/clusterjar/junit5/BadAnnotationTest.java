@@ -96,7 +96,7 @@ class BadAnnotationTest {
         assertRefused(NegativeReplicas.class, "@RedisCluster on NegativeReplicas", "replicas=-1 must be at least 0");
         assertRefused(NegativeStandaloneReplicas.class, "@RedisStandalone on", "replicas=-1 must be at least 0");
         assertRefused(NegativeMinReplicas.class, "minReplicasToWrite=-1 must be 0 or more");
-        assertRefused(OddTimeout.class, "nodeTimeout=\"soon\" must be a number followed by ms, s, m or h");
+        assertRefused(OddTimeout.class, "nodeTimeout=\"soon\" is not a duration such as 200us, 250ms, 15s");
         assertRefused(UnknownConfig.class, "cluster-node-timout", "cluster-node-timeout");
         assertRefused(ConfigWithoutValue.class, "config=\"appendonly\" must have the form \"name=value\"");
         assertRefused(BadConfigValue.class, "repl-backlog-size", "lots");

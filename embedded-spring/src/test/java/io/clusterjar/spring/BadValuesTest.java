@@ -18,7 +18,7 @@ class BadValuesTest {
         return Stream.of(
                 Arguments.of(NoMasters.class, "masters=0 is not within 1 to"),
                 Arguments.of(NegativeReplicas.class, "replicas=-1 must be at least 0"),
-                Arguments.of(UnitlessTimeout.class, "nodeTimeout=\"500\" must be a number followed by ms, s, m or h"),
+                Arguments.of(UnitlessTimeout.class, "nodeTimeout=\"500\" is not a duration such as 200us, 250ms"),
                 Arguments.of(NoTimeout.class, "must be at least 1ms"),
                 Arguments.of(NegativeMinReplicas.class, "minReplicasToWrite=-1 must be 0 or more"),
                 Arguments.of(UnknownParameter.class, "maxmemory-policy"),

@@ -86,7 +86,7 @@ class MainTest {
             up --port 0 --masters 1001              | masters=1001 is not within 1 to 1000
             up --port 0 --standalone --masters 2    | remove --masters
             up --port 0 --sentinels 5               | require --sentinel
-            up --port 0 --node-timeout soon         | 'soon' is not a duration
+            up --port 0 --node-timeout soon         | '--node-timeout': "soon" is not a duration
             up --port 0 --standalone --node-timeout 1s | --node-timeout requires a cluster or --sentinel
             up --port 0 --config maxmemry=1         | did you mean maxmemory?
             up --port 0 --server-version redis-1    | --server-version

@@ -17,7 +17,7 @@ class ModuleBoundaryTest {
 
     @Test
     void shouldUseNoInternalPackageWhenCallingTheCore() throws IOException {
-        assertNoMatch("io\\.clusterjar\\.(internal|engine|runtime|lua)\\b");
+        assertNoMatch("io\\.clusterjar\\.(internal|engine(?!;|\\.port\\.time\\.Durations\\b)|runtime|lua)\\b");
     }
 
     @Test

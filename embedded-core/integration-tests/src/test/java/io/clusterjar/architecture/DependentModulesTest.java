@@ -41,7 +41,7 @@ class DependentModulesTest {
             "embedded-spring",
             EXTENSION_PACKAGES,
             "embedded-core/cli",
-            Set.of(".control", ".server"),
+            Set.of(".control", ".engine.port.time", ".server"),
             "samples",
             Set.of(".cli.deployment", ".cli.support"));
 

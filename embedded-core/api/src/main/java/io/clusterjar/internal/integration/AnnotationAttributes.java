@@ -5,13 +5,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Parsers for annotation attributes that must be strings. */
 public final class AnnotationAttributes {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h)");
-
     private AnnotationAttributes() {}
 
     /**
@@ -21,18 +17,7 @@ public final class AnnotationAttributes {
      * @throws IllegalArgumentException if the text is not a duration
      */
     public static Duration duration(String name, String text) {
-        Matcher matcher = DURATION.matcher(text.strip());
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException(name + "=\"" + text
-                    + "\" must be a number followed by ms, s, m or h, such as \"500ms\" or \"15s\"");
-        }
-        long count = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "ms" -> Duration.ofMillis(count);
-            case "s" -> Duration.ofSeconds(count);
-            case "m" -> Duration.ofMinutes(count);
-            default -> Duration.ofHours(count);
-        };
+        return Durations.parse(name, text);
     }
 
     /**

@@ -1,11 +1,10 @@
 package io.clusterjar.cli.api;
 
-import io.clusterjar.cli.support.DurationConverter;
+import io.clusterjar.engine.port.time.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /** The time for which the server may send nothing: the operation's own limit plus a margin. */
 final class ReadTimeouts {
@@ -43,10 +42,10 @@ final class ReadTimeouts {
 
     private static Duration waitLimit(String body) {
         try {
-            Duration timeout = new DurationConverter()
-                    .convert(Json.parse(body).path("timeout").asText(DEFAULT_WAIT.toString()));
-            return timeout.isNegative() || timeout.compareTo(LONGEST) > 0 ? DEFAULT_WAIT : timeout;
-        } catch (IOException | TypeConversionException rejectedByTheServer) {
+            Duration timeout =
+                    Durations.parse("timeout", Json.parse(body).path("timeout").asText(DEFAULT_WAIT.toString()));
+            return timeout.compareTo(LONGEST) > 0 ? DEFAULT_WAIT : timeout;
+        } catch (IOException | IllegalArgumentException rejectedByTheServer) {
             return DEFAULT_WAIT;
         }
     }

@@ -1,17 +1,12 @@
 package io.clusterjar.control.session;
 
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Parses the durations of requests, and prints them as Java expressions and command-line arguments. */
+/** Limits the durations of requests, and prints them in one unit, as responses and Java expressions need. */
 public final class Durations {
     /** The longest duration in a request. Routes can have lower limits. */
     public static final Duration MAX = Duration.ofDays(3650);
-
-    private static final Pattern SHORT_FORM = Pattern.compile("([0-9]{1,18})(ms|s|m|h|d)");
 
     private record Unit(String suffix, String factory, Duration length) {}
 
@@ -24,7 +19,7 @@ public final class Durations {
 
     private Durations() {}
 
-    /** Parses {@code 250ms}, {@code 15s}, {@code 5m}, {@code 2h}, {@code 30d} or ISO-8601, from 0 to {@link #MAX}. */
+    /** Parses a duration from 0 to {@link #MAX}, or throws a 400 error. */
     public static Duration parse(String field, String text) {
         Duration duration = parseSigned(field, text);
         if (duration.isNegative()) {
@@ -37,12 +32,9 @@ public final class Durations {
     public static Duration parseSigned(String field, String text) {
         Duration duration;
         try {
-            duration = text.startsWith("-") ? read(text.substring(1)).negated() : read(text);
-        } catch (DateTimeParseException | ArithmeticException e) {
-            throw ApiException.invalid(
-                    field,
-                    field + "=" + ApiException.quote(text)
-                            + " is not a duration such as 250ms, 15s, 5m, 2h, 30d or PT1.5S");
+            duration = io.clusterjar.engine.port.time.Durations.parseSigned(field, text);
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid(field, String.valueOf(e.getMessage()));
         }
         if (duration.compareTo(MAX) > 0 || duration.compareTo(MAX.negated()) < 0) {
             throw ApiException.invalid(field, field + "=" + ApiException.quote(text) + " exceeds " + cli(MAX));
@@ -84,17 +76,5 @@ public final class Durations {
             }
         }
         return duration.toString();
-    }
-
-    private static Duration read(String text) {
-        Matcher matcher = SHORT_FORM.matcher(text);
-        if (matcher.matches()) {
-            for (Unit unit : UNITS) {
-                if (unit.suffix().equals(matcher.group(2))) {
-                    return unit.length().multipliedBy(Long.parseLong(matcher.group(1)));
-                }
-            }
-        }
-        return Duration.parse(text);
     }
 }

@@ -110,7 +110,7 @@ class SessionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "1.5s", "-1s", "3651d", "999999999999999999d", "-PT-9223372036854775808S"})
+    @ValueSource(strings = {"", "5", "1.5", "-1s", "3651d", "999999999999999999d", "-PT-9223372036854775808S"})
     void shouldRefuseDurationWhenInvalid(String text) {
         assertThatThrownBy(() -> Durations.parse("delay", text)).hasMessageStartingWith("delay=\"" + text);
     }
