@@ -18,7 +18,9 @@ module io.clusterjar.core {
     exports io.clusterjar.internal to
             io.clusterjar.junit5,
             io.clusterjar.spring;
-    exports io.clusterjar.internal.integration to
+    exports io.clusterjar.internal.report to
+            io.clusterjar.junit5;
+    exports io.clusterjar.frameworks to
             io.clusterjar.junit4,
             io.clusterjar.junit5,
             io.clusterjar.spring;

@@ -4,7 +4,7 @@ import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.ConditionEvaluator;
-import io.clusterjar.internal.integration.InlineState;
+import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.runtime.NodeRuntime;
 import java.time.Duration;
 import java.util.Objects;

@@ -2,9 +2,9 @@ package io.clusterjar;
 
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.ConnectionUri;
-import io.clusterjar.internal.integration.InlineState;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
 import java.util.List;
 import java.util.Objects;

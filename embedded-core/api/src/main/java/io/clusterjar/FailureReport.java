@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.integration.FailedTest;
-import io.clusterjar.internal.integration.FailedTest.Subject;
+import io.clusterjar.frameworks.FailedTest;
+import io.clusterjar.frameworks.FailedTest.Subject;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;

@@ -3,7 +3,7 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.internal.integration.DataCleanup;
+import io.clusterjar.frameworks.DataCleanup;
 import io.clusterjar.simulation.Simulation;
 import java.io.IOException;
 import java.nio.charset.Charset;

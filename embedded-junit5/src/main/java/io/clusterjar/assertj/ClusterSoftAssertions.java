@@ -5,8 +5,8 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Journal;
-import io.clusterjar.internal.integration.DeploymentState;
-import io.clusterjar.internal.integration.InlineState;
+import io.clusterjar.frameworks.DeploymentState;
+import io.clusterjar.internal.report.InlineState;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.clusterjar.assertj;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.InlineState;
+import io.clusterjar.internal.report.InlineState;
 
 /** Formats assertion failure messages. */
 final class FailureMessage {

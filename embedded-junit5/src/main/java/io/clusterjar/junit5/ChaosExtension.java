@@ -2,7 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
-import io.clusterjar.internal.integration.DeclaredChaos;
+import io.clusterjar.frameworks.DeclaredChaos;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
-import io.clusterjar.internal.integration.MasterSuccessor;
+import io.clusterjar.frameworks.MasterSuccessor;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Journal;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.DeclaredChaos;
+import io.clusterjar.frameworks.DeclaredChaos;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;

@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Timeline;
-import io.clusterjar.internal.integration.FailedTest;
+import io.clusterjar.frameworks.FailedTest;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Derives the title and file name of a failed test's page from its context. */

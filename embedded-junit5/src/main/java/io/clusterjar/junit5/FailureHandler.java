@@ -1,10 +1,10 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.EngineLimitException;
-import io.clusterjar.internal.integration.DeploymentState;
-import io.clusterjar.internal.integration.FailedTest;
-import io.clusterjar.internal.integration.FailedTest.Subject;
-import io.clusterjar.internal.integration.InlineState;
+import io.clusterjar.frameworks.DeploymentState;
+import io.clusterjar.frameworks.FailedTest;
+import io.clusterjar.frameworks.FailedTest.Subject;
+import io.clusterjar.internal.report.InlineState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;

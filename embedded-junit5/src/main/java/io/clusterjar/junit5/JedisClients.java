@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
-import io.clusterjar.internal.integration.MasterSuccessor;
+import io.clusterjar.frameworks.MasterSuccessor;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.internal.integration.MasterSuccessor;
+import io.clusterjar.frameworks.MasterSuccessor;
 import java.util.Arrays;
 import java.util.Set;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;

@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
-import io.clusterjar.internal.integration.MasterSuccessor;
+import io.clusterjar.frameworks.MasterSuccessor;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;

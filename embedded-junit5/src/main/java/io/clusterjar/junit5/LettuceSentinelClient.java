@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.internal.integration.MasterSuccessor;
+import io.clusterjar.frameworks.MasterSuccessor;
 import io.lettuce.core.ConnectionFuture;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;

@@ -7,7 +7,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.StableEndpoint;
-import io.clusterjar.internal.integration.InlineState;
+import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Parameter;

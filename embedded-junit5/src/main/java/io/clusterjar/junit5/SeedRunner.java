@@ -1,9 +1,9 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.internal.integration.AnnotationAttributes;
-import io.clusterjar.internal.integration.DefaultRecording;
-import io.clusterjar.internal.integration.FailedTest.Subject;
+import io.clusterjar.frameworks.AnnotationAttributes;
+import io.clusterjar.frameworks.DefaultRecording;
+import io.clusterjar.frameworks.FailedTest.Subject;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;

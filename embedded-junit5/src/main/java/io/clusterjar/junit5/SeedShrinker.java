@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.internal.integration.AnnotationAttributes;
+import io.clusterjar.frameworks.AnnotationAttributes;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;

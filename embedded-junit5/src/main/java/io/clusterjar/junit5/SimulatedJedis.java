@@ -3,7 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.internal.integration.AnnotationAttributes;
+import io.clusterjar.frameworks.AnnotationAttributes;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
 import java.time.Duration;

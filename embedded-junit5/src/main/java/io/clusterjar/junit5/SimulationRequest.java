@@ -1,9 +1,9 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.check.Invariant;
-import io.clusterjar.internal.integration.AnnotationAttributes;
-import io.clusterjar.internal.integration.DeclaredDeployment;
-import io.clusterjar.internal.integration.DeclaredNodes;
+import io.clusterjar.frameworks.AnnotationAttributes;
+import io.clusterjar.frameworks.DeclaredDeployment;
+import io.clusterjar.frameworks.DeclaredNodes;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultSource;
 import java.time.Duration;

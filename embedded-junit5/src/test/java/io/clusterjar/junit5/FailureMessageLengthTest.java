@@ -13,7 +13,7 @@ import io.clusterjar.Journal;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.assertj.ClusterAssertions;
 import io.clusterjar.assertj.ClusterSoftAssertions;
-import io.clusterjar.internal.integration.DeploymentState;
+import io.clusterjar.frameworks.DeploymentState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;

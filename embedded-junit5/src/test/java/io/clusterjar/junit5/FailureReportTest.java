@@ -9,7 +9,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Network;
 import io.clusterjar.assertj.ClusterAssertions;
-import io.clusterjar.internal.integration.DeploymentState;
+import io.clusterjar.frameworks.DeploymentState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.stream.Stream;
@@ -113,8 +113,7 @@ class FailureReportTest {
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
         assertThat(trace.toString())
-                .contains(
-                        "Suppressed: io.clusterjar.internal.integration.DeploymentState: Redis state at test failure:");
+                .contains("Suppressed: io.clusterjar.frameworks.DeploymentState: Redis state at test failure:");
     }
 
     @RedisStandalone

@@ -6,7 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
-import io.clusterjar.internal.integration.FailedTest;
+import io.clusterjar.frameworks.FailedTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

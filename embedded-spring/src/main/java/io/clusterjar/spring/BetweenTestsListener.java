@@ -6,7 +6,7 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.SentinelNode;
-import io.clusterjar.internal.integration.DataCleanup;
+import io.clusterjar.frameworks.DataCleanup;
 import java.util.List;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;

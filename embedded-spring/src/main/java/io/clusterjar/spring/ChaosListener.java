@@ -3,7 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.DeclaredChaos;
+import io.clusterjar.frameworks.DeclaredChaos;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.test.context.TestContext;

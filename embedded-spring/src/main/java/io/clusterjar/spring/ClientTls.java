@@ -2,7 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
-import io.clusterjar.internal.integration.HostNameCheck;
+import io.clusterjar.frameworks.HostNameCheck;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.SslOptions;
 import java.io.IOException;

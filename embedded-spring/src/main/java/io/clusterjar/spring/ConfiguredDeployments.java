@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.FrameworkDefaults;
+import io.clusterjar.frameworks.FrameworkDefaults;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Arrays;

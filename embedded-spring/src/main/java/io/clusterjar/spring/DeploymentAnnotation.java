@@ -1,8 +1,8 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.internal.integration.DeclaredDeployment;
-import io.clusterjar.internal.integration.DeclaredNodes;
-import io.clusterjar.internal.integration.DeclaredSentinels;
+import io.clusterjar.frameworks.DeclaredDeployment;
+import io.clusterjar.frameworks.DeclaredNodes;
+import io.clusterjar.frameworks.DeclaredSentinels;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Objects;

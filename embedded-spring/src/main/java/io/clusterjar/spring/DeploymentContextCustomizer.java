@@ -1,8 +1,8 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.DeclaredDeployment;
-import io.clusterjar.internal.integration.FrameworkDefaults;
+import io.clusterjar.frameworks.DeclaredDeployment;
+import io.clusterjar.frameworks.FrameworkDefaults;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextCustomizer;

@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.DeclaredDeployment;
+import io.clusterjar.frameworks.DeclaredDeployment;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;

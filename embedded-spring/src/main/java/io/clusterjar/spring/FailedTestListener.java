@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.FailedTest;
+import io.clusterjar.frameworks.FailedTest;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

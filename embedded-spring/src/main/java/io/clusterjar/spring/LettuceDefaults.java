@@ -3,7 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.MasterSuccessor;
+import io.clusterjar.frameworks.MasterSuccessor;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
 import io.lettuce.core.internal.HostAndPort;

@@ -4,7 +4,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
-import io.clusterjar.internal.integration.HostNameCheck;
+import io.clusterjar.frameworks.HostNameCheck;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.FrameworkDefaults;
+import io.clusterjar.frameworks.FrameworkDefaults;
 import java.util.function.Consumer;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactoryInitializer;

@@ -2,7 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
-import io.clusterjar.internal.integration.HostNameCheck;
+import io.clusterjar.frameworks.HostNameCheck;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslManagerBundle;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.integration.DeclaredDeployment;
-import io.clusterjar.internal.integration.DeclaredFiles;
-import io.clusterjar.internal.integration.DeclaredNodes;
+import io.clusterjar.frameworks.DeclaredDeployment;
+import io.clusterjar.frameworks.DeclaredFiles;
+import io.clusterjar.frameworks.DeclaredNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

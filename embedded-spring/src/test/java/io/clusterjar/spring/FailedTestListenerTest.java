@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.internal.integration.DeploymentState;
+import io.clusterjar.frameworks.DeploymentState;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;

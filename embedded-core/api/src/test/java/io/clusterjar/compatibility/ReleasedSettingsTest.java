@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.StartFailedException;
-import io.clusterjar.internal.integration.DefaultRecording;
+import io.clusterjar.frameworks.DefaultRecording;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.testing.OtherJvm;
 import java.io.IOException;

@@ -65,7 +65,7 @@ class ArchitectureTest {
 
     /** The deterministic code, which includes all of the lua and engine modules. */
     private static final DescribedPredicate<JavaClass> PURE =
-            not(API_LAYER.or(PLATFORM).or(resideInAPackage(INTERNAL + ".integration..")));
+            not(API_LAYER.or(PLATFORM).or(resideInAPackage(ROOT + ".frameworks..")));
 
     /** The types in exported packages that are not public, each with the reason why it cannot move. */
     private static final Map<String, String> HIDDEN_TYPES = Map.of(

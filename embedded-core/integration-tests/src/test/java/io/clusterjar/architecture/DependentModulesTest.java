@@ -30,18 +30,18 @@ class DependentModulesTest {
             .collect(Collectors.toSet());
 
     /** The packages that are exported only to the JUnit and Spring modules. */
-    private static final Set<String> EXTENSION_PACKAGES = Set.of(".internal", ".internal.integration");
+    private static final Set<String> EXTENSION_PACKAGES = Set.of(".frameworks", ".internal", ".internal.report");
 
     /** The packages outside the API that each module may use. The samples share {@code serve} with the tool. */
     private static final Map<String, Set<String>> OTHER_PACKAGES = Map.of(
             "embedded-core/junit4",
-            Set.of(".internal.integration"),
+            Set.of(".frameworks"),
             "embedded-junit5",
             EXTENSION_PACKAGES,
             "embedded-spring",
             EXTENSION_PACKAGES,
             "embedded-core/cli",
-            Set.of(".control", ".engine.port.time", ".server"),
+            Set.of(".control", ".engine.port.time", ".frameworks", ".server"),
             "samples",
             Set.of(".cli.deployment", ".cli.support"));
 

@@ -5,7 +5,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.integration.InlineState;
+import io.clusterjar.internal.report.InlineState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.clusterjar.JournalEntry;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
-import io.clusterjar.internal.integration.DataCleanup;
+import io.clusterjar.frameworks.DataCleanup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
-import io.clusterjar.internal.integration.InlineState;
+import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import java.util.function.Supplier;

@@ -1,12 +1,9 @@
-package io.clusterjar.internal.integration;
+package io.clusterjar.internal.report;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.report.DeploymentSummary;
-import io.clusterjar.internal.report.ReportLayout;
 import io.clusterjar.internal.report.ReportLayout.Part;
-import io.clusterjar.internal.report.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,6 +13,9 @@ import java.util.regex.Pattern;
  * report of a failed test removes it where the message can be replaced, and otherwise omits its own copy.
  */
 public final class InlineState {
+    /** The heading of the state in the messages of the AssertJ assertions, which contain no timeline. */
+    public static final String ASSERTION_TITLE = "Redis state at assertion failure:";
+
     private static final String TITLE = "Redis state:";
     private static final int MAX_LINES = 14;
     private static final int MIN_LINES = 5;
@@ -37,7 +37,7 @@ public final class InlineState {
     public static String afterAssertion(String message, RedisDeployment deployment) {
         int room =
                 ReportLayout.MAX_LINES - RESERVED_LINES - (int) message.lines().count();
-        return message + "\n" + format(DeploymentState.ASSERTION_TITLE, deployment, Math.min(room, MAX_LINES));
+        return message + "\n" + format(ASSERTION_TITLE, deployment, Math.min(room, MAX_LINES));
     }
 
     private static String format(String title, RedisDeployment deployment, int maxLines) {
@@ -64,15 +64,13 @@ public final class InlineState {
     }
 
     /** Returns true if the message contains the state of this deployment. */
-    static boolean describes(String message, RedisDeployment deployment) {
+    public static boolean describes(String message, RedisDeployment deployment) {
         return start(message) >= 0
                 && deployment.servers().stream().anyMatch(node -> message.contains(node.name() + " " + node.address()));
     }
 
     private static int start(String message) {
-        return Math.max(
-                message.lastIndexOf("\n" + TITLE + "\n"),
-                message.lastIndexOf("\n" + DeploymentState.ASSERTION_TITLE + "\n"));
+        return Math.max(message.lastIndexOf("\n" + TITLE + "\n"), message.lastIndexOf("\n" + ASSERTION_TITLE + "\n"));
     }
 
     /** Returns the failure without the state: the same exception if possible, or a copy of an assertion error. */

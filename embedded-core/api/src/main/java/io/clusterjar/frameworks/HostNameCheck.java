@@ -1,4 +1,4 @@
-package io.clusterjar.internal.integration;
+package io.clusterjar.frameworks;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.Internals;

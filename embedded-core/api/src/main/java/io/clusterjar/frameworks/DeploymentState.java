@@ -1,4 +1,4 @@
-package io.clusterjar.internal.integration;
+package io.clusterjar.frameworks;
 
 import java.util.Arrays;
 
@@ -8,9 +8,6 @@ import java.util.Arrays;
  */
 public final class DeploymentState extends RuntimeException {
     public static final String TITLE = "Redis state at test failure:";
-
-    /** The heading of the state in the messages of the AssertJ assertions, which contain no timeline. */
-    public static final String ASSERTION_TITLE = "Redis state at assertion failure:";
 
     private static final long serialVersionUID = 1L;
 

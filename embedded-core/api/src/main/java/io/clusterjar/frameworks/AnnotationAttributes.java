@@ -1,4 +1,4 @@
-package io.clusterjar.internal.integration;
+package io.clusterjar.frameworks;
 
 import io.clusterjar.engine.port.time.Durations;
 import java.time.Duration;

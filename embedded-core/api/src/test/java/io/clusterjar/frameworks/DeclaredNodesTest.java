@@ -1,4 +1,4 @@
-package io.clusterjar.internal.integration;
+package io.clusterjar.frameworks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

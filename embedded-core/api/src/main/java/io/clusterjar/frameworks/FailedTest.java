@@ -1,4 +1,4 @@
-package io.clusterjar.internal.integration;
+package io.clusterjar.frameworks;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisDeployment;
@@ -7,6 +7,7 @@ import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.TimelineReports;
 import io.clusterjar.internal.report.DeploymentSummary;
 import io.clusterjar.internal.report.FindingSections;
+import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.internal.report.ReportLayout;
 import io.clusterjar.internal.report.ReportLayout.Part;
 import io.clusterjar.internal.report.ReportText;
