@@ -2,7 +2,6 @@ package io.clusterjar.control.demo;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import java.time.Duration;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class BoundedWait {
     private boolean isReplaced(RedisDeployment deployment, ClusterNode old) {
         return deployment.nodes().stream()
                 .filter(node -> !node.equals(old) && node.isRunning() && node.isMaster())
-                .anyMatch(node -> deployment instanceof EmbeddedSentinel
+                .anyMatch(node -> !stage.topology().hasSlots()
                         || node.owns(EmbeddedCluster.slotOf(String.valueOf(fields.get("key")))));
     }
 

@@ -1,6 +1,5 @@
 package io.clusterjar.control.demo;
 
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.SentinelNode;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,7 @@ final class SentinelStory implements Story {
     }
 
     private static String sentinelsNaming(Stage stage, String node) {
-        List<SentinelNode> sentinels = ((EmbeddedSentinel) stage.deployment()).sentinels();
+        List<SentinelNode> sentinels = stage.topology().sentinels();
         List<String> address = List.of(
                 stage.node(node).host(), Integer.toString(stage.node(node).port()));
         long count = sentinels.stream()

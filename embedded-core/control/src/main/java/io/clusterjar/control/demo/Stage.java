@@ -7,6 +7,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.control.http.Router;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.Session;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -178,6 +179,10 @@ final class Stage {
 
     RedisDeployment deployment() {
         return session.deployment();
+    }
+
+    TopologyStrategy topology() {
+        return session.topology();
     }
 
     ClusterNode node(String name) {

@@ -27,7 +27,7 @@ record Shard(String java, Function<Await, Await.MasterAwait> master) {
         if (masterName != null) {
             return Optional.of(named(checkMasterName(session, masterName)));
         }
-        if ((key != null || slot != null) && session.deployment() instanceof EmbeddedSentinel) {
+        if ((key != null || slot != null) && !session.topology().masterNames().isEmpty()) {
             throw Fields.notApplicable(key != null ? "key" : "slot", "a Sentinel deployment; use masterName");
         }
         if (key != null) {

@@ -3,7 +3,6 @@ package io.clusterjar.control.session;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Endpoint;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
@@ -24,6 +23,7 @@ public final class Session implements AutoCloseable {
     private record Declaration(String variable, long actionId) {}
 
     private final RedisDeployment deployment;
+    private final TopologyStrategy topology;
     private final Map<Endpoint, Declaration> declarations = new ConcurrentHashMap<>();
     private final ActionLog actions = new ActionLog(this::timeMs);
     private final Object viewCreation = new Object();
@@ -33,6 +33,7 @@ public final class Session implements AutoCloseable {
     /** Creates a session. Closing it leaves the deployment running. */
     public Session(RedisDeployment deployment) {
         this.deployment = deployment;
+        this.topology = TopologyStrategy.of(deployment);
     }
 
     /** Returns the deployment. */
@@ -40,17 +41,22 @@ public final class Session implements AutoCloseable {
         return deployment;
     }
 
+    /** Returns what depends on the kind of the deployment. */
+    public TopologyStrategy topology() {
+        return topology;
+    }
+
     /** Returns the deployment as a cluster, or throws a 409 error that names {@code operation}. */
     public EmbeddedCluster cluster(String operation) {
-        if (deployment instanceof EmbeddedCluster cluster) {
-            return cluster;
+        if (!topology.hasSlots()) {
+            throw ApiException.unsupported(operation + " requires a cluster deployment");
         }
-        throw ApiException.unsupported(operation + " requires a cluster deployment");
+        return (EmbeddedCluster) deployment;
     }
 
     /** Returns the name of the deployment's variable in generated Java: {@code cluster} or {@code redis}. */
     public String variable() {
-        return deployment instanceof EmbeddedCluster ? "cluster" : "redis";
+        return topology.variable();
     }
 
     /** Returns the action log. */
@@ -162,8 +168,8 @@ public final class Session implements AutoCloseable {
         if (endpoint instanceof ClientView) {
             return variable() + ".clientView(" + name + ")";
         }
-        if (endpoint instanceof SentinelNode node && deployment instanceof EmbeddedSentinel sentinel) {
-            return variable() + ".sentinel(" + sentinel.sentinels().indexOf(node) + ")";
+        if (endpoint instanceof SentinelNode node) {
+            return variable() + ".sentinel(" + topology.sentinels().indexOf(node) + ")";
         }
         return variable() + ".servers().stream().filter(server -> server.name().equals(" + name
                 + ")).findFirst().orElseThrow()";

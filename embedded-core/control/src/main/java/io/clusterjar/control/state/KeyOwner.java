@@ -3,9 +3,9 @@ package io.clusterjar.control.state;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +22,14 @@ record KeyOwner(
 
         @JsonPropertyDescription("The running replicas of that master.")
         List<String> replicas) {
-    static KeyOwner of(RedisDeployment deployment, String key) {
-        String selector = deployment instanceof EmbeddedSentinel group ? masterName(group, key) : key;
+    static KeyOwner of(TopologyStrategy topology, String key) {
+        RedisDeployment deployment = topology.deployment();
+        String selector = topology.masterNames().isEmpty() ? key : masterName(topology.masterNames(), key);
         return deployment.atOneMoment(() -> {
             Optional<ClusterNode> master = deployment.findMasterOf(selector);
             return new KeyOwner(
                     key,
-                    deployment instanceof EmbeddedCluster ? EmbeddedCluster.slotOf(key) : null,
+                    topology.hasSlots() ? EmbeddedCluster.slotOf(key) : null,
                     master.map(ClusterNode::name).orElse(null),
                     master.map(deployment::replicasOf).orElse(List.of()).stream()
                             .map(ClusterNode::name)
@@ -36,8 +37,7 @@ record KeyOwner(
         });
     }
 
-    private static String masterName(EmbeddedSentinel group, String key) {
-        List<String> names = group.masterNames();
+    private static String masterName(List<String> names, String key) {
         if (names.size() == 1) {
             return names.get(0);
         }

@@ -46,7 +46,7 @@ public final class StateRoutes {
                         .json(
                                 KeyOwner.class,
                                 request -> KeyOwner.of(
-                                        request.session().deployment(), request.requiredQuery("key", String.class))),
+                                        request.session().topology(), request.requiredQuery("key", String.class))),
                 Route.get("/v1/events", "Streams the events of the timeline")
                         .query(
                                 "cursor",

@@ -1,6 +1,7 @@
 package io.clusterjar.control.state;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ record Topology(
         @JsonPropertyDescription("The name of the deployment.")
         String name,
 
-        @JsonPropertyDescription("The kind of deployment.") Kind kind,
+        @JsonPropertyDescription("The kind of deployment.") TopologyStrategy.Kind kind,
 
         @JsonPropertyDescription("The server version of the first node for which it is known.") @Nullable
         String version,
@@ -31,11 +32,6 @@ record Topology(
 
         @JsonPropertyDescription("The master names that the sentinels monitor.")
         List<String> masterNames) {
-    enum Kind {
-        CLUSTER,
-        SENTINEL,
-        STANDALONE
-    }
 
     record ClockReading(
             @JsonPropertyDescription("The cluster time.") Instant now,

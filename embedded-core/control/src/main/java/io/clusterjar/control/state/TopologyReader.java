@@ -2,8 +2,6 @@ package io.clusterjar.control.state;
 
 import io.clusterjar.ClusterClock;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.NodeSnapshot;
 import io.clusterjar.ProxyNode;
@@ -11,6 +9,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.ServerNode;
 import io.clusterjar.control.session.Session;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads the {@link Topology} for one request. It is created outside a safepoint, and reads inside one. */
 final class TopologyReader {
     private final RedisDeployment deployment;
+    private final TopologyStrategy topology;
     private final ShardIndexes shards;
     /** Real servers report their version in reply to a command, which cannot be sent at a safepoint. */
     private final Map<ServerNode, String> realVersions = new HashMap<>();
 
     TopologyReader(Session session) {
         deployment = session.deployment();
+        topology = session.topology();
         shards = session.state(ShardIndexes.class, unused -> new ShardIndexes());
         if (deployment.engine() != NodeEngine.EMBEDDED) {
             deployment.nodes().forEach(node -> realVersion(node).ifPresent(version -> realVersions.put(node, version)));
@@ -46,12 +47,12 @@ final class TopologyReader {
     /** Returns the topology at one safepoint. */
     Topology read() {
         return deployment.atOneMoment(() -> {
-            List<String> masterNames = deployment instanceof EmbeddedSentinel group ? group.masterNames() : List.of();
+            List<String> masterNames = topology.masterNames();
             List<NodeInfo> nodes = nodes(masterNames);
             ClusterClock clock = deployment.clock();
             return new Topology(
                     deployment.name(),
-                    kind(),
+                    topology.kind(),
                     nodes.stream()
                             .map(NodeInfo::version)
                             .filter(Objects::nonNull)
@@ -65,13 +66,6 @@ final class TopologyReader {
                     nodes,
                     masterNames);
         });
-    }
-
-    private Topology.Kind kind() {
-        if (deployment instanceof EmbeddedCluster) {
-            return Topology.Kind.CLUSTER;
-        }
-        return deployment instanceof EmbeddedSentinel ? Topology.Kind.SENTINEL : Topology.Kind.STANDALONE;
     }
 
     private List<NodeInfo> nodes(List<String> masterNames) {
