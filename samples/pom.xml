@@ -28,11 +28,16 @@
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-chronicle</artifactId>
     </dependency>
-    <!-- serve starts its deployment with the code of the command-line tool. -->
+    <!-- The deprecated commands delegate to the command-line tool. -->
     <dependency>
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-cli</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
     </dependency>
     <dependency>
       <groupId>redis.clients</groupId>

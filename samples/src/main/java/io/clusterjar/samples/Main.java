@@ -1,9 +1,9 @@
 package io.clusterjar.samples;
 
 import io.clusterjar.ServerVersion;
-import io.clusterjar.Timeline;
 import io.clusterjar.cli.deployment.DeploymentOptions;
 import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.UsageException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -28,40 +28,25 @@ public final class Main {
     private static final String COMMANDS =
             "split-brain, failover, sentinel, resharding, graduate, scale, timeline, edge, serve";
 
-    static final String HELP = """
+    private static final String HELP = """
             Usage: java -jar clusterjar-samples.jar COMMAND [OPTIONS]
 
-            Commands:
-              split-brain         Isolate a master with a client, count the lost writes, and write a timeline page
-              failover            Crash a master under load, with healthy and with broken replication
-              sentinel            Crash a master and follow the Sentinel failover step by step
-              resharding          Move slots to another master while clients write
+            Samples:
+              edge DIR HOST:PORT  Replicate the server at HOST:PORT into DIR, and queue events for it while offline;
+                                  accepts --server-version
               graduate [BINARY]   Migrate a live cluster to real servers (default: redis-server)
               scale FILE [SIZES]  Plot bus traffic and failover time by cluster size (default: 10,30,100 nodes)
-              timeline FILE       Simulate a split brain in virtual time and write its timeline page
-              edge DIR HOST:PORT  Replicate the server at HOST:PORT into DIR, and queue events for it while offline
-              serve               Run a deployment for redis-cli and other clients until interrupted
 
-            Option of serve and edge:
-              --server-version V  Emulate redis-7.2 (default), redis-7.4, redis-8.8, valkey-8.1 or valkey-9.1
+            Deprecated; use these commands of clusterjar.jar:
+              split-brain         demo split-brain, and demo split-brain-min-replicas
+              failover            demo lost-write
+              sentinel            demo sentinel-failover
+              resharding          demo resharding
+              timeline FILE       demo split-brain --output FILE --jsonl
+              serve               up. serve has no control API, and fails if its ports are in use
 
             Options of serve:
-              --port N            First of the consecutive node ports (default: 7000); bus ports are 10000 higher
-              --masters N         Number of masters (default: 3)
-              --replicas N        Replicas per master (default: 1, or 0 with --standalone or --twemproxy)
-              --standalone        Run one master with cluster mode off
-              --sentinel [NAMES]  Use Sentinel, with one master per comma-separated name (default: mymaster)
-              --sentinels N       Number of sentinels (default: 3)
-              --sentinel-port N   First of the consecutive sentinel ports (default: 26379)
-              --twemproxy FILE    Run twemproxy from this nutcracker.yml, with one standalone master per server
-              --predixy FILE      Run predixy from this predixy.conf in front of the nodes
-              --tls               Require TLS, with generated certificates
-              --config NAME=VALUE Set a redis.conf parameter on every node; repeatable
-              --password P        Set requirepass and masterauth on every node
-              --directory DIR     Store the nodes' files in DIR and reload them at start (default: in memory)
-              --restart SECONDS   Restart a crashed node after this delay (default: never). A delay well above the
-                                  15s node timeout lets a replica take over first
-
+            %s
             Exit status: 0 on success, 1 if a story has an unexpected result, 2 if the command line is invalid or a
             port is in use. serve exits with 130 on SIGINT and 143 on SIGTERM.
             """;
@@ -87,14 +72,15 @@ public final class Main {
      */
     static int run(String[] args, PrintStream out, PrintStream err, CountDownLatch interrupted) {
         try {
-            return dispatch(List.of(args), out, interrupted);
+            return dispatch(List.of(args), new Context(out, err, System.getenv(), false, interrupted));
         } catch (UsageException | CommandException e) {
             err.println("clusterjar: " + e.getMessage());
             return USAGE;
         }
     }
 
-    private static int dispatch(List<String> args, PrintStream out, CountDownLatch interrupted) {
+    private static int dispatch(List<String> args, Context context) {
+        PrintStream out = context.out();
         if (args.isEmpty()) {
             throw new UsageException("missing command; use one of " + COMMANDS + ", or --help");
         }
@@ -105,25 +91,26 @@ public final class Main {
                 || command.equals("-h")
                 || options.contains("--help")
                 || options.contains("-h")) {
-            out.print(HELP);
+            out.print(HELP.formatted(ServeOptions.help()));
             return OK;
         }
+        ToolDemos demos = new ToolDemos(context);
         return switch (command) {
             case "split-brain" -> {
                 requireNoOptions(command, options);
-                yield status(SplitBrainDemo.run(Timeline.reportDirectory().resolve("split-brain.html"), out));
+                yield demos.splitBrain();
             }
             case "failover" -> {
                 requireNoOptions(command, options);
-                yield status(FailoverDemo.run(out));
+                yield demos.run("lost-write");
             }
             case "sentinel" -> {
                 requireNoOptions(command, options);
-                yield status(SentinelDemo.run(out));
+                yield demos.run("sentinel-failover");
             }
             case "resharding" -> {
                 requireNoOptions(command, options);
-                yield status(ReshardingDemo.run(out));
+                yield demos.run("resharding");
             }
             case "graduate" -> {
                 if (options.size() > 1) {
@@ -144,14 +131,14 @@ public final class Main {
                 if (options.size() != 1) {
                     throw new UsageException("timeline requires one output file, for example: timeline run.html");
                 }
-                yield status(TimelineDemo.run(Path.of(options.get(0)), out));
+                yield demos.timeline(options.get(0));
             }
             case "edge" -> {
-                edge(options, out, interrupted);
+                edge(options, out, context.stop());
                 yield OK;
             }
             case "serve" -> {
-                ServeCommand.serve(ServeOptions.parse(options), out, interrupted);
+                ServeCommand.serve(ServeOptions.parse(options), out, context.stop());
                 yield OK;
             }
             default -> throw new UsageException("unknown command " + command + "; use one of " + COMMANDS);
@@ -159,9 +146,11 @@ public final class Main {
     }
 
     private static void edge(List<String> options, PrintStream out, CountDownLatch interrupted) {
-        List<String> args = new ArrayList<>(ServeOptions.split(options));
+        List<String> args = new ArrayList<>();
+        options.forEach(
+                option -> args.addAll(List.of(option.startsWith("--") ? option.split("=", 2) : new String[] {option})));
         ServerVersion version = null;
-        int at = args.indexOf(ServeOptions.VERSION_OPTION);
+        int at = args.indexOf("--server-version");
         if (at >= 0) {
             args.remove(at);
             version = DeploymentOptions.parseVersion(at < args.size() ? args.remove(at) : "");

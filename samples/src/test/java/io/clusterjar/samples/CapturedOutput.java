@@ -1,7 +1,6 @@
 package io.clusterjar.samples;
 
 import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
@@ -9,10 +8,6 @@ import java.nio.charset.StandardCharsets;
 final class CapturedOutput {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-
-    static PrintStream discard() {
-        return new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    }
 
     PrintStream stream() {
         return stream;

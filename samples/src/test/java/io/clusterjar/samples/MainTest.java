@@ -24,11 +24,11 @@ class MainTest {
             edge box-1 10.0.0.1:70000       | edge requires a directory and HOST:PORT
             scale                           | scale requires an output file
             scale a.html 10,x               | size=x must be an integer from 6 to 1000
-            serve 7000                      | serve has no option 7000; valid options: --port
-            serve --prot 7000               | serve has no option --prot; valid options: --port
-            serve --port                    | --port requires a value
-            serve --port abc                | --port=abc must be an integer
-            serve --port 0                  | --port=0 must be at least 1
+            serve 7000                      | serve has no option 7000; see --help
+            serve --prot 7000               | serve has no option --prot; see --help
+            serve --port                    | Missing required parameter for option '--port'
+            serve --port abc                | '--port': 'abc' is not an int
+            serve --port -1                 | --port=-1 must be at least 0
             serve --port 70000              | port=70000 is not within 1 to 65535
             serve --port 55531              | port=55536 is too high: the cluster bus port
             serve --standalone --port 65536 | port=65536 is not within 1 to 65535
@@ -36,7 +36,7 @@ class MainTest {
             serve --masters 1001            | masters=1001 is not within 1 to 1000
             serve --replicas -1             | --replicas=-1 must be at least 0
             serve --standalone --masters 2  | remove --masters
-            serve --standalone=yes          | --standalone takes no value
+            serve --standalone=yes          | '--standalone': 'yes' is not a boolean
             serve --config maxmemory        | --config=maxmemory must have the form NAME=VALUE
             serve --config =1               | --config==1 must have the form NAME=VALUE
             serve --config maxmemry=1       | did you mean maxmemory?

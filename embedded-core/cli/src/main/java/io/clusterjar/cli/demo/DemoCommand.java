@@ -60,6 +60,9 @@ public final class DemoCommand implements Callable<Integer> {
             description = "The timeline page to write (default: clusterjar-NAME.html).")
     private @Nullable Path output;
 
+    @Option(names = "--jsonl", description = "Also write the timeline as JSON Lines, beside the page.")
+    private boolean jsonl;
+
     @Option(names = "--no-timeline", description = "Do not write the timeline page.")
     private boolean noTimeline;
 
@@ -89,18 +92,18 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        boolean printing = commands || noTimeline || output != null;
+        boolean printing = commands || jsonl || noTimeline || output != null;
         if (name == null && (console || printing)) {
             throw new UsageException("these options need the name of a demo; 'clusterjar demo' lists the names");
         }
         if (console && printing) {
-            throw new UsageException("--commands, --output and --no-timeline have no effect with --console");
+            throw new UsageException("--commands, --output, --jsonl and --no-timeline have no effect with --console");
         }
         if (noOpen && !console) {
             throw new UsageException("--no-open requires --console");
         }
-        if (noTimeline && output != null) {
-            throw new UsageException("--output has no effect with --no-timeline");
+        if (noTimeline && (output != null || jsonl)) {
+            throw new UsageException((jsonl ? "--jsonl" : "--output") + " has no effect with --no-timeline");
         }
     }
 
@@ -128,7 +131,7 @@ public final class DemoCommand implements Callable<Integer> {
         return status.path("verdict").path("asExpected").asBoolean() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    /** Returns the page's path, or null after a warning. A page that was requested with -o must be written. */
+    /** Returns the page's path, or null after a warning. A file that an option requested must be written. */
     private @Nullable Path writeTimeline(ApiClient api, String demo) {
         Path page = (output != null ? output : Path.of("clusterjar-" + demo + ".html")).toAbsolutePath();
         String html = api.forDemo().send("GET", "/v1/timeline?format=html", null);
@@ -137,9 +140,14 @@ public final class DemoCommand implements Callable<Integer> {
             if (directory != null && !Files.isDirectory(directory)) {
                 Files.createDirectories(directory);
             }
+            if (jsonl) {
+                Files.writeString(
+                        Path.of(page.toString().replaceFirst("\\.html$", "") + ".jsonl"),
+                        api.forDemo().send("GET", "/v1/timeline?format=jsonl", null));
+            }
             return Files.writeString(page, html);
         } catch (IOException e) {
-            if (output != null) {
+            if (output != null || jsonl) {
                 throw new CommandException("cannot write the timeline to " + page + ": " + e, e);
             }
             context.err().println(Text.line("clusterjar: warning: cannot write the timeline to " + page + ": " + e));

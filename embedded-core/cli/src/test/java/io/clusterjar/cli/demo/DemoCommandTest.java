@@ -134,6 +134,7 @@ class DemoCommandTest {
                 "demo --console | need the name of a demo",
                 "demo majority --no-open | requires --console",
                 "demo majority --console --no-timeline | no effect with --console",
+                "demo majority --no-timeline --jsonl | --jsonl has no effect with --no-timeline",
                 "demo majority --no-timeline -o x | no effect with --no-timeline"
             })
     void shouldExitWithTwoWhenTheCommandLineIsInvalid(String line, String message) {
