@@ -171,6 +171,9 @@ public final class Timeline {
      *       breaks that count down for up to 256 links. In the lists of endpoints, {@code *} means all clients.
      *       Events refer to it by the number {@code fault}. {@code faultId} is its {@link ActiveFault#id}, or 0 if it
      *       is a side effect, as of a power loss.
+     *   <li>{@code node-fault}: any other fault, such as a crash, a pause, or a disk or clock fault. {@code faultId},
+     *       {@code what}, {@code t} and {@code ended} are as above. {@code nodes} lists the affected nodes, and is
+     *       empty if the fault affects the whole deployment.
      *   <li>{@code packets}: the bus packets that a lane received, by type. Pings appear only here.
      *   <li>{@code failure}: only in the file of a failed test. {@code test} is its name, {@code assertion} the message
      *       of its failure, and {@code report} the unabridged {@linkplain FailureReport failure report}.

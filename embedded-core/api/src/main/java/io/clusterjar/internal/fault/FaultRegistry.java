@@ -76,10 +76,13 @@ public final class FaultRegistry {
                             scope,
                             launcher.recorder().nowNs()));
             entries = all;
+            boolean controlsClock = injected.get(0) instanceof NodeFault fault && fault.controlsClusterClock();
             launcher.recorder()
                     .faultHistory()
                     .onInjected(
                             new RecordedFault(injected.get(0)),
+                            controlsClock ? 0 : lastId,
+                            scope.a(),
                             launcher.recorder().sinceStartNs());
         });
         return injected.get(0);

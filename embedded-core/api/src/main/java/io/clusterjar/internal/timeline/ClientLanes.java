@@ -84,6 +84,7 @@ public final class ClientLanes {
                 List.copyOf(lanes.values()),
                 events,
                 recording.faults(),
+                recording.nodeFaults(),
                 recording.packets(),
                 recording.failure());
     }

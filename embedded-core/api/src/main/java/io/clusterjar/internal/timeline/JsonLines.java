@@ -28,6 +28,7 @@ public final class JsonLines {
         }
         recording.lanes().forEach(lines::lane);
         recording.faults().forEach(lines::fault);
+        recording.nodeFaults().forEach(lines::nodeFault);
         recording.packets().forEach(lines::traffic);
         recording.events().forEach(lines::event);
         return lines.out.toString();
@@ -93,6 +94,19 @@ public final class JsonLines {
             comma = ",";
         }
         out.append(']');
+        end();
+    }
+
+    private void nodeFault(FaultHistory.Entry entry) {
+        json.open()
+                .field("kind", "node-fault")
+                .field("faultId", entry.id())
+                .field("what", entry.fault().description())
+                .field("t", entry.startNs());
+        if (entry.endNs() >= 0) {
+            json.field("ended", entry.endNs());
+        }
+        json.strings("nodes", entry.nodes());
         end();
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param lanes the nodes in order, then the clients and other participants
  * @param events oldest first
  * @param faults the network faults, in order of injection
+ * @param nodeFaults the other faults, such as crashes and disk and clock faults, in order of injection
  * @param packets the number of delivered bus packets by sender and type
  * @param failure the failed test for which the snapshot was taken, if any
  */
@@ -26,9 +27,11 @@ public record Recording(
         List<TimelineLane> lanes,
         List<RecordedEvent> events,
         List<FaultSpan> faults,
+        List<FaultHistory.Entry> nodeFaults,
         Map<TimelineLane, Map<String, Long>> packets,
         @Nullable TestFailure failure) {
     public Recording withFailure(TestFailure newFailure) {
-        return new Recording(name, seed, startedMs, endedNs, evicted, lanes, events, faults, packets, newFailure);
+        return new Recording(
+                name, seed, startedMs, endedNs, evicted, lanes, events, faults, nodeFaults, packets, newFailure);
     }
 }

@@ -372,6 +372,7 @@ public final class TimelineRecorder {
                 List.copyOf(includedLanes),
                 List.copyOf(events),
                 spans(),
+                faultHistory.nodeFaults(faults.values()),
                 packetsByType(),
                 null);
     }

@@ -1,6 +1,6 @@
 // The picture: one canvas that shows a window of warped time over the lanes. Nothing here changes the model.
-let STRIP = 54;
-const AXIS = 36, FAULT = 19, BADGE = {
+let STRIP = 54, FAULT = 19;
+const AXIS = 36, BADGE = {
   'violation': [10, '!', 'bad'], 'lost-write': [10, 'L', 'bad'], 'elected': [9, '★', 'gold'], 'crashed': [8, '✕', 'bad'], 'failed': [8, '✕', 'bad'], 'fail': [7, '⚑', 'bad'],
   'stopped': [7, '■', 'muted'], 'paused': [7, '‖', 'warn'], 'resumed': [6, '▸', 'good'], 'started': [5, '▸', 'good'], 'election-asked': [6, '?', 'violet'],
   'vote-granted': [6, '✓', 'violet'], 'manual-failover': [6, '⇄', 'violet'], 'role': [5, 'R', 'accent'], 'suspected': [4, '●', 'warn'], 'state': [4, 'S', 'bad'],
@@ -8,6 +8,8 @@ const AXIS = 36, FAULT = 19, BADGE = {
   'clock-drifts': [5, '◷', 'warn'], 'link-down': [3, '⌁', 'warn'], 'link-up': [2, '⌁', 'good'], 'recovered': [2, '●', 'good'], 'note': [4, 'i', 'accent'], 'request': [1, '›', 'muted'],
 };
 const MOST_ARROWS = 6000;
+/** With more blocked packets in view, their paths are omitted. */
+const MOST_DROP_PATHS = 16;
 const PLANES = ['bus', 'replication', 'client'];
 
 function palette() {
@@ -34,6 +36,9 @@ function messageColor(e, c) {
   return type === 'fail' ? c.bad : type === 'auth-req' || type === 'auth-ack' ? c.violet : type === 'update' ? c.blue : type === 'mfstart' ? c.violet : c.muted;
 }
 
+const barHeight = r => Math.min(r.h * .62, 26);
+const badgeRadius = (r, ui) => Math.max(ui.compact ? 5.8 : 4, Math.min(8, r.h * .3));
+
 const planeOf = e => e.kind === 'message' ? 'bus' : e.kind === 'drop' ? e.what.split(' ')[0] : null;
 
 class Picture {
@@ -46,14 +51,14 @@ class Picture {
 
   draw(ui) {
     const {m, g, w, h} = this, c = palette();
-    Object.assign(this, {c, ui, warp: ui.warp, v0: ui.v0, k: w / (ui.v1 - ui.v0), hits: []});
+    Object.assign(this, {c, ui, warp: ui.warp, v0: ui.v0, k: w / (ui.v1 - ui.v0), hits: [], labels: []});
     this.stats = {bars: 0, arrows: 0, drops: 0, badges: 0, faults: 0, operations: 0, gaps: 0, overlaps: 0, losses: 0};
     g.fillStyle = c.plot; g.fillRect(0, 0, w, h); g.font = '11px system-ui, sans-serif'; g.textBaseline = 'middle';
     g.save(); g.beginPath(); g.rect(0, ui.top, w, h - ui.top); g.clip();
     ui.rows.forEach((r, i) => { if (r.type === 'group') { g.fillStyle = c.alt; g.fillRect(0, this.y(r), w, r.h); } });
-    this.gaps(ui.top, h); this.ticks(ui.top, h, false); this.tints(); this.losses();
+    this.gaps(ui.top, h); this.ticks(ui.top, h, false); this.tints();
     for (const r of ui.rows) if (this.seen(r)) r.type === 'group' ? (r.closed && this.summary(r)) : this.lane(r);
-    this.arrows(); this.badges();
+    this.losses(); this.arrows(); this.barLabels(); this.badges();
     g.restore();
     this.gaps(0, ui.stripTop); this.ticks(0, ui.stripTop, true); this.strip(); this.faults(); this.marks();
     return this.stats;
@@ -95,41 +100,48 @@ class Picture {
     const inGap = t => this.warp.gaps.find(q => t > q[0] && t < q[1]);
     for (let t = Math.ceil(t0 / step) * step; t <= t1; t += step) {
       const gap = inGap(t); if (gap) { t = Math.floor(gap[1] / step) * step; continue; }
-      const x = Math.round(this.x(t)) + .5; if (x - last < 58) continue; last = x;
+      const x = Math.round(this.x(t)) + .5; if (x - last < 58 || x > w - 36) continue; last = x;
       g.strokeStyle = c.line; g.beginPath(); g.moveTo(x, labels ? 20 : top); g.lineTo(x, bottom); g.stroke();
       if (labels) { g.fillStyle = c.muted; g.fillText(clock(t, digits), x + 4, 26); }
     }
   }
 
   faults() {
-    const {g, c, m, ui} = this; g.font = '11px system-ui, sans-serif';
-    for (const f of m.faults) {
-      const x0 = this.x(f.t), x1 = Math.max(this.x(f.t1), x0 + 3), rows = ui.faultRows; if (this.out(x0, x1)) continue;
-      this.stats.faults++;
-      const hgt = FAULT, y = AXIS + (f.row % Math.max(rows, 1)) * hgt + 2, dim = ui.dims(f.event) ? .35 : 1;
-      const col = hsl(f.hue, 78, c.dark ? 62 : 47);
-      g.globalAlpha = dim; g.fillStyle = hsl(f.hue, 78, c.dark ? 60 : 50, c.dark ? .26 : .2); g.fillRect(x0, y, x1 - x0, hgt - 4);
-      g.fillStyle = col; g.fillRect(x0, y, 3, hgt - 4); if (!f.open) g.fillRect(x1 - 1.5, y, 1.5, hgt - 4);
-      this.faultLabel(f, x0, x1, y + (hgt - 4) / 2 + .5);
-      g.globalAlpha = 1;
-      this.hits.push({x: x0, y, w: x1 - x0, h: hgt - 4, fault: f, t: f.t});
+    const {g, c, m, ui} = this, shown = m.faults.filter(f => !this.out(this.x(f.t), this.x(f.t1))), last = ui.faultRows - 1;
+    const box = (faults, row) => { const x0 = this.x(faults[0].t); return {faults, row, x0, x1: Math.max(this.x(faults[0].t1), x0 + 3)}; };
+    // Faults that need more rows than there are share a bar in the last row wherever they overlap.
+    const bars = shown.filter(f => f.row < last).map(f => box([f], f.row)); let shared = null;
+    for (const f of shown.filter(o => o.row >= last)) {
+      const bar = box([f], last);
+      if (shared && bar.x0 < shared.x1) { shared.faults.push(f); shared.x1 = Math.max(shared.x1, bar.x1); } else bars.push(shared = bar);
+    }
+    const taken = bars.map(({row, x0, x1}) => ({row, x0, x1})), hgt = FAULT - (ui.compact ? 2 : 4);
+    g.font = (ui.compact ? 10 : 11) + 'px system-ui, sans-serif';
+    for (const bar of bars) {
+      const {x0, x1, faults} = bar, f = faults[0], y = AXIS + bar.row * FAULT + 2; this.stats.faults += faults.length;
+      g.globalAlpha = ui.dims(f.event) ? .35 : 1; g.fillStyle = hsl(f.hue, 78, c.dark ? 60 : 50, c.dark ? .26 : .2); g.fillRect(x0, y, x1 - x0, hgt);
+      g.fillStyle = hsl(f.hue, 78, c.dark ? 62 : 47); g.fillRect(x0, y, 3, hgt); if (faults.every(o => !o.open)) g.fillRect(x1 - 1.5, y, 1.5, hgt);
+      const label = this.faultLabel(bar, taken, y + hgt / 2 + .5); g.globalAlpha = 1;
+      this.hits.push({x: x0, y, w: x1 - x0, h: hgt, fault: f, faults, label, t: f.t});
     }
   }
 
-  /** Draws a fault's label inside its bar, else before the bar if that space is free, else with an ellipsis. */
-  faultLabel(f, x0, x1, y) {
-    const {g, c, m, ui} = this, left = Math.max(x0, 0) + 8, room = Math.min(x1, this.w) - left - 4;
-    const short = faultPrefix(f) + f.label, full = short + (f.stopped ? '  ·  ' + f.stopped + ' packets blocked' : '');
-    const width = text => g.measureText(text).width, inside = [full, short].find(text => width(text) <= room);
-    g.fillStyle = c.text; g.textAlign = 'left';
-    if (inside) return g.fillText(inside, left, y);
-    const before = x0 - 5 - width(short), rows = Math.max(ui.faultRows, 1);
-    const covers = o => o !== f && o.row % rows === f.row % rows && o.t <= f.t && this.x(o.t1) > before - 8;
-    if (before > 0 && !m.faults.some(covers)) return g.fillText(short, before, y);
-    if (room <= 24) return;
-    let text = short.slice(0, Math.floor(short.length * room / width(short)));
-    while (text && width(text + '…') > room) text = text.slice(0, -1);
-    g.fillText(text + '…', left, y);
+  /** Draws a label inside its bar, else beside the bar if that space is free, else with an ellipsis. Returns the text. */
+  faultLabel({faults, row, x0, x1}, taken, y) {
+    const {g, c} = this, f = faults[0], left = Math.max(x0, 0) + 8, room = Math.min(x1, this.w) - left - 4, width = text => g.measureText(text).width;
+    const texts = faults.length > 1 ? [faults.length + ' faults: ' + faults.slice(0, 8).map(o => o.label).join('; '), faults.length + ' faults']
+      : [faultPrefix(f) + f.label + blockedCount(f, '  ·  '), faultPrefix(f) + f.label];
+    const put = (text, x) => { g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(text, x, y); return text; };
+    const cut = (text, most) => { let part = text.slice(0, Math.floor(text.length * most / width(text))); while (part && width(part + '…') > most) part = part.slice(0, -1); return part + '…'; };
+    const others = taken.filter(o => o.row === row && o.x0 !== x0);
+    const before = x0 - 10 - Math.max(0, ...others.filter(o => o.x0 < x0).map(o => o.x1)), after = Math.min(this.w, ...others.filter(o => o.x0 > x0).map(o => o.x0)) - x1 - 10;
+    const beside = text => { const w = width(text), x = before >= after ? x0 - 5 - w : x1 + 5; taken.push({row, x0: x, x1: x + w}); return put(text, x); };
+    const outside = Math.max(before, after);
+    for (const text of texts) {
+      if (width(text) <= room) return put(text, left);
+      if (width(text) <= outside && (text === texts[1] || faults.length > 1)) return beside(text);
+    }
+    return Math.max(room, outside) <= 24 ? '' : room * 1.5 >= outside ? put(cut(texts[1], room), left) : beside(cut(texts[1], outside));
   }
 
   /** Returns the first x at or after `from` where a label covers none of the lane's marks, or null if it ends after `to`. */
@@ -152,7 +164,7 @@ class Picture {
       if (rows.length) for (const r of rows) { if (this.seen(r)) g.fillRect(a, this.y(r), b - a, r.h); }
       else { g.fillStyle = hsl(f.hue, 80, 55, c.dark ? .05 : .045); g.fillRect(a, ui.top, b - a, this.h); }
       g.strokeStyle = hsl(f.hue, 78, c.dark ? 62 : 47, .5); g.setLineDash([3, 4]); g.lineWidth = 1; g.beginPath();
-      for (const x of f.open ? [x0] : [x0, x1]) if (x >= 0 && x <= this.w) { g.moveTo(x, ui.top); g.lineTo(x, this.h); }
+      for (const x of f.open ? [x0] : [x0, x1]) if (x >= 0 && x <= this.w && !f.nodes) { g.moveTo(x, ui.top); g.lineTo(x, this.h); }
       g.stroke(); g.setLineDash([]);
     }
   }
@@ -177,7 +189,7 @@ class Picture {
   }
 
   lane(r) {
-    const {g, c, m} = this, l = r.lane, y = this.y(r), bar = Math.min(r.h * .62, 26), yb = y + (r.h - bar) / 2;
+    const {g, c, m} = this, l = r.lane, y = this.y(r), bar = barHeight(r), yb = y + (r.h - bar) / 2;
     g.strokeStyle = c.line; g.globalAlpha = .5; g.beginPath(); g.moveTo(0, y + r.h - .5); g.lineTo(this.w, y + r.h - .5); g.stroke(); g.globalAlpha = 1;
     if (l.type !== 'node') return this.client(r, l, y);
     for (const b of l.bars) {
@@ -190,19 +202,26 @@ class Picture {
       }
       if (z - a > 64 && r.h >= 15) {
         const label = b.life === 'down' ? 'down' : (b.life === 'paused' ? 'paused · ' : '') + (b.role || (l.bars.some(o => o.role) ? 'starting' : 'running')) + (b.epoch ? ' · epoch ' + b.epoch : '');
-        g.fillStyle = b.life === 'down' ? c.muted : b.role === 'master' ? '#fff' : c.text; g.globalAlpha = b.role === 'master' ? .95 : .72;
-        g.font = (bar > 16 ? 11 : 9) + 'px system-ui, sans-serif'; g.textAlign = 'left';
+        g.font = (bar > 16 ? 11 : 9) + 'px system-ui, sans-serif';
         for (const text of [label, label.replace(/ · epoch.*/, '')]) {
-          const x = this.labelStart(l, Math.max(a, 0) + 13, z - 4, g.measureText(text).width);
-          if (x !== null) { g.fillText(text, x, yb + bar / 2 + .5); break; }
+          const w = g.measureText(text).width, x = this.labelStart(l, Math.max(a, 0) + 13, Math.min(z, this.w) - 4, w);
+          if (x !== null) { this.labels.push({text, font: g.font, bar: b, x, y: yb, w, h: bar}); break; }
         }
-        g.globalAlpha = 1;
       }
       this.hits.push({x: a, y: yb, w: z - a, h: bar, bar: b, lane: l, t: b.t0, low: true});
     }
     const under = Math.max(2, bar * .12);
     for (const [a, b] of l.ill) { const x0 = this.x(a), x1 = this.x(b); if (!this.out(x0, x1)) { g.fillStyle = c.bad; g.fillRect(x0, yb + bar, Math.max(x1 - x0, 1), under); } }
     for (const [a, b] of l.unlinked) { const x0 = this.x(a), x1 = this.x(b); if (!this.out(x0, x1)) { g.fillStyle = c.warn; for (let x = Math.max(x0, 0); x < Math.min(x1, this.w); x += 6) g.fillRect(x, yb - under, Math.min(3, x1 - x), under); } }
+  }
+
+  /** Draws the labels of the bars over the lines that cross them. */
+  barLabels() {
+    const {g, c, m} = this; g.textAlign = 'left';
+    for (const {text, font, bar, x, y, w, h} of this.labels) {
+      g.fillStyle = bar.life === 'down' ? c.plot : barColor(m, c, bar); g.fillRect(x - 2, y + 1, w + 4, h - 2);
+      g.fillStyle = bar.life === 'down' ? c.muted : bar.role === 'master' ? '#fff' : c.text; g.font = font; g.fillText(text, x, y + h / 2 + .5);
+    }
   }
 
   client(r, l, y) {
@@ -216,18 +235,29 @@ class Picture {
     }
   }
 
-  // A band in the client's lane from the first acknowledgement to the discard, tied to the node at both ends.
+  // A band in the client's lane from the first acknowledgement to the discard, with one mark. Bands that touch are merged.
   losses() {
-    const {g, c, m, ui} = this;
-    for (const band of m.lossBands) {
-      const e = band[0], r = ui.rowOf.get(e.lane), x0 = this.x(e.t), x1 = Math.max(this.x(e.discarded), x0 + 2); if (!r || this.out(x0, x1) || !ui.shows(e)) continue;
-      const a = Math.max(x0, 0), z = Math.min(x1, this.w), y = this.y(r) + 2, hgt = r.h - 5, node = this.mid(e.other); this.stats.losses += band.length;
-      g.fillStyle = g.strokeStyle = c.bad; g.globalAlpha = c.dark ? .2 : .13; g.fillRect(a, y, z - a, hgt); g.globalAlpha = 1; g.fillRect(x1 - 1, y, 2, hgt);
-      if (node !== null) { g.lineWidth = 1.2; g.beginPath(); for (const x of [x0, x1]) { g.moveTo(x, y); g.lineTo(x, node); } g.stroke(); }
-      const ops = r.lane.ops, last = ops[lower(ops, e.discarded) - 1], left = Math.max(this.x(Math.max(band[band.length - 1].t, last ? last.t : 0)), 0) + 14;
-      const label = (m.head.omitted?.['lost-write'] ? 'writes' : band.length > 1 ? band.length + ' writes' : 'write') + ' to ' + e.other + ' lost';
-      g.font = '600 11px system-ui, sans-serif'; g.textAlign = 'right'; if (g.measureText(label).width < z - left - 8) g.fillText(label, z - 8, y + hgt / 2 + .5);
-      this.hits.push({x: a, y, w: z - a, h: hgt, ev: band, t: e.t, low: true});
+    const {g, c, m, ui} = this, bands = [], latest = new Map();
+    for (const writes of m.lossBands) {
+      const e = writes[0], r = ui.rowOf.get(e.lane), x0 = this.x(e.t), x1 = Math.max(this.x(e.discarded), x0 + 2), last = latest.get(r);
+      if (!r || this.out(x0, x1) || !ui.shows(e)) continue;
+      if (last && x0 < last.x1 + 48) { last.groups.push(writes); last.x1 = Math.max(last.x1, x1); } else { bands.push({r, x0, x1, groups: [writes]}); latest.set(r, bands.at(-1)); }
+    }
+    for (const {r, x0, x1, groups} of bands) {
+      const writes = groups.flat(), a = Math.max(x0, 0), z = Math.min(x1, this.w), y = this.y(r) + 1, hgt = r.h - 2, cy = y + hgt / 2, tick = Math.min(r.h * .5, 16);
+      const nodes = [...new Set(groups.map(group => group[0].other))], node = nodes.length === 1 ? this.mid(nodes[0]) : null, rad = badgeRadius(r, ui); this.stats.losses += writes.length;
+      g.fillStyle = g.strokeStyle = c.bad; g.globalAlpha = c.dark ? .2 : .13; g.fillRect(a, y, z - a, hgt); g.globalAlpha = .6;
+      if (node !== null) { g.lineWidth = 1; g.beginPath(); for (const x of [x0, x1]) { g.moveTo(x, y); g.lineTo(x, node); } g.stroke(); }
+      g.globalAlpha = 1; const ticks = new Set(writes.map(e => Math.round(this.x(e.t)))); for (const x of ticks) g.fillRect(x - .5, cy - tick / 2, 2.5, tick);
+      const mark = Math.min(z, this.w - rad - 1), n = m.head.omitted?.['lost-write'] ? writes.length + '+' : writes.length, width = text => g.measureText(text).width;
+      g.font = `600 ${r.h < 15 ? 9 : 11}px system-ui, sans-serif`;
+      const full = n + (n === 1 ? ' write to ' : ' writes to ') + (nodes.length === 1 ? nodes[0] : nodes.length + ' nodes') + ' lost';
+      const inside = [full, n + ' lost'].find(text => width(text) < mark - rad - a - 12), text = inside || n + ' lost', w = width(text);
+      const x = inside || mark + rad + w + 6 > this.w ? mark - rad - 4 - w : mark + rad + 4;
+      g.fillStyle = c.plot; g.beginPath(); g.roundRect(x - 3, cy - Math.min(7, hgt / 2), w + 6, Math.min(14, hgt), 3); g.fill();
+      g.fillStyle = c.bad; g.textAlign = 'left'; g.fillText(text, x, cy + .5);
+      this.badge({x: mark, ev: writes, top: writes[0]}, cy, rad);
+      this.hits.push({x: a, y, w: z - a, h: hgt, ev: writes, t: writes[0].t, low: true});
     }
   }
 
@@ -237,21 +267,22 @@ class Picture {
   }
 
   arrows() {
-    const {g, m, ui} = this; const seen = new Set(), crowd = new Map(), list = [];
+    const {g, m, ui} = this; const seen = new Set(), crowd = new Map(), list = [], drops = [];
     const t0 = this.warp.from(this.v0 - 40 / this.k), t1 = this.warp.from(this.v0 + (this.w + 40) / this.k);
     for (let i = lower(m.links, t0); i < m.links.length; i++) {
       const e = m.links[i]; if (e.from > t1) break; if (!ui.shows(e)) continue;
+      if (e.kind === 'drop') { drops.push(e); continue; }
       const ya = this.mid(e.lane), yb = this.mid(e.other); if (ya === null || yb === null || ya === yb && e.lane !== e.other) continue;
       if (Math.max(ya, yb) < ui.top || Math.min(ya, yb) > this.h) continue;
-      const xa = this.x(e.from), xb = this.x(e.t), key = e.kind + Math.round(xb / 2) + '|' + Math.round(ya) + '|' + Math.round(yb);
+      const xa = this.x(e.from), xb = this.x(e.t), key = Math.round(xb / 2) + '|' + Math.round(ya) + '|' + Math.round(yb);
       if (seen.has(key)) continue; seen.add(key); if (list.length > MOST_ARROWS) break;
       const spot = Math.round(xb / 6); crowd.set(spot, (crowd.get(spot) || 0) + 1); list.push([e, xa, xb, ya, yb, spot]);
     }
     for (const [e, xa, xb, ya, yb, spot] of list) {
-      g.globalAlpha = ui.dims(e) ? .1 : Math.max(.14, Math.min(.85, 9 / crowd.get(spot)));
-      if (e.kind === 'drop') this.drop(e, xb, ya, yb); else this.arrow(e, xa, xb, ya, yb);
+      g.globalAlpha = ui.dims(e) ? .1 : Math.max(.08, Math.min(.85, (ui.compact ? 3 : 9) / crowd.get(spot)));
+      this.arrow(e, xa, xb, ya, yb);
     }
-    g.globalAlpha = 1;
+    g.globalAlpha = 1; this.drops(drops);
   }
 
   arrow(e, xa, xb, ya, yb) {
@@ -261,28 +292,41 @@ class Picture {
     this.hits.push({x: (xa + xb) / 2 + bulge / 2 - 5, y: (ya + yb) / 2 - 8, w: 10, h: 16, ev: [e], t: e.t});
   }
 
-  // The cross stands where the fault begins: beside the lane that is cut off, else half way.
-  drop(e, x, ya, yb) {
-    const {g, c, m, ui} = this, f = m.faultById.get(e.fault), plane = planeOf(e), long = yb - ya, dir = Math.sign(long), far = Math.abs(long);
-    const near = Math.min(far / 2, Math.max(13, far * .12)), out = f && f.side.has(e.lane), into = f && f.side.has(e.other);
-    const reach = out && !into ? near : into && !out ? far - near : far / 2, my = ya + dir * reach, from = ui.rows.length > 24 ? Math.max(reach - 46, 0) : 0;
-    const lean = d => Math.min(10, d * .06), col = hsl(f ? f.hue : 0, 80, c.dark ? 64 : 45), mx = x + lean(reach);
-    this.stats.drops++; g.strokeStyle = col; g.lineWidth = 1.1; g.setLineDash(plane === 'bus' ? [] : plane === 'replication' ? [5, 3] : [1.5, 3]);
-    g.beginPath(); g.moveTo(x + lean(from), ya + dir * from); g.lineTo(mx, my); g.stroke(); g.setLineDash([]);
-    g.lineWidth = 1.9; g.beginPath(); g.moveTo(mx - 3.4, my - 3.4); g.lineTo(mx + 3.4, my + 3.4); g.moveTo(mx + 3.4, my - 3.4); g.lineTo(mx - 3.4, my + 3.4); g.stroke();
-    this.hits.push({x: mx - 6, y: my - 6, w: 12, h: 12, ev: [e], t: e.t});
+  // A cross stands above the bar of the lane that is cut off, else of the sender. Packets close in time share one.
+  drops(events) {
+    const {g, c, m, ui} = this, marks = [], latest = new Map();
+    for (const e of events) {
+      const side = m.faultById.get(e.fault)?.side, into = side && side.has(e.other) && !side.has(e.lane);
+      const r = ui.rowOf.get(into ? e.other : e.lane), x = this.x(e.t), last = latest.get(r); if (!r) continue;
+      if (last && x - last.x < 10) last.ev.push(e); else { marks.push({r, x, ev: [e], peer: this.mid(into ? e.lane : e.other)}); latest.set(r, marks.at(-1)); }
+    }
+    for (const {r, x, ev, peer} of marks) {
+      const free = (r.h - barHeight(r)) / 2, rad = Math.max(2, Math.min(3.4, free - 1)), y = this.y(r) + free - rad - 1, plane = planeOf(ev[0]);
+      this.stats.drops += ev.length; g.globalAlpha = ev.every(e => ui.dims(e)) ? .15 : 1;
+      if (events.length <= MOST_DROP_PATHS && !ui.compact && peer !== null) {
+        g.strokeStyle = c.bad; g.lineWidth = .8; g.setLineDash(plane === 'bus' ? [] : plane === 'replication' ? [5, 3] : [1.5, 3]);
+        g.beginPath(); g.moveTo(x, y); g.lineTo(x, peer); g.stroke(); g.setLineDash([]);
+      }
+      this.cross(x, y, rad); this.hits.push({x: x - rad, y: y - rad, w: 2 * rad, h: 2 * rad, ev, t: ev[0].t});
+    }
+    g.globalAlpha = 1;
+  }
+
+  cross(x, y, rad) {
+    const g = this.g; g.strokeStyle = this.c.bad; g.lineWidth = rad < 3 ? 1.4 : 1.9;
+    g.beginPath(); g.moveTo(x - rad, y - rad); g.lineTo(x + rad, y + rad); g.moveTo(x + rad, y - rad); g.lineTo(x - rad, y + rad); g.stroke();
   }
 
   badges() {
     const {g, ui, c, m} = this; const t0 = this.warp.from(this.v0 - 20 / this.k), t1 = this.warp.from(this.v0 + (this.w + 20) / this.k);
     for (const r of ui.rows) {
       if (!this.seen(r) || r.type === 'group' && !r.closed) continue;
-      const list = r.type === 'group' ? r.badges : r.lane.badges, cy = this.y(r) + r.h / 2, rad = Math.max(ui.compact ? 5.8 : 4, Math.min(8, r.h * .3)); let bunch = null;
+      const list = r.type === 'group' ? r.badges : r.lane.badges, cy = this.y(r) + r.h / 2, rad = badgeRadius(r, ui); let bunch = null;
       const flush = () => { if (bunch) { this.badge(bunch, cy, rad); bunch = null; } };
       for (let i = lower(list, t0); i < list.length; i++) {
         const e = list[i]; if (e.t > t1) break; if (!ui.shows(e)) continue;
         const x = this.x(e.t);
-        if (bunch && x - bunch.x < rad * 1.7) { bunch.ev.push(e); if (BADGE[e.kind][0] > BADGE[bunch.top.kind][0]) bunch.top = e; } else { flush(); bunch = {x, ev: [e], top: e}; }
+        if (bunch && x - bunch.x < rad * 2.1) { bunch.ev.push(e); if (BADGE[e.kind][0] > BADGE[bunch.top.kind][0]) bunch.top = e; } else { flush(); bunch = {x, ev: [e], top: e}; }
       }
       flush();
     }
@@ -294,7 +338,7 @@ class Picture {
     g.beginPath(); g.arc(b.x, cy, rad, 0, 7); g.fillStyle = c.plot; g.fill(); g.lineWidth = 1.6; g.strokeStyle = col; g.stroke();
     if (b.top.kind === 'elected' || b.top.kind === 'violation' || b.top.kind === 'lost-write' || b.top.kind === 'fail' || b.top.kind === 'crashed') { g.fillStyle = col; g.fill(); g.fillStyle = c.dark ? '#0b0f14' : '#fff'; } else g.fillStyle = col;
     if (rad > 5) { g.font = `${Math.round(rad * 1.35)}px system-ui, "DejaVu Sans", sans-serif`; g.textAlign = 'center'; g.fillText(glyph, b.x, cy + .8); }
-    if (b.ev.length > 1 && rad > 6 && b.top.kind !== 'lost-write') { g.font = 'bold 8.5px system-ui, sans-serif'; const n = b.ev.length > 99 ? '99+' : b.ev.length; g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(n, b.x + rad * .8, cy - rad * 1.05); }
+    if (b.ev.length > 1 && rad > 6 && !ui.compact && b.top.kind !== 'lost-write') { g.font = 'bold 8.5px system-ui, sans-serif'; const n = b.ev.length > 99 ? '99+' : b.ev.length; g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(n, b.x + rad * .8, cy - rad * 1.05); }
     g.globalAlpha = 1; this.hits.push({x: b.x - rad - 1, y: cy - rad - 1, w: 2 * rad + 2, h: 2 * rad + 2, ev: b.ev, t: b.top.t});
   }
 

@@ -7,6 +7,7 @@ const parseLines = text => text.split('\n').filter(line => line.trim()).map(line
 
 // A fault, or one of its events, is shown with the ID that heals it. A side effect of another fault has none.
 const faultName = o => o.faultId ? 'fault ' + o.faultId : 'network outage';
+const blockedCount = (f, separator) => f.stopped ? separator + f.stopped + ' packets blocked' : '';
 const faultPrefix = f => f.faultId ? f.faultId + '  ' : '';
 
 function readRecording(records) {
@@ -16,6 +17,7 @@ function readRecording(records) {
     else if (o.kind === 'failure') m.failure = o;
     else if (o.kind === 'lane') { const l = {...o, name: o.lane, index: m.lanes.length, events: []}; m.lanes.push(l); m.byName.set(l.name, l); }
     else if (o.kind === 'fault') { if (o.faultId === undefined) o.faultId = o.fault; m.faults.push(o); m.faultById.set(o.fault, o); }
+    else if (o.kind === 'node-fault') m.faults.push({...o, links: []});
     else if (o.kind === 'packets') m.packets.set(o.lane, o);
     else { o.group = groupOf[o.kind] || 'life'; o.i = m.events.length; m.events.push(o); }
   }
@@ -32,6 +34,9 @@ function readRecording(records) {
   return m;
 }
 
+// From green to violet, because red and amber mean failure. The console uses the same formula.
+const shardHue = index => Math.round(80 + (125 + index * 74.5) % 195);
+
 // Masters of the beginning lead the shards; replicas go with the one that they follow first.
 function buildShards(m) {
   const first = new Map();
@@ -46,7 +51,7 @@ function buildShards(m) {
     const s = l.type === 'node' && by.get(first.get(l.name)?.other);
     if (s) { l.shard = s; l.follower = true; s.lanes.push(l); } else m.others.push(l);
   }
-  m.shards.forEach((s, i) => { s.index = i; const n = m.shards.length; s.hue = Math.round(205 + i * (n < 7 ? 360 / Math.max(n, 3) : 137.508)) % 360; });
+  m.shards.forEach((s, i) => { s.index = i; s.hue = shardHue(i); });
   m.lanes.forEach(l => { const at = l.shard ? l.shard.lanes.indexOf(l) : 0; l.hue = l.shard ? l.shard.hue : 40; l.tone = at; });
 }
 
@@ -95,12 +100,12 @@ function buildLosses(m) {
 
 function nameFaults(m) {
   const rows = [];
-  m.faults.forEach((f, i) => {
+  m.faults.sort((a, b) => a.t - b.t).forEach((f, i) => {
     f.t1 = f.ended === undefined ? m.end : f.ended; f.open = f.ended === undefined;
     f.hue = [12, 280, 45, 330, 190, 95, 250, 65][i % 8];
-    const named = f.from && f.from.length ? f.from : f.to && f.to.length ? f.to : null;
+    const named = f.nodes || (f.from && f.from.length ? f.from : f.to && f.to.length ? f.to : null);
     f.side = new Set(named && named.length <= m.lanes.length / 2 + 1 ? named : []);
-    f.label = shortFault(f);
+    f.label = f.nodes ? f.what : shortFault(f);
     f.row = rows.findIndex(end => end <= f.t); if (f.row < 0) { f.row = rows.length; rows.push(0); }
     rows[f.row] = f.t1 + m.end / 1000;
   });

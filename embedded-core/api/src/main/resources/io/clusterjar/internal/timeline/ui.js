@@ -13,7 +13,7 @@ function prepare() {
   const m = model; m.links = m.events.filter(e => e.kind === 'message' || e.kind === 'drop');
   const firstRole = new Set();
   for (const l of m.lanes) l.badges = l.events.filter(e => {
-    if (!BADGE[e.kind]) return false;
+    if (!BADGE[e.kind] || e.kind === 'lost-write') return false;
     if (e.kind === 'role') { const first = !firstRole.has(e.lane); firstRole.add(e.lane); return !first; }
     if (e.kind === 'state' && e.ok && e.t === 0 || e.kind === 'started' && e.t === 0 || e.kind === 'link-up' && e.t < S / 10) return false;
     return e.kind !== 'vote-refused' || e.why !== 'NOT_A_VOTER';
@@ -29,7 +29,7 @@ function quiet(on) { ui.quiet = on; ui.closed.clear(); if (on) model.shards.forE
 
 function layout() {
   const m = model, n = m.lanes.length, grouped = ui.grouped = m.shards.length > 4 && m.shards.some(s => s.lanes.length > 1);
-  STRIP = ui.compact ? 26 : 54; ui.faultRows = Math.min(m.faultRows, ui.compact ? 2 : 6); ui.stripTop = AXIS + ui.faultRows * FAULT + 4; ui.top = ui.stripTop + (m.hasSlots ? STRIP : 0);
+  STRIP = ui.compact ? 26 : 54; FAULT = ui.compact ? 14 : 19; ui.faultRows = Math.min(m.faultRows, Math.max(2, Math.min(8, Math.floor($('plot').clientHeight * .24 / FAULT)))); ui.stripTop = AXIS + ui.faultRows * FAULT + 4; ui.top = ui.stripTop + (m.hasSlots ? STRIP : 0);
   const base = n <= 8 ? 40 : n <= 14 ? 30 : n <= 30 ? 22 : n <= 60 ? 18 : 15, room = ($('plot').clientHeight - ui.top - 6 * m.shards.length - 20) / Math.max(n, 1), gap = ui.compact ? 2 : 6;
   const h = ui.compact ? Math.floor(Math.max(12, Math.min(26, ($('plot').clientHeight - ui.top - gap * m.shards.length - 10) / Math.max(n, 1)))) : Math.round(Math.max(base, Math.min(grouped ? 30 : 62, room)));
   ui.rows = []; ui.rowOf = new Map(); let y = grouped ? 0 : gap;
@@ -167,9 +167,9 @@ function showReport() { if (model.failure) { $('reportText').textContent = model
 function listFaults() {
   $('faultCount').textContent = model.faults.length;
   $('faults').replaceChildren(...model.faults.map(f => {
-    const li = document.createElement('li'); li.className = 'fault'; li.dataset.fault = f.fault; li.style.setProperty('--dot', hsl(f.hue, 78, 55));
+    const li = document.createElement('li'); li.className = 'fault'; if (!f.nodes) li.dataset.fault = f.fault; li.style.setProperty('--dot', hsl(f.hue, 78, 55));
     const b = document.createElement('b'); b.textContent = faultPrefix(f) + f.label; const s = document.createElement('small');
-    s.textContent = clock(f.t) + ' to ' + (f.open ? 'the end' : clock(f.t1)) + ' (' + span(f.t1 - f.t) + '), ' + f.stopped + ' packets blocked'; li.append(b, s); li.title = stoppedText(f);
+    s.textContent = clock(f.t) + ' to ' + (f.open ? 'the end' : clock(f.t1)) + ' (' + span(f.t1 - f.t) + ')' + blockedCount(f, ', '); li.append(b, s); li.title = stoppedText(f);
     li.onclick = () => { setTimes(f.t, f.t1, .1); flash(li); }; return li;
   }));
 }
@@ -197,6 +197,7 @@ function tip(h, x, y) {
   const t = $('tip'); if (!h) { t.hidden = true; return; }
   t.textContent = ''; const add = n => { const d = document.createElement('div'); d.append(n); t.append(d); };
   if (h.ev) { h.ev.slice(0, 12).forEach(e => add(line(e))); if (h.ev.length > 12) add('… and ' + (h.ev.length - 12) + ' more'); }
+  else if (h.faults?.length > 1) { h.faults.slice(0, 12).forEach(f => add(faultName(f) + ': ' + f.label)); if (h.faults.length > 12) add('… and ' + (h.faults.length - 12) + ' more'); }
   else if (h.fault) stoppedText(h.fault).split('\n').forEach((l, i) => add(i ? l : faultName(h.fault) + ': ' + l + ', ' + span(h.fault.t1 - h.fault.t)));
   else if (h.slots) { const [a, b, n, k] = h.slots; add('slots ' + a + '–' + b + ': ' + (k === 0 ? 'no owner' : k === 1 ? n : h.lanes.join(' and ') + ' both claim them')); add(clock(h.t) + ' to ' + clock(h.t1)); }
   else if (h.bar) { add(h.lane.name + ': ' + (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role') + (h.bar.follows ? ' of ' + h.bar.follows : '') + ', epoch ' + h.bar.epoch); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
@@ -218,8 +219,9 @@ function hands() {
     if (drag) { const d = (e.clientX - drag.x) / picture.w * (drag.v1 - drag.v0); drag.moved ||= Math.abs(e.clientX - drag.x) + Math.abs(e.clientY - drag.y) > 4; if (drag.moved) { plot.classList.add('dragging'); ui.scroll = drag.scroll - (e.clientY - drag.y); setView(drag.v0 - d, drag.v1 - d); $('tip').hidden = true; } return; }
     ui.cursor = e.offsetX; tip(picture.at(e.offsetX, e.offsetY), e.offsetX, e.offsetY); paint();
   });
-  plot.addEventListener('pointerup', e => { if (drag && !drag.moved) { const h = picture.at(e.offsetX, e.offsetY); if (h && h.fault) setTimes(h.fault.t, h.fault.t1, .1); } drag = null; plot.classList.remove('dragging'); });
-  plot.addEventListener('pointerleave', () => { ui.cursor = null; $('tip').hidden = true; paint(); });
+  plot.addEventListener('pointerup', e => { if (drag && !drag.moved) { const h = picture.at(e.offsetX, e.offsetY); if (e.pointerType === 'touch') tip(h, e.offsetX, e.offsetY); else if (h && h.fault) setTimes(h.fault.t, h.fault.t1, .1); } drag = null; plot.classList.remove('dragging'); });
+  plot.addEventListener('pointercancel', () => { drag = null; plot.classList.remove('dragging'); });
+  plot.addEventListener('pointerleave', e => { if (e.pointerType === 'touch') return; ui.cursor = null; $('tip').hidden = true; paint(); });
   plot.addEventListener('dblclick', e => zoom(.4, e.offsetX / picture.w));
   const over = $('overview'); let held = false; const jump = e => { const v = (e.clientX - over.getBoundingClientRect().left) / over.clientWidth * ui.warp.end, len = ui.v1 - ui.v0; setView(v - len / 2, v + len / 2); };
   over.addEventListener('pointerdown', e => { held = true; over.setPointerCapture(e.pointerId); jump(e); }); over.addEventListener('pointermove', e => held && jump(e)); over.addEventListener('pointerup', () => held = false);
@@ -232,8 +234,8 @@ function hands() {
     if (e.key === '/') { e.preventDefault(); $('search').focus(); return; }
     const k = keys[e.key] || keys[e.key.toLowerCase()]; if (k) { e.preventDefault(); k(); }
   });
-  $('search').addEventListener('input', search); $('fit').onclick = fit; $('idle').onclick = () => squeeze(!ui.squeeze); $('violation').onclick = toViolation;
-  $('panel').onclick = () => { document.body.classList.toggle('noside'); pressed(); paint(); }; $('theme').onclick = () => theme(document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark'); $('help').onclick = $('more').onclick = legend; $('showReport').onclick = showReport; $('quiet').onclick = () => { quiet(!ui.quiet); layout(); pressed(); paint(); };
+  $('search').addEventListener('input', search); $('fit').onclick = fit; $('zoomIn').onclick = () => zoom(.5); $('zoomOut').onclick = () => zoom(2); $('idle').onclick = () => squeeze(!ui.squeeze); $('violation').onclick = toViolation;
+  $('panel').onclick = () => { document.body.classList.toggle('noside'); layout(); pressed(); paint(); }; $('theme').onclick = () => theme(document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark'); $('help').onclick = $('more').onclick = legend; $('showReport').onclick = showReport; $('quiet').onclick = () => { quiet(!ui.quiet); layout(); pressed(); paint(); };
   addEventListener('resize', () => { layout(); paint(); });
 }
 
@@ -247,9 +249,9 @@ function legend() {
     [pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 9, 60, 3); }), say('below a lane: cluster_state:fail'), pic((p, g) => { g.fillStyle = c.warn; for (let x = 2; x < 60; x += 6) g.fillRect(x, 7, 3, 3); }), say('above a lane: link to master down')]]);
   h3('Marks'); grid([['elected', 'elected master', 'election-asked', 'requests votes'], ['vote-granted', 'votes', 'vote-refused', 'denies a vote'], ['suspected', 'suspects (PFAIL)', 'fail', 'marks as FAIL'], ['state', 'cluster_state changed', 'crashed', 'crashed'], ['role', 'role changed', 'violation', 'violation']].map(r => [badge(r[0]), say(r[1]), badge(r[2]), say(r[3])]));
   const request = color => pic((p, g) => { g.fillStyle = color; g.fillRect(30, 2, 4, 14); });
-  h3('Clients'); grid([[request(c.good), say('request succeeded'), request(c.warn), say('error reply')], [request(c.muted), say('no reply, or unknown outcome'), badge('lost-write'), say('lost write; the red band ends when it was lost')]]);
+  h3('Clients'); grid([[request(c.good), say('request succeeded'), request(c.warn), say('error reply')], [request(c.muted), say('no reply, or unknown outcome'), badge('lost-write'), say('lost writes; the red band runs from the first acknowledgement to the loss')]]);
   h3('Between lanes'); grid([[pic((p, g) => { g.strokeStyle = c.violet; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('vote requests and votes'), pic((p, g) => { g.strokeStyle = c.bad; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('FAIL message; blue: UPDATE message')],
-    [pic((p, g) => { g.strokeStyle = hsl(12, 80, 50); g.lineWidth = 1.3; g.beginPath(); g.moveTo(4, 9); g.lineTo(36, 9); g.stroke(); g.lineWidth = 2; g.beginPath(); g.moveTo(33, 6); g.lineTo(39, 12); g.moveTo(39, 6); g.lineTo(33, 12); g.stroke(); }), say('blocked by the fault of that colour; dashed: replication, dotted: client'), pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 3, 60, 12); }), say('slots with two owners')]]);
+    [pic(p => p.cross(32, 9, 3.4)), say('above a lane: blocked packets. Zoom in for their paths; dashed: replication, dotted: client'), pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 3, 60, 12); }), say('slots with two owners')]]);
   h3('Keys'); grid([['wheel, + −', 'zoom'], ['drag, ← →', 'pan (also shift + wheel)'], ['↑ ↓, wheel on names', 'scroll lanes'], ['N P', 'next, previous major event'], ['V', 'events that led to the violation'], ['C', 'compress idle periods'], ['F', 'show everything'], ['/', 'search; Enter goes to the next match'], ['E', 'event list'], ['Q', 'collapse idle shards'], ['T', 'light or dark theme'], ...(model.failure ? [['R', 'full report']] : []), ['?', 'this help']].reduce((a, r, i) => { const cells = [key(r[0]), say(r[1])]; i % 2 ? a[a.length - 1].push(...cells) : a.push(cells); return a; }, []));
   ui.past = past; ui.query = query; const ok = document.createElement('button'); ok.textContent = 'close'; ok.style.marginTop = '16px'; ok.onclick = () => d.close(); d.append(ok); d.showModal();
 }
@@ -284,7 +286,7 @@ function refresh() {
 const asked = new URLSearchParams(location.search);
 document.documentElement.dataset.theme = asked.get('theme') || (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
 prepare(); const picture = new Picture(model, $('canvas')); ui.warp = buildWarp(model, true); brand(); listLosses(); listFaults(); filters(); layout(); hands(); pressed();
-if (asked.get('side') === 'no') document.body.classList.add('noside');
+if (asked.get('side') === 'no' || innerWidth <= 900) { document.body.classList.add('noside'); layout(); }
 model.violations.length ? toViolation() : fit();
 if (asked.has('from')) setTimes(+asked.get('from') * 1e6, +asked.get('to') * 1e6, 0);
 paintNow(); list();

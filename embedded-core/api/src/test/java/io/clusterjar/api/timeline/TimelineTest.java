@@ -62,6 +62,34 @@ class TimelineTest {
     }
 
     @Test
+    void shouldWriteOneLinePerFaultWhenNodesDisksAndClocksFail() {
+        try (EmbeddedCluster cluster = stepped(7)) {
+            ClusterNode node = cluster.node(0);
+            cluster.network().isolate(cluster.node(1));
+            Fault crash = cluster.node(2).crash();
+            cluster.node(3).pause();
+            node.disk().full();
+            node.disk().failFsync();
+            node.disk().slow(Duration.ofMillis(10));
+            node.clock().skew(Duration.ofSeconds(5));
+            node.clock().drift(1.5);
+            cluster.clock().advance(Duration.ofSeconds(1));
+            crash.close();
+
+            List<String> lines = cluster.timeline()
+                    .jsonLines()
+                    .lines()
+                    .filter(line -> line.startsWith("{\"kind\":\"node-fault\""))
+                    .toList();
+
+            assertThat(lines).hasSize(7);
+            assertThat(lines.get(0)).contains("\"faultId\":2", crash.description(), "\"ended\":", "[\"node-3\"]");
+            assertThat(lines.subList(1, 7)).noneMatch(line -> line.contains("\"ended\":"));
+            assertThat(lines.subList(2, 7)).allMatch(line -> line.endsWith("\"nodes\":[\"node-1\"]}"));
+        }
+    }
+
+    @Test
     void shouldFormatTimesIndependentlyOfTheLocale() {
         Locale before = Locale.getDefault();
         try (EmbeddedCluster cluster = stepped(7)) {

@@ -5,7 +5,7 @@ export const MAX_EVENTS_PER_KIND = 2000;
 
 const SLICE_LINES = 4000;
 /** Records that describe the recording and are not events. */
-const HEADER_KINDS = new Set(['recording', 'failure', 'lane', 'fault', 'packets']);
+const HEADER_KINDS = new Set(['recording', 'failure', 'lane', 'fault', 'node-fault', 'packets']);
 // Quotes inside JSON strings are escaped, so these patterns only match fields.
 const KIND = /"kind":"([^"]*)"/;
 const LANE = /"lane":"([^"]*)"/;
